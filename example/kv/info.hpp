@@ -14,6 +14,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 #include "backend.hpp"
 #include "resp.hpp"
 #include "words.hpp"
@@ -162,7 +163,20 @@ inline void put_persistence(info_text& out, backend const& b) {
                std::max<std::int64_t>(0, std::chrono::ceil<std::chrono::seconds>(pause).count()));
 }
 
-inline void put_raft(info_text& out, backend const& b) {
+/// "2=48,3=31250": the microseconds to each member and back. A member whose time is not known is
+/// left out.
+inline std::string round_trips_text(std::vector<quorate::member_report> const& members) {
+    std::string out;
+    for (auto const& m : members) {
+        if (!m.round_trip) continue;
+        auto const time = std::chrono::ceil<std::chrono::microseconds>(*m.round_trip);
+        out += (out.empty() ? "" : ",") + std::to_string(m.what.who.id.value) + "=" +
+               std::to_string(time.count());
+    }
+    return out;
+}
+
+inline void put_raft(info_text& out, backend const& b, std::string_view round_trips) {
     auto const status = b.node.status();
     bool const runs = status.state == quorate::run_state::running;
     out.begin("Raft");
@@ -189,12 +203,13 @@ inline void put_raft(info_text& out, backend const& b) {
     for (auto const& m : status.members)
         members += (members.empty() ? "" : ",") + std::to_string(m.who.id.value) + "=" + m.address;
     out.text("members", members);
+    out.text("round_trips_us", round_trips);
     out.text("note", b.note());
 }
 
 /// The text of INFO with these sections. Without `keys` nobody knows now how many there are.
 inline std::string info(backend const& b, info_sections const& asked,
-                        std::optional<key_count> const& keys) {
+                        std::optional<key_count> const& keys, std::string_view round_trips) {
     info_text out;
     if (asked.has("server")) put_server(out, b);
     if (asked.has("clients")) put_clients(out, b);
@@ -202,7 +217,7 @@ inline std::string info(backend const& b, info_sections const& asked,
     if (asked.has("stats")) put_stats(out, b);
     if (asked.names("replication")) put_replication(out);
     if (asked.has("persistence")) put_persistence(out, b);
-    if (asked.has("raft")) put_raft(out, b);
+    if (asked.has("raft")) put_raft(out, b, round_trips);
     if (asked.has("keyspace")) {
         out.begin("Keyspace");
         if (keys && keys->keys != 0)

@@ -47,22 +47,25 @@ void run_shutdown(backend& b, request const& r, Done done) {
     b.shut_down();
 }
 
-/// INFO. How many keys there are is read as a client reads it. That needs a leader, and the answer
-/// does not wait long for one: it is what somebody looks at when there is none.
+/// Answers INFO. How many keys there are is read as a client reads it. That needs a leader, and the
+/// answer does not wait long for one: it is what somebody looks at when there is none.
 template <class Done>
-void run_info(backend& b, request&& r, Done done) {
+void answer_info(backend& b, request&& r, std::string round_trips, Done done) {
     struct question {
         request asked;
+        std::string round_trips;
         Done done;
         boost::asio::steady_timer patience;
         bool is_answered = false;
     };
-    auto const q = std::make_shared<question>(
-        question{std::move(r), std::move(done), {b.node.get_executor(), info_patience}});
+    auto const q = std::make_shared<question>(question{std::move(r),
+                                                       std::move(round_trips),
+                                                       std::move(done),
+                                                       {b.node.get_executor(), info_patience}});
     auto answer = [&b, q](std::optional<key_count> const& keys) {
         if (std::exchange(q->is_answered, true)) return;
         std::string out;
-        reply::bulk(out, info(b, info_sections{q->asked}, keys));
+        reply::bulk(out, info(b, info_sections{q->asked}, keys, q->round_trips));
         q->done(std::move(out));
         q->patience.cancel();
     };
@@ -73,6 +76,17 @@ void run_info(backend& b, request&& r, Done done) {
                       [answer](error_code ec, key_count const& keys) {
                           answer(ec ? std::nullopt : std::optional{keys});
                       });
+}
+
+/// INFO. The round-trip times are not in the node's status, so the node is asked for them first.
+template <class Done>
+void run_info(backend& b, request&& r, Done done) {
+    if (!info_sections{r}.has("raft") || b.node.status().state != quorate::run_state::running)
+        return answer_info(b, std::move(r), "", std::move(done));
+    b.node.async_membership([&b, r = std::move(r), done = std::move(done)](
+                                error_code, membership_report const& now) mutable {
+        answer_info(b, std::move(r), round_trips_text(now.members), std::move(done));
+    });
 }
 
 /// Runs such a command, and calls done(reply), perhaps at once.

@@ -84,7 +84,8 @@ concept transport_receiver = requires(R& r, parcel&& p, cluster_id c, peer_ident
     r.on_certificate(own);
 };
 
-/// What a node calls.
+/// What a node calls. An endpoint may also have `std::optional<duration> round_trip(node_id)`, the
+/// time to that node and back, which is called only for a membership report and must not block.
 template <class E>
 concept transport_endpoint = requires(E& e, local_identity const& self, node_id id,
                                       std::string const& address, parcel&& p, cluster_id c) {

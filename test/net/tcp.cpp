@@ -57,6 +57,43 @@ BOOST_AUTO_TEST_CASE(two_nodes_meet_and_exchange_messages_both_ways) {
     BOOST_TEST(t.a.seen.refused.empty());
 }
 
+#ifdef __linux__
+BOOST_AUTO_TEST_CASE(the_round_trip_is_known_as_long_as_there_is_a_connection) {
+    two t;
+    // No message was sent, as between two followers.
+    BOOST_REQUIRE(t.a.end.round_trip({2}).has_value());
+    BOOST_TEST((*t.a.end.round_trip({2}) > 0us));
+    BOOST_TEST(t.b.end.round_trip({1}).has_value());
+    BOOST_TEST(!t.a.end.round_trip({3}).has_value());
+    t.b.end.close();
+    BOOST_REQUIRE(run_until(t.ctx, [&] { return !t.a.seen.lost.empty(); }));
+    BOOST_TEST(run_until(t.ctx, [&] { return !t.a.end.round_trip({2}); }));
+}
+
+BOOST_AUTO_TEST_CASE(delayed_acknowledgements_do_not_lengthen_the_round_trip) {
+    io_context ctx;
+    boost::asio::ip::tcp::acceptor acceptor{ctx, {boost::asio::ip::address_v4::loopback(), 0}};
+    stranger sender{ctx, to_text(acceptor.local_endpoint())};
+    auto receiver = acceptor.accept();
+    auto const smoothed = [&] {
+        ::tcp_info info{};
+        ::socklen_t size = sizeof(info);
+        ::getsockopt(sender.socket.native_handle(), IPPROTO_TCP, TCP_INFO, &info, &size);
+        return std::chrono::microseconds{info.tcpi_rtt};
+    };
+    auto const at_first = least_round_trip(sender.socket);
+    BOOST_REQUIRE(at_first.has_value());
+    BOOST_TEST((*at_first == smoothed()));  // the handshake is the only sample of both
+    BOOST_REQUIRE(run_until(ctx, [&] {
+        int const off = 0;
+        ::setsockopt(receiver.native_handle(), IPPROTO_TCP, TCP_QUICKACK, &off, sizeof(off));
+        sender.say("x");
+        return smoothed() > *at_first + 2ms;
+    }));
+    BOOST_TEST((least_round_trip(sender.socket) <= at_first));
+}
+#endif
+
 BOOST_AUTO_TEST_CASE(ten_thousand_appends_arrive_whole_and_in_order) {
     two t;
     static constexpr std::uint64_t count = 10000;

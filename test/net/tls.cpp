@@ -70,6 +70,9 @@ BOOST_AUTO_TEST_CASE(entries_of_all_sizes_arrive_whole_and_in_order) {
     tls_station b{ctx, identity(2), secure(ca.of_node(2))};
     a.end.connect({2}, b.at());
     BOOST_REQUIRE(exchange(ctx, a, b, 1, 2));
+#ifdef __linux__
+    BOOST_TEST(a.end.round_trip({2}).has_value());
+#endif
     b.seen.parcels.clear();
     static constexpr std::uint64_t count = 200;
     auto const run_of = [](std::uint64_t i) {

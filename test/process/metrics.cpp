@@ -175,4 +175,24 @@ BOOST_AUTO_TEST_CASE(info_has_what_monitors_for_redis_read) {
     BOOST_TEST(client.call({"INFO", "unknown"}).value().text == "");
 }
 
+BOOST_AUTO_TEST_CASE(every_server_tells_the_round_trip_to_each_member_that_it_reaches) {
+    cluster c{3};
+    c.start_all();
+    // The ids that a server names with a time above 0 and below a second.
+    auto const measured_by = [&](std::size_t id) {
+        std::istringstream pairs{c.field(id, "round_trips_us")};
+        std::string ids;
+        for (std::string pair; std::getline(pairs, pair, ',');) {
+            auto const microseconds = std::stol(pair.substr(2));
+            if (0 < microseconds && microseconds < 1'000'000) ids += pair.front();
+        }
+        return ids;
+    };
+    BOOST_TEST(eventually([&] { return measured_by(1) == "23"; }), c.info(1));
+    BOOST_TEST(eventually([&] { return measured_by(2) == "13"; }), c.info(2));
+    BOOST_TEST(eventually([&] { return measured_by(3) == "12"; }), c.info(3));
+    c[3].kill();
+    BOOST_TEST(eventually([&] { return measured_by(1) == "2"; }), c.info(1));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

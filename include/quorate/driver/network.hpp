@@ -179,6 +179,13 @@ public:
     /// The store that answered last where this node dials `id`.
     std::optional<incarnation> store_of(node_id id) const { return peers_.store_of(id); }
 
+    /// The time to this very store and back, if it is reached and the transport measures the time.
+    std::optional<duration> round_trip([[maybe_unused]] member_id who) {
+        if constexpr (requires { endpoint_->round_trip(who.id); })
+            if (reaches(who)) return endpoint_->round_trip(who.id);
+        return std::nullopt;
+    }
+
     std::optional<std::uint32_t> level_of(member_id who) const { return peers_.level_of(who); }
     /// None as long as this node belongs to none.
     cluster_id cluster() const { return cluster_; }

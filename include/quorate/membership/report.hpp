@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>
@@ -69,6 +70,12 @@ struct member_report {
     // would warn of each copy of a report.)
     reachability answers{};
     std::optional<incarnation> impostor{};
+    /// The time that the network takes from the reporting node to this member and back, without
+    /// the member's own work. Every node knows it, also a follower. Over TCP and TLS it is the
+    /// least time that the system has measured in about five minutes; a connection that is idle, as
+    /// between followers, keeps the figure of its last use. Empty for the reporting node, without a
+    /// connection, and where the transport does not measure (TCP and TLS do on Linux only).
+    std::optional<duration> round_trip{};
 };
 
 /// The membership, as this node knows it.

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/transport.hpp>
@@ -139,6 +140,12 @@ public:
     bool reaches(member_id who) const {
         auto const at = links_.find(who.id);
         return at != links_.end() && at->second.reached == who;
+    }
+    /// The round-trip time of the connection for messages to that node, if there is a connection.
+    std::optional<duration> round_trip(node_id id) const {
+        auto const at = links_.find(id);
+        if (at == links_.end() || !at->second.connection) return std::nullopt;
+        return at->second.connection->round_trip();
     }
     void on_ended(outgoing const& c, connection const& state) {
         auto const at = links_.find(c.expected());

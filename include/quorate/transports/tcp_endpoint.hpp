@@ -4,6 +4,8 @@
 #define QUORATE_TRANSPORTS_TCP_ENDPOINT_HPP
 
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <optional>
+#include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/tcp_state.hpp>
 #include <string>
@@ -36,6 +38,9 @@ public:
     void flush() { state_->flush(); }
     void close() { state_->close(); }
     std::string local_address() const { return state_->local_address(); }
+    /// The least round-trip time that the system has lately measured on the connection which this
+    /// endpoint dialled to that node. Empty without a connection, and on systems other than Linux.
+    std::optional<duration> round_trip(node_id id) const { return state_->round_trip(id); }
 
 private:
     using state_type = tcp_state<Transport, Executor, Receiver>;

@@ -101,6 +101,9 @@ public:
     lane carries() const { return state_.carries(); }
     bool is_established() const { return state_.is_established(); }
     peer_identity const& peer() const { return state_.peer(); }
+    std::optional<duration> round_trip() {
+        return is_established() ? least_round_trip(stream_.socket()) : std::nullopt;
+    }
 
 private:
     static outbox::bounds bounds_of(tcp_options const& o, lane carries) {

@@ -4,6 +4,7 @@
 #define QUORATE_TRANSPORTS_TCP_SOCKET_HPP
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/address.hpp>
@@ -100,6 +101,28 @@ void tune(Socket& socket, duration stall_timeout) {
     set(TCP_KEEPINTVL, 1);
     set(TCP_KEEPCNT, 3);
 #endif
+}
+
+/// The least round-trip time that the system has measured on a connection, at the cost of one
+/// system call. It is empty where the system does not tell it, which only Linux does.
+///
+/// The smoothed time would be of no use here: a connection has one direction, so no answer carries
+/// the acknowledgement, and the other side may hold it back for 40 ms.
+template <class Socket>
+std::optional<duration> least_round_trip([[maybe_unused]] Socket& socket) {
+#if defined(__linux__)
+    // The tcp_info of glibc ends before tcpi_min_rtt, and the kernel's header cannot be included
+    // beside that of glibc. The kernel only ever appends to the structure, so the offset holds.
+    constexpr std::size_t min_rtt_offset = 148;
+    std::array<std::uint32_t, min_rtt_offset / sizeof(std::uint32_t) + 1> info{};
+    ::socklen_t size = sizeof(info);
+    bool const is_told =
+        ::getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_INFO, info.data(), &size) == 0;
+    constexpr std::uint32_t not_measured = 0xFFFF'FFFF;
+    if (is_told && size == sizeof(info) && info.back() != not_measured)
+        return std::chrono::microseconds{info.back()};
+#endif
+    return std::nullopt;
 }
 
 // What sockets and timers give their handlers.

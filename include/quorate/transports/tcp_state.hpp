@@ -65,6 +65,7 @@ public:
     void flush() { dialler_.flush(); }
     void close();
     std::string const& local_address() const { return local_address_; }
+    std::optional<duration> round_trip(node_id id) const { return dialler_.round_trip(id); }
 
     // What connections ask.
     Executor const& executor() const { return executor_; }
