@@ -11,8 +11,8 @@
 #include <quorate/codecs/writer.hpp>
 #include <string>
 #include <utility>
-#include "record.hpp"
 #include "result.hpp"
+#include "shared.hpp"
 
 namespace kv {
 
@@ -25,7 +25,7 @@ public:
 
     kept_answer() = default;
     explicit kept_answer(result r) : kind_{r.kind}, number_{r.number} {
-        if (!r.text.empty()) text_ = shared_value{std::move(r.text)};
+        if (!r.text.empty()) text_ = shared{std::move(r.text)};
     }
     result get() const { return {kind_, number_, text_ ? *text_ : std::string{}}; }
 
@@ -39,7 +39,7 @@ public:
 private:
     result_kind kind_ = result_kind::ok;
     std::int64_t number_ = 0;
-    shared_value text_;
+    shared<std::string> text_;
 };
 
 }  // namespace kv

@@ -10,6 +10,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -61,6 +62,12 @@ public:
         auto r = values_.get(key);
         return has_ended(r) ? record{} : r;
     }
+    /// Says that keys with these hashes are looked up next.
+    void prefetch([[maybe_unused]] std::span<std::uint32_t const> hashes) const {
+#ifndef QUORATE_KV_ROCKSDB
+        values_.prefetch(hashes);
+#endif
+    }
     bool has_ended(record const& r) const { return r.deadline != 0 && r.deadline <= now_.time; }
     /// Calls visit(key, record) for all whose hash is not smaller, also for those that have ended,
     /// in the order of the hashes, as long as that is true.
@@ -70,20 +77,21 @@ public:
     }
 
     // For a command.
-    void put(std::string_view key, std::string value, std::int64_t deadline = 0) {
-        put(key, record{shared_value{std::move(value)}, deadline, 0});
+    void put(std::string_view key, std::string_view value, std::int64_t deadline = 0) {
+        put(key, record{{key, value}, deadline, 0});
     }
+    /// Precondition: the value has this key, as one that `find` gave for it.
     void put(std::string_view key, record r) {
         r.revision = short_revision();
         values_.put(key, std::move(r));
     }
-    void append(std::string_view key, std::string tail) {
-        if (size_of(key) == 0) put(key, std::move(tail), find(key).deadline);
+    void append(std::string_view key, std::string const& tail) {
+        if (size_of(key) == 0) put(key, tail, find(key).deadline);
         else values_.append(key, tail, short_revision());
     }
     std::size_t size_of(std::string_view key) const {
         auto const r = find(key);
-        return r.value ? r.value->size() : 0;
+        return r.value ? r.value.size() : 0;
     }
     /// Whether it was there.
     bool erase(std::string_view key) {
@@ -142,7 +150,7 @@ public:
         }
         for (auto left = in.u64(); left > 0 && in.ok(); --left) {
             std::string const key{in.text()};  // a copy, since reading goes on
-            record r{shared_value{std::string{in.text()}}, 0, 0};
+            record r{{key, in.text()}, 0, 0};
             if (has_times) {
                 r.deadline = static_cast<std::int64_t>(in.u64());
                 r.revision = in.u32();

@@ -7,52 +7,61 @@
 #include <cstdint>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "hashed_key.hpp"
 #include "record.hpp"
 #include "value_map.hpp"
 
 namespace kv {
 
-/// The keys of the program `kv`, in memory; rocks_values.hpp is the same on a disk.
+/// The keys of the program `kv`, in memory; rocks_values.hpp is the same on a disk. For one thread
+/// at a time, also where it only reads; `freeze` is for other threads.
+///
+/// Most of the time of a `put` is a wait for memory. So a few small ones are deferred until
+/// somebody looks, and then wait together (value_map::prefetch).
 class memory_values {
 public:
     record get(std::string_view key) const {
-        auto const* const found = map_.find({key});
+        auto const* const found = settled().map.find({key});
         return found ? *found : record{};
     }
+    void prefetch(std::span<std::uint32_t const> hashes) const { settled().map.prefetch(hashes); }
+    /// Precondition, also of `insert`: the value has this key.
     void put(std::string_view key, record r) {
-        auto& place = map_[{key}];
-        if (place.deadline != r.deadline) move_deadline(key, place.deadline, r.deadline);
-        place = std::move(r);
+        bool const is_large = r.value.size() > deferred_bytes_max;
+        deferred_hashes_.push_back(hashed_key{key}.hash);
+        deferred_.push_back(std::move(r));
+        if (is_large || deferred_.size() == value_map::prefetched_max) settle();
     }
     /// False if the key was there.
     bool insert(std::string_view key, record r) {
-        if (map_.find({key})) return false;
-        put(key, std::move(r));
+        auto& place = settled().map[{key}];
+        if (place.value) return false;
+        place = std::move(r);
+        state_.move_deadline(key, 0, place.deadline);
         return true;
     }
     /// Precondition: the key is there. Its deadline stays.
     void append(std::string_view key, std::string const& tail, std::uint32_t revision) {
-        auto& r = map_[{key}];
-        // What replies and frozen states share stays as it was.
-        if (r.value.is_sole_owner()) r.value.own() += tail;
-        else r.value = shared_value{*r.value + tail};
+        auto& r = settled().map[{key}];
+        r.value.append(tail);
         r.revision = revision;
     }
     /// Whether it was there.
     bool erase(std::string_view key) {
-        auto const* const found = map_.find({key});
+        auto const* const found = settled().map.find({key});
         if (!found) return false;
-        move_deadline(key, found->deadline, 0);
-        return map_.erase({key});
+        state_.move_deadline(key, found->deadline, 0);
+        return state_.map.erase({key});
     }
     /// All are gone at once, but their memory comes back in parts: that of a million keys
     /// takes half a second, and the node must not be silent for so long.
     void clear() {
-        cleared_.push_back({std::exchange(map_, {}), std::exchange(ending_, {})});
+        cleared_.push_back(std::exchange(settled(), {}));
         free_some();
     }
     void free_some() {
@@ -64,30 +73,57 @@ public:
     }
     bool is_freeing() const { return !cleared_.empty(); }
 
-    std::size_t size() const { return map_.size(); }
+    std::size_t size() const { return settled().map.size(); }
     /// How many keys have a deadline.
-    std::size_t ending() const { return ending_.size(); }
+    std::size_t ending() const { return settled().ending.size(); }
     /// The key that ends first.
     std::optional<ending_key> first_ending() const {
-        return ending_.empty() ? std::nullopt : std::optional{*ending_.begin()};
+        auto const& all = settled().ending;
+        return all.empty() ? std::nullopt : std::optional{*all.begin()};
     }
     template <class Visit>
     void visit_from(std::uint32_t hash, Visit&& visit) const {
-        map_.visit_from(hash, visit);
+        settled().map.visit_from(hash, visit);
     }
-    value_map freeze() const { return map_; }
+    value_map freeze() const { return settled().map; }
 
 private:
     static constexpr std::size_t freed_at_once = 1024;
+    /// A larger value is not deferred, or it would take memory beside the value that it replaces.
+    static constexpr std::size_t deferred_bytes_max = 4096;
 
-    void move_deadline(std::string_view key, std::int64_t from, std::int64_t to) {
-        if (from != 0) ending_.erase({from, std::string{key}});
-        if (to != 0) ending_.insert({to, std::string{key}});
+    struct state {
+        value_map map;
+        std::set<ending_key> ending;  // the keys that have a deadline
+
+        void move_deadline(std::string_view key, std::int64_t from, std::int64_t to) {
+            if (from == to) return;
+            if (from != 0) ending.erase({from, std::string{key}});
+            if (to != 0) ending.insert({to, std::string{key}});
+        }
+    };
+
+    /// The state with all that was put.
+    state& settled() const {
+        if (!deferred_.empty()) settle();
+        return state_;
+    }
+    void settle() const {
+        state_.map.prefetch(deferred_hashes_);
+        for (std::size_t i = 0; i != deferred_.size(); ++i) {
+            auto const key = deferred_[i].value.key();
+            auto& place = state_.map[{key, deferred_hashes_[i]}];
+            state_.move_deadline(key, place.deadline, deferred_[i].deadline);
+            place = std::move(deferred_[i]);
+        }
+        deferred_.clear();
+        deferred_hashes_.clear();
     }
 
-    value_map map_;
-    std::set<ending_key> ending_;  // those that have a deadline
-    std::vector<std::pair<value_map, std::set<ending_key>>> cleared_;
+    mutable state state_;
+    mutable std::vector<record> deferred_;  // in the order in which they were put
+    mutable std::vector<std::uint32_t> deferred_hashes_;
+    std::vector<state> cleared_;
 };
 
 }  // namespace kv

@@ -4,19 +4,23 @@
 #define QUORATE_EXAMPLE_KV_PIPELINE_HPP
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <iterator>
 #include <optional>
+#include <span>
 #include <utility>
 #include <variant>
 #include <vector>
 #include "commands.hpp"
+#include "hashed_key.hpp"
 #include "key_view.hpp"
 #include "operations.hpp"
 #include "reply_text.hpp"
+#include "value_map.hpp"
 
 /// The requests of one connection that wait, and their replies, which leave in the order of the
 /// requests, however the operations end. operation_order.hpp says which of them may run.
@@ -107,6 +111,7 @@ struct read_batch {
         replies.reserve(reads.size());
         for (auto& read : reads) {
             if (bytes >= bytes_max || steps > key_view::steps_max / 2) break;
+            if (replies.size() % value_map::prefetched_max == 0) prefetch_next(keys);
             key_view view{keys, read.now, shift};
             read.handler()(view, read.words, read.slot.version, replies.emplace_back());
             if (view.came_too_early()) {
@@ -119,6 +124,16 @@ struct read_batch {
             reply_bytes += replies.back().memory();
             steps += key_view::steps_max - view.steps_left;
         }
+    }
+    /// Has the first key of each of the next reads loaded.
+    void prefetch_next(keyspace const& keys) const {
+        std::array<std::uint32_t, value_map::prefetched_max> hashes{};
+        std::size_t count = 0;
+        auto const end = std::min(reads.size(), replies.size() + hashes.size());
+        for (auto i = replies.size(); i != end; ++i)
+            if (reads[i].what->keys != key_words::none)
+                hashes[count++] = hashed_key{reads[i].words[1]}.hash;
+        keys.prefetch(std::span{hashes}.first(count));
     }
     void drop_replies() {
         replies.clear();

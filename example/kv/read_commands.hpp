@@ -35,7 +35,7 @@ inline constexpr std::size_t reply_bytes_max = 64U << 20U;
 inline std::size_t reply_bytes(key_view& keys, request const& r) {
     std::size_t bytes = 32 * r.size();
     for (std::size_t i = 1; i < r.size(); ++i)
-        if (auto const found = keys.find(r[i]); found.value) bytes += found.value->size();
+        if (auto const found = keys.find(r[i]); found.value) bytes += found.value.size();
     return bytes;
 }
 
@@ -58,7 +58,7 @@ inline void dbsize(key_view& keys, request const&, protocol, reply_text& out) {
 }
 inline void strlen(key_view& keys, request const& r, protocol, reply_text& out) {
     auto const found = keys.find(r[1]);
-    reply::integer(out.text(), found.value ? static_cast<std::int64_t>(found.value->size()) : 0);
+    reply::integer(out.text(), found.value ? static_cast<std::int64_t>(found.value.size()) : 0);
 }
 inline void type(key_view& keys, request const& r, protocol, reply_text& out) {
     reply::simple(out.text(), keys.find(r[1]).value ? "string" : "none");
@@ -70,15 +70,15 @@ inline void getrange(key_view& keys, request const& r, protocol, reply_text& out
     auto end = parse_integer(r[3]);
     if (!start || !end) return reply::error(out.text(), not_an_integer);
     auto const found = keys.find(r[1]);
-    auto const size = found.value ? static_cast<std::int64_t>(found.value->size()) : 0;
+    auto const size = found.value ? static_cast<std::int64_t>(found.value.size()) : 0;
     bool const is_empty = *start < 0 && *end < 0 && *start > *end;
     for (auto* const at : {&*start, &*end})
         if (*at < 0) *at = std::max<std::int64_t>(*at + size, 0);
     *end = std::min(*end, size - 1);
     if (is_empty || *start > *end) return reply::bulk(out.text(), "");
-    reply::bulk(out.text(),
-                std::string_view{*found.value}.substr(static_cast<std::size_t>(*start),
-                                                      static_cast<std::size_t>(*end - *start + 1)));
+    reply::bulk(out.text(), (*found.value)
+                                .substr(static_cast<std::size_t>(*start),
+                                        static_cast<std::size_t>(*end - *start + 1)));
 }
 
 /// -2 if there is no such key, -1 if it does not end.

@@ -5,13 +5,9 @@
 
 #include <cstdint>
 #include <string>
-#include "shared.hpp"
+#include "shared_value.hpp"
 
 namespace kv {
-
-/// A value of the store. Replies and frozen states share it, and may need it longer than the store
-/// does.
-using shared_value = shared<std::string>;
 
 /// What the store has of a key.
 struct record {

@@ -24,10 +24,10 @@ public:
     /// What follows is written behind it.
     std::string& text() { return text_; }
     void bulk(shared_value const& value) {
-        if (value->size() <= copied_max) return reply::bulk(text_, *value);
-        text_.append("$").append(std::to_string(value->size())).append("\r\n");
+        if (value.size() <= copied_max) return reply::bulk(text_, *value);
+        text_.append("$").append(std::to_string(value.size())).append("\r\n");
         values_.push_back({text_.size(), value});
-        value_bytes_ += value->size();
+        value_bytes_ += value.size();
         text_ += "\r\n";
     }
     void append(reply_text&& other) {
@@ -61,8 +61,8 @@ public:
     }
 
 private:
-    /// In bytes: to share a smaller value would take as much memory as a copy.
-    static constexpr std::size_t copied_max = 64;
+    /// In bytes: to share a smaller value would take longer than to copy it.
+    static constexpr std::size_t copied_max = 256;
 
     struct insertion {
         std::size_t at;  ///< its place in `text_`
@@ -71,10 +71,10 @@ private:
 
     void take_value(std::string& out, std::size_t room) {
         auto& value = values_[next_].value;
-        auto const some = std::min(room, value->size() - taken_);
+        auto const some = std::min(room, value.size() - taken_);
         out.append(*value, taken_, some);
         taken_ += some;
-        if (taken_ != value->size()) return;
+        if (taken_ != value.size()) return;
         value_bytes_ -= std::exchange(taken_, 0);
         value = {};
         ++next_;

@@ -31,10 +31,10 @@
 #include <system_error>
 #include <utility>
 #include <vector>
+#include "hashed_key.hpp"
 #include "record.hpp"
 #include "rocks_files.hpp"
 #include "rocks_tails.hpp"
-#include "value_tree.hpp"
 
 // As in rocks_tails.hpp.
 __asm__(".weak _ZTIN7rocksdb6LoggerE");
@@ -257,7 +257,7 @@ public:
         auto const old = get(key);
         facts_.size += old.value ? 0 : 1;
         bool const stays = old.value && *old.value == *r.value;
-        write(key, old.deadline, r, stays ? r.value->size() : 0);
+        write(key, old.deadline, r, stays ? r.value.size() : 0);
     }
     bool insert(std::string_view key, record const& r) {
         if (get(key).value) return false;
@@ -271,9 +271,9 @@ public:
     void append(std::string_view key, std::string const& tail, std::uint32_t revision) {
         auto r = get(key);
         last_ = {};  // a sole owner need not copy the value
-        r.value.own() += tail;
+        r.value.append(tail);
         r.revision = revision;
-        write(key, r.deadline, r, r.value->size() - tail.size());
+        write(key, r.deadline, r, r.value.size() - tail.size());
     }
     bool erase(std::string_view key) {
         auto const old = get(key);
@@ -391,13 +391,13 @@ private:
         return out.append(key);
     }
     record read_record(std::string_view at, std::string_view stored) const {
-        std::string text{stored.substr(rocks_tails::head_bytes)};
+        shared_value value{{},
+                           stored.substr(rocks_tails::head_bytes)};  // nobody asks it for its key
         if (auto const tail = tails_.find(at); !tail.empty()) {
-            text += tail.substr(rocks_tails::head_bytes);
+            value.append(tail.substr(rocks_tails::head_bytes));
             stored = tail;
         }
-        return {shared_value{std::move(text)},
-                static_cast<std::int64_t>(number_at<std::uint64_t>(stored, 0)),
+        return {std::move(value), static_cast<std::int64_t>(number_at<std::uint64_t>(stored, 0)),
                 number_at<std::uint32_t>(stored, 8)};
     }
 

@@ -7,6 +7,7 @@
 #include <cassert>
 #include <cstdint>
 #include <utility>
+#include "prefetch.hpp"
 
 namespace kv {
 
@@ -18,7 +19,7 @@ template <class T>
 class shared {
 public:
     shared() = default;  ///< null
-    explicit shared(T value) : block_{new block{std::move(value), {1}}} {}
+    explicit shared(T value) : block_{new block{{1}, std::move(value)}} {}
     shared(shared const& other) noexcept : block_{other.block_} {
         if (block_) block_->owners.fetch_add(1, std::memory_order_relaxed);
     }
@@ -35,6 +36,8 @@ public:
     // Precondition of all that follow: not null.
     T const& operator*() const { return block_->value; }
     T const* operator->() const { return &block_->value; }
+    /// Asks the processor to load all of the value, and does not wait.
+    void prefetch() const { prefetch_bytes(block_, sizeof(block)); }
     bool is_sole_owner() const { return block_->owners.load(std::memory_order_acquire) == 1; }
     /// The value, to be changed. The other owners keep theirs: if there are any, this is a copy.
     T& own() {
@@ -44,9 +47,8 @@ public:
 
 private:
     struct block {
-        // Its padding may hold the counter: a key of the store then takes 80 bytes, not 88.
-        [[no_unique_address]] T value;
         std::atomic<std::uint32_t> owners;
+        T value;
     };
     block* block_ = nullptr;
 };

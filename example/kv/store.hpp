@@ -120,8 +120,8 @@ private:
     static result integer(std::size_t n) { return integer(static_cast<std::int64_t>(n)); }
     result text_or_nil(shared_value const& v) const {
         if (!v) return nil();
-        if (v->size() > answer_max_) return error(reply_too_large);
-        return {.kind = result_kind::text, .number = 0, .text = *v};
+        if (v.size() > answer_max_) return error(reply_too_large);
+        return {.kind = result_kind::text, .number = 0, .text = std::string{*v}};
     }
     static result error(char const* t) {
         return {.kind = result_kind::error, .number = 0, .text = t};
@@ -231,19 +231,19 @@ private:
     result on(set_for&& c) { return set(std::move(c.what), c.life); }
     result set(set_value&& c, lifetime const& life) {
         if (c.when == set_if::always && !c.get && life.kind != lifetime_kind::unchanged) {
-            keys_.put(c.key, std::move(c.value), deadline_of(life, 0));
+            keys_.put(c.key, c.value, deadline_of(life, 0));
             return ok();
         }
         auto const old = keys_.find(c.key);
         bool const present = bool{old.value};
         bool const wanted = c.when == set_if::always || present == (c.when == set_if::present);
-        if (wanted) keys_.put(c.key, std::move(c.value), deadline_of(life, old.deadline));
+        if (wanted) keys_.put(c.key, c.value, deadline_of(life, old.deadline));
         return c.get ? text_or_nil(old.value) : wanted ? ok() : nil();
     }
     result on(set_many&& c) {
         auto const is_there = [this](auto const& one) { return bool{keys_.find(one.first).value}; };
         if (c.only_new && std::ranges::any_of(c.values, is_there)) return integer(std::int64_t{0});
-        for (auto& [key, value] : c.values) keys_.put(key, std::move(value));
+        for (auto const& [key, value] : c.values) keys_.put(key, value);
         return c.only_new ? integer(std::int64_t{1}) : ok();
     }
     result on(take_value&& c) {
@@ -282,7 +282,7 @@ private:
     result on(append_text&& c) {
         auto const size = keys_.size_of(c.key) + c.tail.size();
         if (size > value_bytes_max) return error("ERR string exceeds maximum allowed size (8 MiB)");
-        keys_.append(c.key, std::move(c.tail));
+        keys_.append(c.key, c.tail);
         return integer(size);
     }
 

@@ -54,7 +54,7 @@ struct kv_workload {
     }
     static std::optional<std::string> answer(kv::store const& s, question const& key) {
         auto const value = s.find(key);
-        return value ? std::optional{*value} : std::nullopt;
+        return value ? std::optional{std::string{*value}} : std::nullopt;
     }
 
     /// What the operations do to one key, for the search that judges the history.

@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(old_states_take_no_space) {
     auto const live = std::filesystem::directory_iterator{p.root.path() + "/live"};
     // The lock, the file that names the state, and the state.
     BOOST_TEST(std::distance(begin(live), end(live)) == 3);
-    BOOST_TEST(m.find("k")->size() == 1000U);
+    BOOST_TEST(m.find("k").size() == 1000U);
 }
 
 BOOST_AUTO_TEST_CASE(a_state_stays_if_the_file_that_names_it_cannot_be_read) {
@@ -132,7 +132,7 @@ BOOST_AUTO_TEST_CASE(a_full_disk_is_an_error_and_no_end_of_the_process) {
     bool is_refused = false;
     try {
         for (std::uint32_t i = 0; i < 100; ++i) {
-            values.put(std::to_string(i), {kv::shared_value{std::string(1000, 'x')}, 0, 1});
+            values.put(std::to_string(i), {{{}, std::string(1000, 'x')}, 0, 1});
             values.commit({}, {}, {});
         }
     } catch (std::runtime_error const&) {
@@ -176,11 +176,11 @@ BOOST_AUTO_TEST_CASE(small_changes_of_a_large_value_do_not_repeat_it) {
 
     auto const again = p.image();
     auto const found = again.keys().find("k");
-    BOOST_TEST(found.value->size() == (1U << 20U) + 50);
-    BOOST_TEST(found.value->ends_with("x12345678901234567890123456789012345678901234567890"));
+    BOOST_TEST(found.value.size() == (1U << 20U) + 50);
+    BOOST_TEST((*found.value).ends_with("x12345678901234567890123456789012345678901234567890"));
     BOOST_TEST(found.deadline == 5050);
     BOOST_TEST(found.revision == 2U);
-    BOOST_TEST(again.find("other")->size() == (1U << 20U) + 50);
+    BOOST_TEST(again.find("other").size() == (1U << 20U) + 50);
     BOOST_TEST((saved(again) == uncommitted));
 
     std::uintmax_t written = 0;

@@ -35,11 +35,11 @@ BOOST_AUTO_TEST_CASE(a_reply_copies_no_large_value_before_it_leaves_and_then_a_p
 
 BOOST_AUTO_TEST_CASE(a_reply_is_the_same_however_it_is_cut) {
     kv::store store;
-    std::string const long_value(100, 'l');
+    std::string const long_value(300, 'l');
     store.apply(kv::set_value{"long", long_value});
     store.apply(kv::set_value{"short", "s"});
-    auto const expected = "*4\r\n$100\r\n" + long_value + "\r\n$1\r\ns\r\n$-1\r\n$100\r\n" +
-                          long_value + "\r\n:1\r\n$100\r\n" + long_value + "\r\n";
+    auto const expected = "*4\r\n$300\r\n" + long_value + "\r\n$1\r\ns\r\n$-1\r\n$300\r\n" +
+                          long_value + "\r\n:1\r\n$300\r\n" + long_value + "\r\n";
     for (std::size_t size = 1; size <= expected.size(); ++size) {
         auto reply = ask(store, {"MGET", "long", "short", "none", "long"});
         reply.append({":1\r\n"});
@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(a_reply_is_the_same_however_it_is_cut) {
 
 BOOST_AUTO_TEST_CASE(a_reply_keeps_the_values_that_it_was_made_of) {
     kv::store store;
-    std::string const old(100, 'o');
+    std::string const old(300, 'o');
     for (auto const* key : {"a", "b", "c"}) store.apply(kv::set_value{key, old});
     auto reply = ask(store, {"MGET", "a", "b", "c"});
     store.apply(kv::append_text{"a", "more"});
@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(a_reply_keeps_the_values_that_it_was_made_of) {
     store.apply(kv::delete_keys{{"c"}});
     std::string out;
     reply.take(out, reply.size());
-    auto const part = "$100\r\n" + old + "\r\n";
+    auto const part = "$300\r\n" + old + "\r\n";
     BOOST_TEST(out == "*3\r\n" + part + part + part);
     BOOST_TEST(*store.find("a") == old + "more");
 }
