@@ -17,6 +17,7 @@
 #include "clock_keeper.hpp"
 #include "login_queue.hpp"
 #include "quorum.hpp"
+#include "read_gate.hpp"
 #include "store.hpp"
 #include "turns.hpp"
 
@@ -43,6 +44,7 @@ struct backend {
     quorate::observers::metrics::numbers const& node_numbers;
     turns strangers;     ///< those who have not logged in, or have not ended the TLS handshake
     clock_keeper clock;  ///< the time by which keys end
+    read_gate reads;
     client_numbers numbers{};
     std::function<void()> shut_down{};  ///< ends the server, as a signal does
     login_queue* logins = nullptr;      ///< null: everybody may do everything

@@ -4,6 +4,8 @@
 #define QUORATE_EXAMPLE_KV_OPERATION_ORDER_HPP
 
 #include <algorithm>
+#include <boost/container/small_vector.hpp>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -12,7 +14,6 @@
 #include <limits>
 #include <span>
 #include <string>
-#include <unordered_map>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -24,7 +25,7 @@ namespace kv {
 
 /// The keys that an operation touches, as hashes. Keys with the same hash wait for each other
 /// without need, and nothing worse happens. An empty list stands for all keys.
-using key_hashes = std::vector<std::size_t>;
+using key_hashes = boost::container::small_vector<std::size_t, 2>;
 
 inline key_hashes keys_of(operation const& o) {
     std::hash<std::string> const hash;
@@ -33,13 +34,14 @@ inline key_hashes keys_of(operation const& o) {
         std::ranges::transform(removal->keys, std::back_inserter(keys), hash);
     else if (auto const* const many = std::get_if<set_many>(&o))
         for (auto const& one : many->values) keys.push_back(hash(one.first));
-    else if (auto const* const set = std::get_if<set_value>(&o)) keys = {hash(set->key)};
+    else if (auto const* const set = std::get_if<set_value>(&o)) keys.push_back(hash(set->key));
     else if (auto const* const expiring = std::get_if<set_for>(&o))
-        keys = {hash(expiring->what.key)};
-    else if (auto const* const add = std::get_if<add_number>(&o)) keys = {hash(add->key)};
-    else if (auto const* const text = std::get_if<append_text>(&o)) keys = {hash(text->key)};
-    else if (auto const* const limit = std::get_if<limit_life>(&o)) keys = {hash(limit->key)};
-    else if (auto const* const take = std::get_if<take_value>(&o)) keys = {hash(take->key)};
+        keys.push_back(hash(expiring->what.key));
+    else if (auto const* const add = std::get_if<add_number>(&o)) keys.push_back(hash(add->key));
+    else if (auto const* const text = std::get_if<append_text>(&o)) keys.push_back(hash(text->key));
+    else if (auto const* const limit = std::get_if<limit_life>(&o))
+        keys.push_back(hash(limit->key));
+    else if (auto const* const take = std::get_if<take_value>(&o)) keys.push_back(hash(take->key));
     return keys;
 }
 /// A transaction counts as one of all keys. So it waits for all that its client has watched.
@@ -77,7 +79,7 @@ public:
         if (keys.empty()) newest_of_all_keys_ = newest_;
         for (auto const key : keys) of_key_[key] = newest_;
         if (of_key_.size() < tidy_at_) return;
-        std::erase_if(of_key_, [&](auto const& one) { return one.second <= oldest; });
+        boost::unordered::erase_if(of_key_, [&](auto const& one) { return one.second <= oldest; });
         tidy_at_ = std::max(tidy_size_min, 2 * of_key_.size());
     }
     /// No operation of this kind waits or runs, so nothing need be remembered.
@@ -93,7 +95,7 @@ private:
     static constexpr std::size_t entry_bytes = 48;
     static constexpr std::size_t tidy_size_min = 1024;
 
-    std::unordered_map<std::size_t, ticket> of_key_;
+    boost::unordered_flat_map<std::size_t, ticket> of_key_;
     ticket newest_ = 0;
     ticket newest_of_all_keys_ = 0;
     std::size_t tidy_at_ = tidy_size_min;
@@ -159,6 +161,8 @@ public:
         return overtaken;
     }
 
+    /// Whether there are reads that do not run yet.
+    bool has_waiting_reads() const { return !reads_.empty(); }
     /// Moves the next reads that may run to `batch`, unless others still run. False if there are
     /// none.
     bool start_reads(std::vector<waiting_read>& batch) {

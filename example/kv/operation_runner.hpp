@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <span>
 #include <utility>
 #include <variant>
@@ -38,23 +39,25 @@ public:
           timer_{b.node.get_executor()} {}
 
     void push(reply_slot slot, key_read&& r) {
-        slot.patience_ends = steady::now() + backend_.election_wait;
-        auto const now = backend_.clock.is_known() ? backend_.clock.now() : 0;
+        slot.patience_ends = arrival().at + backend_.election_wait;
+        auto const now = arrival().time_of_keys;
         order_.push(waiting_read{slot, r.what, std::move(r.words), now, std::move(r.watched)});
     }
     void push(reply_slot slot, key_write&& w) {
-        slot.patience_ends = steady::now() + backend_.election_wait;
+        slot.patience_ends = arrival().at + backend_.election_wait;
         order_.push(waiting_write{slot, std::move(w.command), std::move(w.watched)});
     }
 
     /// Begins what may run now.
     void start() {
+        arrival_.reset();
         if (is_pausing_ || !client_.make_room(0)) return;
         for (auto const& slot : order_.take_back_refused())
             end(backend_.numbers.writes, slot, quorate::errc::no_leader, steady::now(),
                 error_reply(backend_.rejected(quorate::errc::no_leader)));
         while (auto* const w = order_.start_write()) propose(*w);
-        if (is_early_ || !client_.may_read()) return;
+        if (is_early_ || !client_.may_read() || !order_.has_waiting_reads()) return;
+        if (!backend_.reads.is_open()) return wait_at_gate();
         if (order_.start_reads(running_.reads)) query();
     }
 
@@ -62,6 +65,18 @@ public:
     std::size_t bytes() const { return order_.bytes() + running_.reply_bytes; }
 
 private:
+    struct clock_readings {
+        steady::time_point at;
+        std::int64_t time_of_keys;  ///< 0: it is not known yet
+    };
+    /// When the requests came that are pushed before the next `start`. They had all come before the
+    /// first of them was pushed, so the clocks are read once for a pipeline.
+    clock_readings const& arrival() {
+        auto const& clock = backend_.clock;
+        if (!arrival_) arrival_ = {steady::now(), clock.is_known() ? clock.now() : 0};
+        return *arrival_;
+    }
+
     void propose(waiting_write& w) {
         // All reads before a transaction have ended, so the list is whole.
         if (auto const list = std::exchange(w.watched, {}))
@@ -97,6 +112,13 @@ private:
             ec ? error_reply(backend_.write_error(ec)) : to_reply(std::move(r), slot.version));
     }
 
+    void wait_at_gate() {
+        if (std::exchange(is_at_gate_, true)) return;
+        backend_.reads.wait([this, self = client_.shared_from_this()] {
+            is_at_gate_ = false;
+            client_.advance();
+        });
+    }
     void query() {
         if (!backend_.clock.is_known())
             return wait_for_time([this, self = client_.shared_from_this()](error_code ec) {
@@ -110,11 +132,13 @@ private:
             compute(s);
             return true;
         };
-        backend_.node.async_read(std::move(run),
-                                 [this, self = client_.shared_from_this()](error_code ec, bool) {
-                                     end_query(ec);
-                                     client_.advance();
-                                 });
+        auto done = [this, self = client_.shared_from_this()](error_code ec, bool) {
+            backend_.reads.end_query();
+            end_query(ec);
+            client_.advance_later();  // so the next round may leave before the replies do
+        };
+        backend_.reads.begin_query();
+        backend_.node.async_read(std::move(run), std::move(done));
     }
     /// No reply is kept for a client that has left, or for which there is no memory now.
     void compute(store const& s) {
@@ -183,6 +207,8 @@ private:
     boost::asio::steady_timer timer_;  // of a pause
     operation_order order_;
     read_batch running_;
+    std::optional<clock_readings> arrival_;
+    bool is_at_gate_ = false;  // its reads wait for those of other clients
     bool is_early_ = false;    // a read waits for a time that is being brought to the state
     bool is_pausing_ = false;  // start no operation until the timer ends
 };

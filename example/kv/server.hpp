@@ -58,7 +58,8 @@ public:
                    saved_at_,
                    numbers_,
                    turns{network},
-                   clock_keeper{node_, clock_}},
+                   clock_keeper{node_, clock_},
+                   read_gate{network}},
           monitors_{
               network,
               {[this] { return backend_.metrics(); }, [this] { return backend_.why_unfit(); }}} {
