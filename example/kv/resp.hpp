@@ -49,12 +49,7 @@ public:
     explicit resp_parser(resp_limits limits = {}) : limits_{limits} {}
 
     void feed(std::string_view bytes) {
-        // A large value was read, which is rare: its memory is freed.
-        if (at_ == buffer_.size() && buffer_.capacity() > limits_.line_bytes_max)
-            std::string{}.swap(buffer_);
-        else if (at_ >= buffer_.size() / 2) buffer_.erase(0, at_);
-        else return static_cast<void>(buffer_.append(bytes));
-        at_ = 0;
+        if (at_ >= buffer_.size() / 2) buffer_.erase(0, std::exchange(at_, 0));
         buffer_.append(bytes);
     }
 
@@ -63,6 +58,7 @@ public:
     parse_status next(request& out) {
         while (error_.empty()) {
             auto const status = missing_ == 0 ? begin_request() : take_argument();
+            free_large_buffer();
             if (status == parse_status::incomplete) return status;
             if (status == parse_status::complete && missing_ == 0 && !arguments_.empty()) {
                 out = std::exchange(arguments_, {});
@@ -83,6 +79,14 @@ public:
     }
 
 private:
+    /// As soon as all of it is parsed. Otherwise a client that has sent a large value and is idle
+    /// would hold memory that other clients wait for.
+    void free_large_buffer() {
+        if (at_ != buffer_.size() || buffer_.capacity() <= limits_.line_bytes_max) return;
+        std::string{}.swap(buffer_);
+        at_ = 0;
+    }
+
     parse_status begin_request() {
         if (at_ == buffer_.size()) return parse_status::incomplete;
         bool const is_array = buffer_[at_] == '*';

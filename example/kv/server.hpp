@@ -118,6 +118,9 @@ private:
         // A command is a request in another encoding. What the parser lets in must fit into an
         // entry.
         n.entry_bytes_max = resp_limits{}.request_bytes_max + (1U << 20U);
+        // The node takes all that the clients may hold together, and what one of them holds beyond
+        // that. So clients with large values are slowed down by TCP, and get no TRYAGAIN.
+        n.proposal_bytes_max = client_bytes_max + 2 * n.entry_bytes_max;
         return n;
     }
 

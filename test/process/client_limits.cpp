@@ -170,6 +170,26 @@ BOOST_AUTO_TEST_CASE(requests_that_are_half_sent_share_one_budget) {
     BOOST_TEST(other.call({"SET", "k", std::string(8'000'000, 'z')})->text == "OK");
 }
 
+// Together they send more than the budget, and stay connected afterwards. Neither a request that
+// waits for the node nor the memory of one that is done may cost another client its turn.
+BOOST_AUTO_TEST_CASE(many_clients_with_large_values_are_slowed_down_and_all_served) {
+    server_with server{{}};
+    server.wait_for_leader();
+    auto const request = redis_connection::encode({"SET", "k", std::string(1U << 20U, 'x')});
+    std::vector<redis_connection> clients(160);
+    for (auto& c : clients) c = server.admitted();
+    std::atomic<std::size_t> written{0};
+    std::vector<std::thread> senders;
+    for (auto& c : clients)
+        senders.emplace_back([&] {
+            auto const r = c.send_raw(request) ? c.receive() : std::nullopt;
+            if (r && r->text == "OK") ++written;
+        });
+    for (auto& s : senders) s.join();
+    BOOST_TEST(written == clients.size());
+    BOOST_TEST(std::ranges::all_of(clients, [](auto& c) { return c.call({"PING"}).has_value(); }));
+}
+
 // Z82. Forty clients send 17 KB each, which ask for 740 MB together, and read nothing.
 BOOST_AUTO_TEST_CASE(short_requests_for_long_answers_share_the_budget) {
     server_with server{{}};

@@ -115,4 +115,14 @@ BOOST_AUTO_TEST_CASE(an_error_reply_stays_on_one_line) {
     BOOST_TEST(out == "-ERR unknown command 'a  +OK  '\r\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_large_request_leaves_no_memory_behind_once_it_is_taken) {
+    std::string const value(1U << 20U, 'v');
+    kv::resp_parser parser;
+    parser.feed("*2\r\n$4\r\nECHO\r\n$1048576\r\n" + value + "\r\n");
+    kv::request r;
+    BOOST_REQUIRE(parser.next(r) == kv::parse_status::complete);
+    BOOST_TEST((r == kv::request{"ECHO", value}));
+    BOOST_TEST(parser.bytes() < 100U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
