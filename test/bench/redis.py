@@ -3,30 +3,24 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Three servers of kv beside one Redis that replicates nothing and syncs each write.
 
-  test/bench/redis.py BIN [--rounds N]   BIN has kv and kv_client of a release build
+  test/bench/redis.py BIN [--before BIN]   BIN has kv and kv_client of a release build
 
-Needs Debian's redis-server and redis-tools. 64 clients write and read 100 bytes, with 1 and with 16
-requests under way each. Both are measured in turn, and the medians are printed."""
+Needs Debian's redis-tools. 64 clients write and read 100 bytes, with 1 and with 16 requests under
+way each. The servers are measured in turn, several times over; the table has the medians, and what
+falls short of its target is listed with the ratio."""
 import argparse
-import csv
+import contextlib
 import pathlib
 import shutil
-import statistics
 import subprocess
 import sys
 import tempfile
-import time
 
+from kv_load import Load, medians
 from snapshots import Client, leader_of, start_three, until
 
-POINTS = [(test, pipeline) for test in ("set", "get") for pipeline in (1, 16)]
-
-
-def start_redis(data, port):
-    log = open(data / "redis.log", "wb")
-    return subprocess.Popen(["redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", data,
-                             "--appendonly", "yes", "--appendfsync", "always", "--save", ""],
-                            stdout=log, stderr=log)
+LOADS = [Load(command, at_once) for command in ("set", "get") for at_once in (1, 16)]
+TARGETS = {"set": 0.75, "get": 0.9}  # the least rate of kv, as a share of that of Redis
 
 
 def answers(port):
@@ -36,52 +30,85 @@ def answers(port):
         return False
 
 
-def measure(port, test, pipeline, seconds):
-    """Requests per second, and the p99 in milliseconds."""
-    def run(count):
-        out = subprocess.run(["redis-benchmark", "-p", str(port), "-c", "64", "-P", str(pipeline),
-                              "-d", "100", "-r", "100000", "-n", str(count), "-t", test, "--csv"],
-                             capture_output=True, text=True, check=True).stdout
-        row = next(csv.DictReader(out.splitlines()))
-        return float(row["rps"]), float(row["p99_latency_ms"])
-    rate, _ = run(20000)
-    return run(int(rate * seconds))
+def start_redis(binary, data, at_end):
+    """Gives a function that tells the port.
+
+    Debian's package redis-server would start a service. It has only a link to this program of
+    redis-tools, which is the server if it is called by that name."""
+    program = shutil.which("redis-server") or shutil.which("redis-check-rdb")
+    if not program or not shutil.which("redis-benchmark"):
+        sys.exit("Redis is missing: install Debian's package redis-tools")
+    port = subprocess.run([binary / "kv_client", "ports", "1"], capture_output=True, text=True,
+                          check=True).stdout.strip()
+    redis = subprocess.Popen(["redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", data,
+                              "--appendonly", "yes", "--appendfsync", "always", "--save", ""],
+                             executable=program, stdout=subprocess.DEVNULL)
+    at_end.callback(redis.wait, 30)
+    at_end.callback(redis.terminate)
+    until(lambda: answers(port), 30, "Redis starts")
+    return lambda: port
+
+
+def start_kv(binary, data, at_end):
+    """Gives a function that tells the port of the leader."""
+    nodes = start_three(binary, data)
+    for node in nodes:
+        at_end.callback(node.stop)
+    return lambda: leader_of(nodes).client
+
+
+def measure(ports, rounds, seconds):
+    """The medians, by load and then by server."""
+    found = {load: {name: [] for name in ports} for load in LOADS}
+    for _ in range(rounds):
+        for load in LOADS:
+            for name, port in ports.items():
+                found[load][name].append(load.measure(port(), seconds))
+    return {load: {name: medians(each) for name, each in of_load.items()}
+            for load, of_load in found.items()}
+
+
+def share_of_redis(by_server, name):
+    return by_server[name].per_second / by_server["Redis"].per_second
+
+
+def print_table(results):
+    print(f"{'':24} per second    p50 ms    p99 ms  of Redis")
+    for load, by_server in results.items():
+        for name, f in by_server.items():
+            print(f"{load.name()}  {name:7} {f.per_second:10,.0f} {f.p50_ms:9.2f} {f.p99_ms:9.2f} "
+                  f"{share_of_redis(by_server, name):9.2f}")
+
+
+def print_shortfalls(results):
+    lines = [f"  kv, {load.name()}: the rate is {share:.2f} times that of Redis; "
+             f"the target is at least {TARGETS[load.command]:.2f}"
+             for load, by_server in results.items()
+             if (share := share_of_redis(by_server, "kv")) < TARGETS[load.command]]
+    print("\nShort of its target:", *lines or ["  nothing"], sep="\n")
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
+    parser.add_argument("--before", type=pathlib.Path, help="another build, measured beside it")
+    parser.add_argument("--dir", help="for the data; default: that of temporary files")
     parser.add_argument("--rounds", type=int, default=5)
     parser.add_argument("--seconds", type=float, default=2, help="of each measurement")
     options = parser.parse_args()
-    if not shutil.which("redis-server"):
-        sys.exit("redis-server is missing: install Debian's package of that name")
-    binary, data = options.bin.resolve(), pathlib.Path(tempfile.mkdtemp(prefix="quorate-redis."))
-    port = subprocess.run([binary / "kv_client", "ports", "1"], capture_output=True, text=True,
-                          check=True).stdout.strip()
-    nodes, redis = [], start_redis(data, port)
-    try:
-        nodes = start_three(binary, data)
-        until(lambda: answers(port), 30, "Redis starts")
-        found = {}
-        for _ in range(options.rounds):
-            for point in POINTS:
-                for name, at in (("redis", port), ("kv", leader_of(nodes).client)):
-                    found.setdefault((point, name), []).append(
-                        measure(at, *point, options.seconds))
-        print("                    kv    p99 ms     Redis    p99 ms   ratio")
-        for test, pipeline in POINTS:
-            kv, other = ([statistics.median(x) for x in zip(*found[(test, pipeline), name])]
-                         for name in ("kv", "redis"))
-            print(f"{test.upper()}, {pipeline:2} at once {kv[0]:9,.0f} {kv[1]:9.2f} "
-                  f"{other[0]:9,.0f} {other[1]:9.2f} {kv[0] / other[0]:7.2f}", flush=True)
-    finally:
-        for node in nodes:
-            node.stop()
-        redis.terminate()
-        redis.wait(30)
-        shutil.rmtree(data)
+    servers = {"Redis": (start_redis, options.bin), "before": (start_kv, options.before),
+               "kv": (start_kv, options.bin)}
+    with contextlib.ExitStack() as at_end:
+        ports = {}
+        for name, (start, binary) in servers.items():
+            if binary:
+                data = at_end.enter_context(
+                    tempfile.TemporaryDirectory(prefix="quorate-redis.", dir=options.dir))
+                ports[name] = start(binary.resolve(), pathlib.Path(data), at_end)
+        results = measure(ports, options.rounds, options.seconds)
+    print_table(results)
+    print_shortfalls(results)
 
 
 if __name__ == "__main__":
