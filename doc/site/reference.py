@@ -20,6 +20,7 @@ from names import head_of, name_of, tokens_of  # noqa: E402
 MODELS = re.compile(r"(backups|clocks)/\w+|observers/(both|metrics|none|trace)"
                     r"|log_stores/(memory|wal|rocksdb)|snapshot_stores/(memory|files)"
                     r"|transports/((in_process|tcp|tls)(_options)?|in_process_hub)"
+                    r"|analysis/(advice|deployment|leaders|search|strategy)"
                     r"|membership/(plan|survival)|sim/(campaign|cluster|subject)|testing/\w+_suite")
 # Of these namespaces users need only so much.
 NEEDED = {"quorate::testing": r"\w+_suite\(|struct crash_(counts|scope)",

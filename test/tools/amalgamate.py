@@ -41,7 +41,7 @@ LINE = re.compile(r"^#include <([^>]+)>\n", re.M)
 ELSEWHERE = re.compile(r"^#ifndef QUORATE_SEPARATE_COMPILATION\n(?s:.*?)^#endif\n", re.M)
 ENGINE = "quorate/src.hpp"
 # Users name these; they need no engine.
-NAMED = re.compile(r"quorate/(quorums|observers)/")
+NAMED = re.compile(r"quorate/(quorums|analysis|observers)/")
 EMPTY = re.compile(r"^#if.*\n(#else\n)?#endif\n", re.M)
 
 

@@ -36,6 +36,10 @@ BITS = {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64"}
 
 # Where released programs find what has another name or place now. They lead there, wherever it is.
 FORMER = {"crc32c", "effects", "former_names", "node/node", "splitmix64", "uuid_text"}
+# The same for analysis/, which a node must not reach through them.
+TO_ANALYSIS = {"quorums/analysis", "quorums/availability", "quorums/load",
+               "quorums/minimal_quorums", "quorums/search", "quorums/strategy"}
+FORMER |= TO_ANALYSIS
 
 # layer -> the layers it may include
 WORDS = {"bits", "vocabulary", "codecs"}
@@ -49,6 +53,8 @@ ALLOWED = {
     "decisions": WORDS | {"decisions"},
     "quorums": WORDS | {"decisions", "quorums"},
     "membership": WORDS | {"decisions", "quorums", "membership"},
+    # What people compute about a cluster. No other layer includes it.
+    "analysis": WORDS | {"decisions", "quorums", "membership", "analysis"},
     "core": WORDS | {"decisions", "quorums", "membership", "core"},
     "log_stores": BASE | {"log_stores"},
     "snapshot_stores": BASE | {"log_stores", "snapshot_stores"},
@@ -76,7 +82,8 @@ ALLOWED = {
 
 # The protocol and the quorum systems know no I/O and no Boost.System.
 # Quorum systems can be used on their own, with the standard library alone.
-FORBIDDEN_IN_PURE = {"core": ("boost/asio", "boost/system/error_code.hpp"), "quorums": ("boost/",)}
+FORBIDDEN_IN_PURE = {"core": ("boost/asio", "boost/system/error_code.hpp"), "quorums": ("boost/",),
+                     "analysis": ("boost/asio", "boost/system/error_code.hpp")}
 # Libraries that are neither, and how the names of the headers begin that are there for their users.
 OTHERS = {"log_stores/rocksdb": "rocksdb/", "transports/tls": "openssl/"}
 # System headers that do I/O, and the layers that may use them. sys/auxv.h only tells what the
@@ -98,6 +105,8 @@ def layer_of(name):
         return "calls"
     if name.removesuffix(".hpp") in BITS:
         return "bits"
+    if name.removesuffix(".hpp") in TO_ANALYSIS | {"membership/survival"}:
+        return "analysis"
     if name.removesuffix(".hpp") in FORMER:
         return "former"
     if len(parts) > 1 and name.removesuffix(".hpp") not in CONTRACTS:

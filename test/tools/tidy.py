@@ -44,7 +44,8 @@ BANNED = {
 }
 
 # Time, threads and chance come from policies. These would escape the simulator.
-SIMULATED_FOLDERS = ("", "node", "driver", "log_stores", "core", "sim", "membership", "quorums")
+SIMULATED_FOLDERS = ("", "node", "driver", "log_stores", "core", "sim", "membership", "quorums",
+                     "analysis")
 SIMULATED_BANNED = {
     r"\bsteady_timer\b": ("timers come from the clock policy", set()),
     r"\bthread_pool\b(?!::executor_type|.hpp|`)": ("the library owns no thread", set()),

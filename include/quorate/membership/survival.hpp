@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <quorate/analysis/analyze.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/laws.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/analysis.hpp>
 #include <quorate/quorums/finding.hpp>
 #include <quorate/quorums/ground.hpp>
 #include <quorate/types.hpp>

@@ -7,19 +7,19 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <quorate/quorums/analysis.hpp>
+#include <quorate/analysis/analyze.hpp>
+#include <quorate/analysis/minimal_quorums.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/hierarchical.hpp>
 #include <quorate/quorums/joint.hpp>
 #include <quorate/quorums/majority.hpp>
-#include <quorate/quorums/minimal_quorums.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/quorums/tie_break.hpp>
 #include <quorate/quorums/weighted.hpp>
 #include <vector>
 
-BOOST_AUTO_TEST_SUITE(quorums_analysis)
+BOOST_AUTO_TEST_SUITE(analysis_analyze)
 
 using namespace quorate;
 
@@ -73,7 +73,7 @@ void check_by_hand(rule_analysis const& a, std::size_t n,
 // By recursion over the gates it is the same. `available`: with the nodes down so often.
 void check_by_gates(gate_tree const& tree, rule_analysis const& by_sets, std::size_t n,
                     std::vector<double> const& down, double available) {
-    auto const by_tree = quorums::analyze_tree(tree, n);
+    auto const by_tree = analysis::analyze_tree(tree, n);
     BOOST_TEST(by_tree.smallest_quorum == by_sets.smallest_quorum);
     if (by_tree.largest_minimal_quorum)
         BOOST_TEST(*by_tree.largest_minimal_quorum == *by_sets.largest_minimal_quorum);
@@ -81,7 +81,7 @@ void check_by_gates(gate_tree const& tree, rule_analysis const& by_sets, std::si
     BOOST_TEST(by_tree.failures_survived == by_sets.failures_survived);
     BOOST_TEST((by_tree.indispensable == by_sets.indispensable));
     if (by_tree.load) BOOST_TEST(is_near(*by_tree.load, *by_sets.load));
-    BOOST_TEST(is_near(quorums::availability(tree, down), available));
+    BOOST_TEST(is_near(analysis::availability(tree, down), available));
 }
 
 template <class Q>

@@ -1,0 +1,116 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_ANALYSIS_ADVICE_HPP
+#define QUORATE_ANALYSIS_ADVICE_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <quorate/analysis/deployment.hpp>
+#include <quorate/analysis/judge.hpp>
+#include <quorate/analysis/leaders.hpp>
+#include <quorate/analysis/search.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/membership/configuration.hpp>
+#include <quorate/membership/plan.hpp>
+#include <quorate/membership/survival.hpp>
+#include <quorate/quorums/obligations.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/term_policy.hpp>
+#include <utility>
+#include <variant>
+#include <vector>
+
+/// From the system that a cluster runs to a better one, by the steps that its leader would take.
+namespace quorate::inline v1::analysis {
+
+/// One configuration on the way.
+struct advice_step {
+    threshold_tree decides;
+    /// In a joint configuration a set must decide in this system, too.
+    std::optional<threshold_tree> jointly;
+    bool catches_up = false;  ///< new voters get the log meanwhile, and have no vote yet
+    tolerance survives;
+    std::size_t copies = 0;  ///< a committed entry is on at least so many nodes
+};
+
+struct advice {
+    /// The system to run. It is the present one, unless that one misses the demands, leaves out a
+    /// node, or is clearly worse: by a twentieth, and under Raft by half a millisecond as well.
+    threshold_tree system;
+    double value = 0;                 ///< of what was minimized
+    std::optional<double> value_now;  ///< none if the present system misses the demands
+    /// The present system first and `system` last. There is one step if nothing is to be changed.
+    std::vector<advice_step> steps;
+    /// With `system`, the best leader first; they have the priorities.
+    std::vector<leader_figures> leaders;
+};
+
+/// The members of a system as an electorate. A plan needs stores and addresses, but does not depend
+/// on them, so they are made up.
+inline membership::electorate<threshold_tree> electorate_of(threshold_tree const& system) {
+    membership::electorate<threshold_tree> e{system, {}};
+    for (auto const id : system.members())
+        e.members.push_back({{id, incarnation{1, id.value}}, "unknown", {}, 0});
+    return e;
+}
+
+/// `from`, and each configuration that a change to `to` appends. Errors: those of `place`;
+/// `bad_input` if `to` is not lawful with `Terms`.
+template <term_policy Terms = sequential_terms>
+result<std::vector<advice_step>> steps_between(threshold_tree const& from, threshold_tree const& to,
+                                               deployment const& d) {
+    membership::configuration<threshold_tree> now{electorate_of(from), std::nullopt};
+    membership::number_members(now);
+    auto planned = membership::make_plan<Terms>(now, electorate_of(to));
+    if (auto const* refused = std::get_if<failure>(&planned)) return bad_input(refused->text);
+    auto& configurations = std::get<0>(planned).steps;
+    configurations.insert(configurations.begin(), std::move(now));
+    std::vector<advice_step> steps;
+    for (auto const& c : configurations) {
+        auto const placed = place(membership::deciders{c}, d);
+        if (auto const* bad = std::get_if<error>(&placed)) return *bad;
+        auto const& p = std::get<placement>(placed);
+        steps.push_back({c.current.quorum, c.joint ? std::optional{c.target->quorum} : std::nullopt,
+                         c.target && !c.joint, tolerance_of(p), smallest_quorum(p.commits)});
+    }
+    return steps;
+}
+
+/// Searches as `best_system` does, and compares with the system that runs `now`. Every node of the
+/// deployment gets a vote. Errors: those of `place` and of `best_system`; `bad_input` if `now` is
+/// not lawful with `Terms`.
+template <term_policy Terms = sequential_terms, class Watcher = unwatched>
+result<advice> advise(threshold_tree const& now, deployment const& d, demands const& asked,
+                      search_options const& options = {}, Watcher watcher = {}) {
+    auto const placed = place(now, d);
+    if (auto const* bad = std::get_if<error>(&placed)) return *bad;
+    if (auto bad = check(d, asked)) return *std::move(bad);
+    if (!broken_laws<Terms>(now).empty())
+        return bad_input(
+            "two election quorums of the present system share no node: only a "
+            "cluster with distinct terms can run it");
+    auto const& present = std::get<placement>(placed);
+    auto const today = judge{d, asked, Terms::elections_must_meet}.score_of(present);
+    advice a{now, today.value, std::nullopt, {}, {}};
+    if (today.shortfall == 0) a.value_now = today.value;
+
+    bool const may_stay = a.value_now && present.voters == d.all();
+    auto const searched = best_system<Terms>(d, asked, options, std::move(watcher));
+    auto const* found = std::get_if<search_result>(&searched);
+    if (!found && !may_stay) return std::get<error>(searched);
+    if (found && (!may_stay || (asked.strategy ? found->value < 0.95 * today.value
+                                               : is_clearly_faster(found->value, today.value)))) {
+        a.system = found->system;
+        a.value = found->value;
+    }
+    auto steps = steps_between<Terms>(now, a.system, d);
+    if (auto const* bad = std::get_if<error>(&steps)) return *bad;
+    a.steps = std::get<0>(std::move(steps));
+    a.leaders = leaders_of(std::get<placement>(place(a.system, d)));
+    return a;
+}
+
+}  // namespace quorate::inline v1::analysis
+
+#endif

@@ -1,0 +1,301 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_ANALYSIS_DEPLOYMENT_HPP
+#define QUORATE_ANALYSIS_DEPLOYMENT_HPP
+
+#include <algorithm>
+#include <bit>
+#include <cstddef>
+#include <cstdint>
+#include <numeric>
+#include <optional>
+#include <quorate/quorum_system.hpp>
+#include <quorate/quorums/intersection.hpp>
+#include <quorate/quorums/slot_map.hpp>
+#include <quorate/quorums/truth_table.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+/// What a quorum system is chosen for: the nodes, what they can do, how far apart they are, and how
+/// much of the work is reading (doc/choosing.md). All times are milliseconds. Everything here is a
+/// value or a pure function, which any thread may use.
+namespace quorate::inline v1::analysis {
+
+enum class fault : std::uint8_t {
+    bad_input,    ///< a number or a name is out of its bounds
+    too_large,    ///< there are too many nodes or quorums for an exact answer
+    unreachable,  ///< the input is right, and nothing meets its demands
+};
+
+/// Why there is no answer.
+struct error {
+    fault why = fault::bad_input;
+    std::string text;  ///< one line: what is wrong, and what to do
+};
+
+template <class T>
+using result = std::variant<T, error>;
+
+struct node_profile {
+    node_id id;
+    /// How many reads a second the node serves if it does nothing else, and how many writes: from
+    /// 0.001 to 1e12, and no capacity of a deployment more than a million times another one.
+    double read_capacity = 1;
+    double write_capacity = 1;
+    /// How long a client waits for the answer of this node; at most 1e9. Strategies go by it.
+    double latency = 0;
+    /// The share of all requests that arrive at this node, as a weight. Leaders go by it.
+    double clients = 1;
+    /// The nodes of one zone may fail together. Empty: the node is a zone of its own.
+    std::string zone{};
+    /// What texts call the node. Empty: its id.
+    std::string name{};
+};
+
+/// For so much of the time, this fraction of the requests are reads.
+struct read_mix {
+    double fraction = 0.5;  ///< from 0 to 1
+    double weight = 1;      ///< not negative; the weights need not sum up to 1
+};
+
+/// Every `slot_set` and every index of a node in this namespace refers to positions in `nodes`.
+struct deployment {
+    static constexpr std::size_t nodes_max = quorums::truth_table::members_max;
+    static constexpr std::size_t mixes_max = 32;
+
+    std::vector<node_profile> nodes;
+    std::vector<read_mix> reads{read_mix{}};
+    /// round_trips[i][j] is the time from node i to node j and back. Empty: all are 0.
+    std::vector<std::vector<double>> round_trips{};
+    /// The leader holds a lease, and so reads without asking anybody.
+    bool leases = false;
+
+    slot_set all() const { return slot_set::first(nodes.size()); }
+    double round_trip(std::size_t from, std::size_t to) const {
+        return from == to || round_trips.empty() ? 0 : round_trips[from][to];
+    }
+    std::string name_of(std::size_t node) const {
+        return nodes[node].name.empty() ? std::to_string(nodes[node].id.value) : nodes[node].name;
+    }
+    /// The position of this node; the number of nodes if it is not there.
+    std::size_t position_of(node_id id) const {
+        return static_cast<std::size_t>(std::ranges::find(nodes, id, &node_profile::id) -
+                                        nodes.begin());
+    }
+};
+
+constexpr slot_set only(std::size_t node) { return slot_set{std::uint64_t{1} << node}; }
+
+/// False also for what is not a number.
+constexpr bool is_within(double value, double least, double most) {
+    return least <= value && value <= most;
+}
+
+inline error bad_input(std::string text) { return {fault::bad_input, std::move(text)}; }
+
+inline std::optional<error> check_nodes(deployment const& d) {
+    if (d.nodes.empty()) return bad_input("there are no nodes: name at least one");
+    if (d.nodes.size() > deployment::nodes_max)
+        return error{fault::too_large, std::to_string(d.nodes.size()) +
+                                           " nodes are too many: every set of them is tried, "
+                                           "so name at most 16"};
+    double least = d.nodes.front().read_capacity;
+    double most = least;
+    double clients = 0;
+    for (std::size_t i = 0; i < d.nodes.size(); ++i) {
+        auto const& n = d.nodes[i];
+        auto const bad = [&](char const* what) {
+            return bad_input("node " + d.name_of(i) + ": " + what);
+        };
+        if (!n.id || d.position_of(n.id) != i) return bad("an id must be unique, and not 0");
+        if (!is_within(n.read_capacity, 1e-3, 1e12) || !is_within(n.write_capacity, 1e-3, 1e12))
+            return bad("a capacity must be from 0.001 to 1e12");
+        if (!is_within(n.latency, 0, 1e9)) return bad("a latency must be from 0 to 1e9 ms");
+        if (!is_within(n.clients, 0, 1e12)) return bad("its clients must be from 0 to 1e12");
+        least = std::min({least, n.read_capacity, n.write_capacity});
+        most = std::max({most, n.read_capacity, n.write_capacity});
+        if (most > 1e6 * least)
+            return bad("no capacity may be more than a million times another one");
+        clients += n.clients;
+    }
+    if (clients == 0) return bad_input("no node has clients: give some to at least one");
+    return std::nullopt;
+}
+
+inline std::optional<error> check_reads(deployment const& d) {
+    if (d.reads.size() > deployment::mixes_max)
+        return error{fault::too_large, "there are more than 32 read fractions: merge near ones"};
+    double weight = 0;
+    for (auto const& mix : d.reads) {
+        if (!is_within(mix.fraction, 0, 1))
+            return bad_input("a read fraction must be from 0 to 1, such as 0.9");
+        if (!is_within(mix.weight, 0, 1e12))
+            return bad_input("the weight of a read fraction must be from 0 to 1e12");
+        weight += mix.weight;
+    }
+    if (weight == 0) return bad_input("at least one read fraction must have a weight above 0");
+    return std::nullopt;
+}
+
+inline std::optional<error> check_round_trips(deployment const& d) {
+    auto const count = d.nodes.size();
+    for (std::size_t i = 0; i < d.round_trips.size(); ++i) {
+        if (d.round_trips.size() != count || d.round_trips[i].size() != count)
+            return bad_input("the round trips need one row and one column for each node");
+        for (std::size_t j = 0; j < count; ++j)
+            if (!is_within(d.round_trips[i][j], 0, 1e9))
+                return bad_input("the round trip from " + d.name_of(i) + " to " + d.name_of(j) +
+                                 " must be from 0 to 1e9 ms");
+    }
+    return std::nullopt;
+}
+
+/// What is wrong with a deployment, if anything is.
+inline std::optional<error> check(deployment const& d) {
+    if (auto bad = check_nodes(d)) return bad;
+    if (auto bad = check_reads(d)) return bad;
+    return check_round_trips(d);
+}
+
+/// The read fractions that occur, with weights that sum up to 1. Precondition: `check` passes.
+inline std::vector<read_mix> mixes_of(deployment const& d) {
+    double sum = 0;
+    for (auto const& mix : d.reads) sum += mix.weight;
+    std::vector<read_mix> mixes;
+    for (auto const& mix : d.reads)
+        if (mix.weight > 0) mixes.push_back({mix.fraction, mix.weight / sum});
+    return mixes;
+}
+
+/// The fraction of reads in the long run. Precondition: `check` passes.
+inline double mean_read_fraction(deployment const& d) {
+    double mean = 0;
+    for (auto const& mix : mixes_of(d)) mean += mix.weight * mix.fraction;
+    return std::min(mean, 1.0);
+}
+
+/// The nodes of each zone, in the order of the zones' first nodes.
+inline std::vector<slot_set> zones_of(deployment const& d) {
+    std::vector<slot_set> zones;
+    slot_set seen;
+    for (std::size_t i = 0; i < d.nodes.size(); ++i) {
+        if (seen.contains(i)) continue;
+        auto zone = only(i);
+        for (auto j = i + 1; j < d.nodes.size() && !d.nodes[i].zone.empty(); ++j)
+            if (d.nodes[j].zone == d.nodes[i].zone) zone.insert(j);
+        zones.push_back(zone);
+        seen = seen | zone;
+    }
+    return zones;
+}
+
+/// A quorum system on the nodes of a deployment, as `place` makes it. It refers to neither.
+struct placement {
+    deployment where;
+    slot_set voters;
+    quorums::truth_table commits;
+    quorums::truth_table elects;
+
+    bool works(slot_set up) const { return commits[up] && elects[up]; }
+};
+
+/// Checks the deployment and asks the system about every set of its nodes. A node that is no member
+/// of the system is a learner. Errors: `bad_input` and `too_large` as the fields of `deployment`
+/// say, and `bad_input` for a member that is no node, or if all nodes together do not decide.
+template <quorum_rule Q>
+result<placement> place(Q const& q, deployment d) {
+    if (auto bad = check(d)) return *std::move(bad);
+    slot_set voters;
+    for (node_id const id : q.members()) {
+        auto const at = d.position_of(id);
+        if (at == d.nodes.size() || voters.contains(at))
+            return bad_input("member " + std::to_string(id.value) +
+                             " of the quorum system must be one of the nodes, once");
+        voters.insert(at);
+    }
+    quorums::slot_map const seats{q, [&](node_id id) { return d.position_of(id); }};
+    auto const count = d.nodes.size();
+    placement p{std::move(d), voters, quorums::table_of(q, question::commits, seats, count),
+                quorums::table_of(q, question::elects, seats, count)};
+    if (!p.works(voters) || p.commits[{}] || p.elects[{}])
+        return bad_input(
+            "the quorum system must decide with all of its members, and not with none");
+    return p;
+}
+
+/// A cluster goes on, and has every committed entry, after the loss of any so many nodes; and also
+/// after the loss of any so many whole zones instead.
+struct tolerance {
+    std::size_t nodes = 0;
+    std::size_t zones = 0;
+    friend bool operator==(tolerance const&, tolerance const&) = default;
+};
+
+/// Calls `f(count, down)` for each choice of `parts`, with their number and their nodes together.
+template <class F>
+void for_each_loss(std::vector<slot_set> const& parts, F f) {
+    for (std::uint64_t choice = 0; choice >> parts.size() == 0; ++choice) {
+        slot_set down;
+        for (std::size_t i = 0; i < parts.size(); ++i)
+            if (slot_set{choice}.contains(i)) down = down | parts[i];
+        f(static_cast<std::size_t>(std::popcount(choice)), down);
+    }
+}
+
+/// Each node as a set of its own.
+inline std::vector<slot_set> nodes_of(deployment const& d) {
+    std::vector<slot_set> nodes(d.nodes.size());
+    for (std::size_t i = 0; i < nodes.size(); ++i) nodes[i] = only(i);
+    return nodes;
+}
+
+/// The most that a system survives.
+inline tolerance tolerance_of(placement const& p) {
+    auto const survived = [&](std::vector<slot_set> const& parts) {
+        auto fatal = parts.size();
+        for_each_loss(parts, [&](std::size_t count, slot_set down) {
+            if (!p.works(p.where.all() - down)) fatal = std::min(fatal, count);
+        });
+        return fatal - 1;
+    };
+    return {survived(nodes_of(p.where)), survived(zones_of(p.where))};
+}
+
+/// How many nodes the smallest quorum of a rule has.
+inline std::size_t smallest_quorum(quorums::truth_table const& rule) {
+    auto size = static_cast<int>(rule.members());
+    rule.for_each_minimal([&](slot_set quorum) { size = std::min(size, quorum.size()); });
+    return static_cast<std::size_t>(size);
+}
+
+/// When each node answers a request that was sent to all of them at once.
+class answer_times {
+public:
+    explicit answer_times(std::vector<double> times)
+        : times_{std::move(times)}, order_(times_.size()) {
+        std::iota(order_.begin(), order_.end(), std::size_t{0});
+        std::ranges::sort(order_, {}, [&](std::size_t node) { return times_[node]; });
+    }
+
+    /// When the answers of the nodes `asked` first decide. Precondition: `rule[asked]`.
+    double until(quorums::truth_table const& rule, slot_set asked) const {
+        slot_set answered;
+        for (auto const node : order_) {
+            if (!asked.contains(node)) continue;
+            answered.insert(node);
+            if (rule[answered]) return times_[node];
+        }
+        return 0;
+    }
+
+private:
+    std::vector<double> times_;
+    std::vector<std::size_t> order_;  // the fastest node first
+};
+
+}  // namespace quorate::inline v1::analysis
+
+#endif

@@ -1,0 +1,53 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_ANALYSIS_DOUBLE_DOUBLE_HPP
+#define QUORATE_ANALYSIS_DOUBLE_DOUBLE_HPP
+
+#include <cmath>
+#include <compare>
+
+namespace quorate::inline v1::analysis {
+
+/// A number of about 32 digits, as the sum of two doubles: the second one holds what rounding has
+/// taken from the first. Unlike `long double` it has so many digits on every machine.
+class double_double {
+public:
+    double_double() = default;
+    double_double(double value) : high_{value} {}  // implicit, since it loses nothing
+
+    explicit operator double() const { return high_; }
+
+    friend double_double operator-(double_double a) { return {-a.high_, -a.low_}; }
+    friend double_double operator+(double_double a, double_double b) {
+        auto const highs = sum(a.high_, b.high_);
+        return sum(highs.high_, highs.low_ + (a.low_ + b.low_));
+    }
+    friend double_double operator-(double_double a, double_double b) { return a + -b; }
+    friend double_double operator*(double_double a, double_double b) {
+        auto const product = a.high_ * b.high_;
+        auto const lost = std::fma(a.high_, b.high_, -product);
+        return sum(product, lost + (a.high_ * b.low_ + a.low_ * b.high_));
+    }
+    friend double_double operator/(double_double a, double_double b) {
+        auto const quotient = a.high_ / b.high_;
+        return sum(quotient, (a - b * quotient).high_ / b.high_);
+    }
+    friend std::partial_ordering operator<=>(double_double const&, double_double const&) = default;
+
+private:
+    double_double(double high, double low) : high_{high}, low_{low} {}
+
+    // The exact sum of two doubles.
+    static double_double sum(double a, double b) {
+        auto const rounded = a + b;
+        auto const of_b = rounded - a;
+        return {rounded, (a - (rounded - of_b)) + (b - of_b)};
+    }
+
+    double high_ = 0;
+    double low_ = 0;
+};
+
+}  // namespace quorate::inline v1::analysis
+
+#endif

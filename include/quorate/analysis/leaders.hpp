@@ -1,0 +1,121 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_ANALYSIS_LEADERS_HPP
+#define QUORATE_ANALYSIS_LEADERS_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <limits>
+#include <quorate/analysis/deployment.hpp>
+#include <quorate/quorum_system.hpp>
+#include <utility>
+#include <vector>
+
+/// What a quorum system costs under Raft, by where the leader sits. The leader sends to all nodes
+/// and goes on when the fastest quorum has answered, so there is no strategy to choose, only a
+/// leader. The times are those of the network, in milliseconds: disks and work come on top.
+namespace quorate::inline v1::analysis {
+
+struct leader_figures {
+    std::size_t node = 0;
+    /// Until a commit quorum has answered the leader. A write at the leader takes so long, and so
+    /// does a read without a lease, which a commit quorum confirms (core/read_index.hpp).
+    double commit = 0;
+    /// The mean round trip from the node at which a request arrives to the leader. A write and a
+    /// read at a follower both make it once.
+    double forward = 0;
+    /// The mean time of a request: `forward`, and `commit` unless it is a read under a lease.
+    double latency = 0;
+    /// From the end of this node's election timeout to its first commit: the pre-vote, which needs
+    /// an election and a commit quorum (rule: commit-quorum-in-reach), the vote, and a blank entry.
+    double election = 0;
+    /// For `wanted_member::priority`. Leaders of about the same latency share a priority, lest
+    /// leadership move for nothing. The worst leaders have 0.
+    std::uint8_t priority = 0;
+};
+
+/// Is a time so much less than another one that it is worth a change? Measured round trips vary by
+/// less than a twentieth, or by less than half a millisecond.
+constexpr bool is_clearly_faster(double time, double other) {
+    return time < 0.95 * other && time + 0.5 < other;
+}
+
+/// When each node answers this one.
+inline answer_times times_from(deployment const& d, std::size_t node) {
+    std::vector<double> times(d.nodes.size());
+    for (std::size_t other = 0; other < times.size(); ++other)
+        times[other] = d.round_trip(node, other);
+    return answer_times{std::move(times)};
+}
+
+/// The mean round trip of the requests that arrive at the nodes `up`; 0 if there are none.
+inline double forward_time(deployment const& d, std::size_t leader, slot_set up) {
+    double sum = 0;
+    double clients = 0;
+    for (std::size_t node = 0; node < d.nodes.size(); ++node) {
+        if (!up.contains(node)) continue;
+        sum += d.nodes[node].clients * d.round_trip(node, leader);
+        clients += d.nodes[node].clients;
+    }
+    return clients == 0 ? 0 : sum / clients;
+}
+
+/// The figures of each voter as the leader while the nodes `down` are down, the lowest latency
+/// first. Empty if the other nodes do not commit and elect.
+inline std::vector<leader_figures> leaders_of(placement const& p, slot_set down = {}) {
+    auto const up = p.where.all() - down;
+    std::vector<leader_figures> leaders;
+    if (!p.works(up)) return leaders;
+    auto const share_that_commits = p.where.leases ? 1 - mean_read_fraction(p.where) : 1;
+    for (std::size_t node = 0; node < p.where.nodes.size(); ++node) {
+        if (!(up & p.voters).contains(node)) continue;
+        auto const times = times_from(p.where, node);
+        auto const commit = times.until(p.commits, up);
+        auto const vote = times.until(p.elects, up);
+        auto const forward = forward_time(p.where, node, up);
+        leaders.push_back({node, commit, forward, forward + share_that_commits * commit,
+                           std::max(vote, commit) + vote + commit});
+    }
+    std::ranges::sort(leaders, {}, [](auto const& l) { return std::pair{l.latency, l.node}; });
+    std::uint8_t rank = 0;
+    auto best_of_rank = leaders.front().latency;
+    for (auto& leader : leaders) {
+        if (is_clearly_faster(best_of_rank, leader.latency)) {
+            ++rank;
+            best_of_rank = leader.latency;
+        }
+        leader.priority = rank;
+    }
+    for (auto& leader : leaders)
+        leader.priority = static_cast<std::uint8_t>(rank - leader.priority);
+    return leaders;
+}
+
+/// The requests a second that a Raft cluster serves, as the mean over the read fractions, if the
+/// nodes `readers` share the reads as well as can be. Every node applies every write, and a read
+/// runs at one node, so the quorum system makes no difference. The heartbeats that confirm reads
+/// are not counted: one round serves all reads that wait. Preconditions: `check(d)` passes, and
+/// `readers` has one of its nodes.
+inline double raft_capacity(deployment const& d, slot_set readers) {
+    double mean = 0;
+    for (auto const& [fraction, weight] : mixes_of(d)) {
+        // At x requests a second, a node has the share 1 - x * writing of its time left to read.
+        auto most = std::numeric_limits<double>::infinity();
+        double reads_if_idle = 0;
+        double reads_lost = 0;
+        for (std::size_t node = 0; node < d.nodes.size(); ++node) {
+            auto const writing = (1 - fraction) / d.nodes[node].write_capacity;
+            if (writing > 0) most = std::min(most, 1 / writing);
+            if (!readers.contains(node)) continue;
+            reads_if_idle += d.nodes[node].read_capacity;
+            reads_lost += d.nodes[node].read_capacity * writing;
+        }
+        mean += weight * std::min(most, reads_if_idle / (fraction + reads_lost));
+    }
+    return mean;
+}
+
+}  // namespace quorate::inline v1::analysis
+
+#endif
