@@ -16,6 +16,7 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "advice.hpp"
 #include "backup.hpp"
 #include "members_json.hpp"
 #include "members_table.hpp"
@@ -85,6 +86,8 @@ std::string usage() {
     line("TOP [--once]", "a table each second: who lags, what clients and disks do; q ends it");
     line("PLAN [ZONE name id,id,...]... COMMAND",
          "which steps that takes, and what each survives; does nothing");
+    line(std::string{kv_ctl::advise_words}, "");
+    line("", "which system and leader fit the measured round trips; does nothing");
     line("BACKUP file",
          "all that was acknowledged, in a file; again: goes on where it was cut off");
     line("BACKUP -", "the same through a pipe: kv_ctl ... backup - | gzip > file");
@@ -219,6 +222,36 @@ std::vector<std::string> with_store(std::vector<std::string> words, kv::cluster_
     return words;
 }
 
+/// Asks the leader for the members, and every server for its round trips.
+ending advise(options const& o) {
+    namespace analysis = quorate::analysis;
+    auto const request = kv_ctl::read_advice_request(o.words);
+    if (auto const* bad = std::get_if<analysis::error>(&request))
+        return fail(wrong_words, bad->text);
+    std::vector<kv_ctl::seen_server> seen;
+    auto const answer = kv_ctl::servers{o.at, o.wait}.at_leader([&](auto const& servers) {
+        seen = servers;
+        return std::vector<std::string>{"CLUSTER.MEMBERS"};
+    });
+    if (answer.what != kv_ctl::answer::kind::done) return fail(refused, answer.text);
+    if (kv_client::info_field(answer.said.text, "change") != "none")
+        return fail(refused, "a change of the members is under way: ask again when it has ended");
+    std::vector<kv_ctl::seen_member> members;
+    kv_ctl::for_each_member(answer.said.text, [&](std::string_view line) {
+        auto const number = [&](char const* name) {
+            return kv::parse_integer(kv_ctl::part(line, name)).value_or(0);
+        };
+        members.push_back({{static_cast<std::uint64_t>(number("id"))}, number("priority"), ""});
+        for (auto const& server : seen)
+            if (server.field("store") == kv_ctl::part(line, "store"))
+                members.back().round_trips = server.field("round_trips_us");
+    });
+    auto text = kv_ctl::advice_text(kv_client::info_field(answer.said.text, "system"), members,
+                                    std::get<kv_ctl::advice_request>(request));
+    if (auto const* bad = std::get_if<analysis::error>(&text)) return fail(refused, bad->text);
+    return {done, std::get<std::string>(std::move(text)), "", ""};
+}
+
 /// BACKUP and VERIFY.
 ending run_file_command(options const& o) {
     if (o.words.size() != 2) return fail(wrong_words, "name the file of the backup, and no more");
@@ -241,6 +274,7 @@ ending run(options const& o) {
         auto [text, bad] = kv_ctl::top({o.at, o.wait}, o.once || o.json);
         return {bad.empty() ? done : refused, std::move(text), std::move(bad), ""};
     }
+    if (kv::same_word(o.words[0], "ADVISE")) return advise(o);
     auto parsed = kv::parse_cluster(o.words);
     if (auto const* error = std::get_if<std::string>(&parsed)) {
         bool const is_unknown = error->starts_with("unknown command");

@@ -36,6 +36,38 @@ BOOST_AUTO_TEST_CASE(options_stand_anywhere_and_programs_read_the_answer) {
     BOOST_TEST(run(c, {QUORATE_KV_CTL_BINARY, "--version"}).says("kv_ctl " QUORATE_VERSION_STRING));
 }
 
+#ifdef __linux__  // other systems do not tell the round trip of a connection
+BOOST_AUTO_TEST_CASE(advice_rests_on_measured_round_trips_and_can_be_followed) {
+    cluster c{3};
+    c.start_all();
+    auto const ctl = [&](std::vector<std::string> words) {
+        words.insert(words.begin(), {QUORATE_KV_CTL_BINARY, "--at", c.client_addresses()});
+        return run(c, std::move(words));
+    };
+    // The followers may not have connected to each other yet.
+    BOOST_REQUIRE(eventually([&] { return ctl({"advise"}).code == 0; }));
+    auto const kept = ctl({"advise", "zone", "left", "1,2", "clients", "3"});
+    BOOST_TEST(kept.says("round trip from 3"), kept.text);
+    BOOST_TEST(kept.says("Keep the system"), kept.text);
+    BOOST_TEST(kept.says("without left"), kept.text);
+
+    BOOST_REQUIRE(ctl({"system", "all of (1,2,3)"}).code == 0);
+    auto const changed = ctl({"advise", "survive", "1", "nodes"});
+    BOOST_TEST(changed.says("it misses the demands"), changed.text);
+    BOOST_TEST(changed.says("  system '2 of (1, 2, 3)'\n"), changed.text);
+    BOOST_TEST(ctl({"members"}).says("decides: 3 of (1, 2, 3)"));  // advice changes nothing
+    BOOST_TEST(ctl({"system", "2 of (1, 2, 3)"}).code == 0);
+    BOOST_TEST(ctl({"advise", "survive", "1", "nodes"}).says("Keep the system"));
+
+    BOOST_TEST(ctl({"advise", "survive", "2", "nodes"}).code == 1);
+    BOOST_TEST(ctl({"advise", "survive"}).code == 2);
+    auto const alone =
+        run(c, {QUORATE_KV_CTL_BINARY, "advise", "--at", c.client_address(c.leader())});
+    BOOST_TEST(alone.code == 1);
+    BOOST_TEST(alone.says("no round trip is known between the nodes"), alone.text);
+}
+#endif
+
 // One of them may have lost its disk and begun a cluster of its own (Z79).
 BOOST_AUTO_TEST_CASE(servers_of_different_clusters_are_not_taken_for_one) {
     cluster one{1};

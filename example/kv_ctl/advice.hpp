@@ -1,0 +1,209 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_KV_CTL_ADVICE_HPP
+#define QUORATE_EXAMPLE_KV_CTL_ADVICE_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <kv/words.hpp>
+#include <optional>
+#include <quorate/analysis/advice.hpp>
+#include <quorate/analysis/deployment.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/types.hpp>
+#include <quorum_lab/plan_text.hpp>
+#include <quorum_lab/table.hpp>
+#include <sstream>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+/// `kv_ctl advise`, as functions on what the operator asks and on what the servers have said.
+namespace kv_ctl {
+
+namespace analysis = quorate::analysis;
+
+inline constexpr std::string_view advise_words =
+    "ADVISE [ZONE name id,id,...]... [CLIENTS id,id,...] [SURVIVE n NODES|ZONES]...";
+
+struct advice_request {
+    struct zone {
+        std::string name;
+        std::vector<quorate::node_id> nodes;
+    };
+    std::vector<zone> zones;
+    std::vector<quorate::node_id> clients;  ///< where requests arrive; empty: at all voters
+    std::optional<std::size_t> survive_nodes;
+    std::optional<std::size_t> survive_zones;
+};
+
+struct seen_member {
+    quorate::node_id id;
+    std::int64_t priority = 0;
+    std::string round_trips;  ///< `round_trips_us` of its INFO; empty if it was not asked
+};
+
+/// "1,2,3"; empty if the text is anything else.
+inline std::vector<quorate::node_id> read_ids(std::string_view text) {
+    std::vector<quorate::node_id> ids;
+    for (auto const item : kv::split_list(text)) {
+        auto const id = kv::parse_integer(item);
+        if (!id || *id < 1) return {};
+        ids.push_back({static_cast<std::uint64_t>(*id)});
+    }
+    return ids;
+}
+
+/// Reads the words of the command, of which the first one is ADVISE.
+inline analysis::result<advice_request> read_advice_request(std::vector<std::string> const& words) {
+    advice_request r;
+    for (std::size_t i = 1; i < words.size();) {
+        auto const word = [&](std::size_t ahead) -> std::string_view {
+            return i + ahead < words.size() ? words[i + ahead] : std::string_view{};
+        };
+        auto const count = kv::parse_integer(word(1)).value_or(-1);
+        bool const survives = kv::same_word(word(0), "SURVIVE") && count >= 0;
+        if (kv::same_word(word(0), "CLIENTS") && !read_ids(word(1)).empty()) {
+            r.clients = read_ids(word(1));
+            i += 2;
+            continue;
+        }
+        if (kv::same_word(word(0), "ZONE") && !word(1).empty() && !read_ids(word(2)).empty())
+            r.zones.push_back({std::string{word(1)}, read_ids(word(2))});
+        else if (survives && (kv::same_word(word(2), "NODES") || kv::same_word(word(2), "NODE")))
+            r.survive_nodes = static_cast<std::size_t>(count);
+        else if (survives && (kv::same_word(word(2), "ZONES") || kv::same_word(word(2), "ZONE")))
+            r.survive_zones = static_cast<std::size_t>(count);
+        else
+            return analysis::bad_input("wrong words from " + kv::in_quotes(word(0)) +
+                                       " on; it is " + std::string{advise_words});
+        i += 3;
+    }
+    if (r.survive_zones.value_or(0) != 0 && r.zones.empty())
+        return analysis::bad_input("to survive zones, name them: ZONE name id,id,...");
+    return r;
+}
+
+/// The milliseconds that `from` has measured to `to` and back, or else `to` to `from`.
+inline std::optional<double> round_trip(seen_member const& from, seen_member const& to) {
+    for (auto const& [near, far] : {std::pair{&from, &to}, std::pair{&to, &from}}) {
+        auto const head = std::to_string(far->id.value) + "=";
+        for (auto const item : kv::split_list(near->round_trips)) {
+            auto const time =
+                item.starts_with(head) ? kv::parse_integer(item.substr(head.size())) : std::nullopt;
+            if (time) return static_cast<double>(*time) / 1000;
+        }
+    }
+    return std::nullopt;
+}
+
+/// The voters, with the zones and clients of the request and the round trips between them.
+inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_member> const& voters,
+                                                            advice_request const& r) {
+    analysis::deployment d;
+    for (auto const& v : voters)
+        d.nodes.push_back({.id = v.id, .clients = r.clients.empty() ? 1. : 0.});
+    auto const wrong = [](quorate::node_id id, char const* what) {
+        return analysis::bad_input("node " + std::to_string(id.value) + what);
+    };
+    for (auto const& [name, ids] : r.zones)
+        for (auto const id : ids) {
+            auto const at = d.position_of(id);
+            if (at == voters.size()) return wrong(id, " is no voter: leave it out of its ZONE");
+            if (!d.nodes[at].zone.empty())
+                return wrong(id, " is named twice: leave it in one ZONE");
+            d.nodes[at].zone = name;
+        }
+    for (auto const id : r.clients) {
+        auto const at = d.position_of(id);
+        if (at == voters.size()) return wrong(id, " is no voter: leave it out of CLIENTS");
+        d.nodes[at].clients = 1;
+    }
+    for (auto const& from : voters) {
+        auto& row = d.round_trips.emplace_back();
+        for (auto const& to : voters) {
+            auto const time = from.id == to.id ? 0.0 : round_trip(from, to);
+            if (!time)
+                return analysis::error{
+                    analysis::fault::unreachable,
+                    "no round trip is known between the nodes " + std::to_string(from.id.value) +
+                        " and " + std::to_string(to.id.value) +
+                        ": both must run, on Linux, and --at must have the server of one of them"};
+            row.push_back(*time);
+        }
+    }
+    return d;
+}
+
+/// The commands that make the cluster follow the advice. Priorities are left alone as long as they
+/// prefer each leader to those that are clearly slower.
+inline std::string commands_for(analysis::advice const& a, std::vector<seen_member> const& voters) {
+    std::string out = a.steps.size() == 1 ? "" : "  system '" + a.system.text() + "'\n";
+    bool are_in_order = true;
+    for (auto const& x : a.leaders)
+        for (auto const& y : a.leaders)
+            if (x.priority > y.priority && voters[x.node].priority <= voters[y.node].priority)
+                are_in_order = false;
+    for (auto const& l : a.leaders)
+        if (!are_in_order && voters[l.node].priority != l.priority)
+            out += "  priority " + std::to_string(voters[l.node].id.value) + " " +
+                   std::to_string(l.priority) + "\n";
+    return out.empty() ? "Nothing is to be done.\n" : "To follow this advice, tell kv_ctl:\n" + out;
+}
+
+inline void print_round_trips(std::ostream& out, analysis::deployment const& d) {
+    std::vector<std::string> heads(d.nodes.size());
+    for (std::size_t i = 0; i < heads.size(); ++i) heads[i] = "to " + d.name_of(i);
+    lab::table t{heads};
+    for (std::size_t i = 0; i < heads.size(); ++i) {
+        std::vector<std::string> cells;
+        for (auto const time : d.round_trips[i]) cells.push_back(lab::significant(time, 3) + " ms");
+        t.row("round trip from " + d.name_of(i), std::move(cells));
+    }
+    t.print(out);
+    out << '\n';
+}
+
+/// The advice for a cluster that decides by the text `system`. Learners stay what they are.
+inline analysis::result<std::string> advice_text(std::string_view system,
+                                                 std::vector<seen_member> const& members,
+                                                 advice_request const& r) {
+    quorate::threshold_tree now;
+    quorate::letter_names names;
+    if (auto const bad = quorate::threshold_tree::parse(system, names, now))
+        return analysis::error{analysis::fault::unreachable, "cannot read the cluster's system: " +
+                                                                 quorate::to_text(bad, system)};
+    std::vector<seen_member> voters;
+    for (auto const id : now.members()) {
+        auto const at = std::ranges::find(members, id, &seen_member::id);
+        voters.push_back(at == members.end() ? seen_member{id, 0, ""} : *at);
+    }
+    auto const described = deployment_of(voters, r);
+    if (auto const* bad = std::get_if<analysis::error>(&described)) return *bad;
+    auto const& d = std::get<analysis::deployment>(described);
+    auto const present = analysis::place(now, d);
+    if (auto const* bad = std::get_if<analysis::error>(&present)) return *bad;
+    auto const today = analysis::tolerance_of(std::get<analysis::placement>(present));
+    analysis::demands const asked{{r.survive_nodes.value_or(today.nodes),
+                                   r.survive_zones.value_or(r.zones.empty() ? 0 : today.zones)}};
+    auto const advised = analysis::advise(now, d, asked);
+    if (auto const* bad = std::get_if<analysis::error>(&advised)) return *bad;
+    auto const& a = std::get<analysis::advice>(advised);
+
+    std::ostringstream out;
+    print_round_trips(out, d);
+    lab::plan_printer const printer{out, d, 3};
+    printer.demands(asked);
+    printer.advice(a, asked);
+    out << '\n';
+    printer.leaders(std::get<analysis::placement>(analysis::place(a.system, d)));
+    out << '\n' << commands_for(a, voters);
+    return out.str();
+}
+
+}  // namespace kv_ctl
+
+#endif

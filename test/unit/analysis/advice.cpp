@@ -1,0 +1,82 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <kv_ctl/advice.hpp>
+#include <quorate/analysis/advice.hpp>
+#include "examples.hpp"
+
+BOOST_AUTO_TEST_SUITE(analysis_advice)
+
+using namespace examples;
+
+namespace {
+constexpr search_options briefly{.steps_max = 10'000'000};
+auto const five = threshold_tree::of("3 of (a,b,c,d,e)");
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_faster_system_is_reached_by_steps_that_are_each_lawful) {
+    auto const a = must(advise(five, regions("eeuua"), {{1, 0}}, briefly));
+    BOOST_TEST(is_close(*a.value_now - a.value, 79));
+    BOOST_TEST(a.system.text() == "commit 2 of (1, 2, 3, 4, 5) elect 4 of (1, 2, 3, 4, 5)");
+    BOOST_REQUIRE(a.steps.size() == 3U);
+    BOOST_TEST(!broken_laws<sequential_terms>(five, a.system).empty());
+    BOOST_TEST((a.steps[0].survives == tolerance{2, 1} && a.steps[0].copies == 3));
+    BOOST_TEST((a.steps[1].jointly == a.system && a.steps[1].survives == tolerance{1, 0}));
+    BOOST_TEST((a.steps[2].decides == a.system && a.steps[2].copies == 2));
+    BOOST_TEST(a.leaders[0].node == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(a_system_is_kept_unless_another_one_is_clearly_better) {
+    auto d = regions("eeuua");
+    BOOST_TEST(must(advise(five, d, {{2, 1}}, briefly)).steps.size() == 1U);
+    for (auto& row : d.round_trips)
+        for (auto& time : row) time /= 1000;
+    auto const a = must(advise(five, d, {{1, 0}}, briefly));
+    BOOST_TEST((a.system == five && a.leaders[0].priority == 0));
+}
+
+BOOST_AUTO_TEST_CASE(new_voters_catch_up_first) {
+    auto const a =
+        must(advise(threshold_tree::of("2 of (a,b,c)"), regions("eeuua"), {{2, 0}}, briefly));
+    BOOST_TEST(!a.value_now);
+    BOOST_TEST((a.system == five && a.steps.size() == 4 && a.steps[1].catches_up));
+}
+
+BOOST_AUTO_TEST_CASE(a_present_system_that_cannot_run_is_refused) {
+    auto const split = threshold_tree::of("commit 3 of (a,b,c,d) elect 2 of (a,b,c,d)");
+    BOOST_TEST(fails(advise(split, regions("eeuu"), {}), fault::bad_input, "distinct terms"));
+    BOOST_TEST(must(advise<distinct_terms>(split, regions("eeuu"), {}, briefly)).steps.size() > 1U);
+    BOOST_TEST(fails(advise(five, regions("eeuu"), {}), fault::bad_input, "member 5"));
+}
+
+// test/process/kv_ctl.cpp has real servers, which are not far apart.
+BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
+    std::vector<kv_ctl::seen_member> members{{{1}, 0, "2=900,3=80000,14=80000,9=1"},
+                                             {{2}, 0, "14=80000,3=80000"},
+                                             {{3}, 0, "14=700"},
+                                             {{14}, 0, ""},
+                                             {{9}, 0, ""}};
+    auto const ask = [&](std::vector<std::string> const& words,
+                         char const* system = "majority of (1,2,3,14)") {
+        auto const request = kv_ctl::read_advice_request(words);
+        if (auto const* bad = std::get_if<error>(&request)) return result<std::string>{*bad};
+        return kv_ctl::advice_text(system, members, std::get<0>(request));
+    };
+    auto const text = must(ask({"advise", "clients", "3,14"}));
+    BOOST_TEST(text.ends_with("  system 'commit 2 of (1, 2, 3, 14) elect 3 of (1, 2, 3, 14)'\n"
+                              "  priority 3 1\n  priority 14 1\n"),
+               text);
+    members[2].priority = members[3].priority = 7;
+    BOOST_TEST(
+        must(ask({"advise", "clients", "3,14"}, "commit 2 of (1,2,3,14) elect 3 of (1,2,3,14)"))
+            .ends_with("Nothing is to be done.\n"));
+    BOOST_TEST(fails(ask({"advise", "zone", "x", "9"}), fault::bad_input, "node 9 is no voter"));
+    BOOST_TEST(
+        fails(ask({"advise", "zone", "x", "1", "zone", "y", "1"}), fault::bad_input, "twice"));
+    BOOST_TEST(fails(ask({"advise", "zone", "x"}), fault::bad_input, "from 'zone' on"));
+    BOOST_TEST(fails(ask({"advise", "survive", "1", "zones"}), fault::bad_input, "name them"));
+    members[2].round_trips = "14=soon";
+    BOOST_TEST(fails(ask({"advise"}), fault::unreachable, "between the nodes 3 and 14"));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
