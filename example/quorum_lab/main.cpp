@@ -2,9 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // Designs a quorum system on paper: what it is worth, how it compares with others, how a cluster
-// gets there from another one, and a picture.
+// gets there from another one, and a picture. It also chooses one (doc/choosing.md).
 #include <algorithm>
-#include <cstdlib>
 #include <fstream>
 #include <iostream>
 #include <optional>
@@ -12,34 +11,65 @@
 #include <sstream>
 #include <string>
 #include <string_view>
+#include <variant>
 #include <vector>
 #include "../kv/odd_characters.hpp"
+#include "choosing.hpp"
+#include "known_systems.hpp"
 #include "names.hpp"
+#include "options.hpp"
+#include "plots.hpp"
 #include "report.hpp"
 #include "svg.hpp"
 
 namespace {
 
+namespace analysis = quorate::analysis;
+
 constexpr std::string_view usage =
-    "quorum_lab: what a quorum system is worth\n"
-    "\n"
-    "  quorum_lab [OPTION] show SYSTEM              its quorums, failures, partitions, load, laws\n"
-    "  quorum_lab [OPTION] compare SYSTEM...        some of them side by side\n"
-    "  quorum_lab [OPTION] change SYSTEM SYSTEM     from the one to the other: in one step, or why "
-    "not\n"
-    "  quorum_lab picture FILE.svg SYSTEM...        availability and failures survived, as a "
-    "picture\n"
-    "\n"
-    "  --terms sequential|distinct   how the cluster numbers terms; default sequential\n"
-    "  --down P                      how often a node is down, from 0 to 1; default 0.01\n"
-    "\n"
-    "A SYSTEM is text, with a name for tables if you like, \"zones=2 of (2 of (a,b,c), 2 of "
-    "(d,e,f), g)\":\n"
-    "  2 of (a, b, c)                            any two; also: all of, any of, majority of\n"
-    "  3 of (a:2, b, c, d)                       a counts twice\n"
-    "  any of ({a,b}, {b,c}, {a,c})              explicit sets\n"
-    "  commit 3 of (a,b,c,d) elect 2 of (a,b,c,d)   two rules\n"
-    "Any name is a node, the same one in every SYSTEM of a line.\n";
+    R"usage(quorum_lab: what a quorum system is worth, and which one to run
+
+  quorum_lab show SYSTEM                  its quorums, failures, partitions, load, laws
+  quorum_lab compare SYSTEM...            some of them side by side
+  quorum_lab change SYSTEM SYSTEM         from the one to the other: in one step, or why not
+  quorum_lab table [SYSTEM...]            their figures in Markdown; default: well-known systems
+  quorum_lab strategy SYSTEM              how often to pick each quorum; load, capacity, latency
+  quorum_lab leaders SYSTEM               under Raft: who should lead, what reads and elections cost
+  quorum_lab search                       the best system for the nodes
+  quorum_lab advise SYSTEM                whether to keep it, or the steps to a better one
+  quorum_lab picture FILE.svg SYSTEM...   availability and failures survived
+  quorum_lab plot load FILE.svg SYSTEM...      load against the read fraction
+  quorum_lab plot latency FILE.svg SYSTEM...   latency against load
+
+A SYSTEM is text, with a name for tables if you like, "zones=2 of (2 of (a,b,c), 2 of (d,e,f), g)":
+  2 of (a, b, c)                               any two; also: all of, any of, majority of
+  3 of (a:2, b, c, d)                          a counts twice
+  any of ({a,b}, {b,c}, {a,c})                 explicit sets
+  commit 3 of (a,b,c,d) elect 2 of (a,b,c,d)   two rules
+Any name is a node, the same one in every SYSTEM of a line.
+
+Options stand anywhere.
+  --terms sequential|distinct   how the cluster numbers terms; default sequential
+  --down P                      how often a node is down, from 0 to 1; default 0.01
+  --digits N                    of the figures of strategies and leaders; default 4
+The nodes. A NAME is a node, a zone or "all"; a later value replaces an earlier one.
+  --nodes a,b,c                 nodes besides those of the systems; at most 16 together
+  --zone eu=a,b,c               nodes that may fail together; once for each zone
+  --capacity NAME=N,...         requests a second; or --read-capacity and --write-capacity
+  --latency NAME:NAME=MS,...    round trips between nodes, for Raft; inside a zone 0 by default
+  --latency NAME=MS,...         from a client to each node, for strategies
+  --clients NAME=WEIGHT,...     where requests arrive under Raft; default: at all nodes alike
+  --reads 0.9                   the read fraction, or several with weights: 0.9:3,0.5:1; default 0.5
+  --lease                       the leader reads under a lease
+What is wanted.
+  --minimize raft|load|latency|network   default: raft with round trips; latency with latencies
+                                         and no capacities; otherwise load
+  --capacity-min N, --latency-max MS, --network-max NODES   limits of a strategy
+  --resilience F                a strategy picks sets that decide without any F of their nodes
+  --survive N, --survive-zones N   default: 1, or for advise what SYSTEM survives
+  --seed N, --effort N          a search ends after about N seconds of work; defaults 1 and 5
+  --seconds N                   it also ends by the clock; then the answer may vary
+)usage";
 
 int wrong(std::string const& text) {
     std::cerr << "quorum_lab: " << text << "\nTry: quorum_lab --help\n";
@@ -65,10 +95,15 @@ std::optional<lab::design> read(std::string_view text, lab::node_names& names, s
     return std::nullopt;
 }
 
-int draw(std::string const& file, std::vector<lab::design> const& designs) {
-    std::ostringstream svg;
-    if (!lab::picture{svg, designs}.draw())
-        return wrong("one of these systems is too large to analyze");
+/// The exit code: 1 if nothing meets the demands, 2 if the line is wrong.
+int ending(lab::outcome const& bad) {
+    if (!bad) return 0;
+    if (bad->why == analysis::fault::bad_input) return wrong(bad->text);
+    std::cerr << "quorum_lab: " << bad->text << '\n';
+    return 1;
+}
+
+int write(std::string const& file, std::ostringstream const& svg) {
     std::ofstream out{file, std::ios::binary};
     out << svg.str();
     out.close();
@@ -77,61 +112,115 @@ int draw(std::string const& file, std::vector<lab::design> const& designs) {
     return 0;
 }
 
+/// A command line without its options.
+struct command {
+    std::string verb;  ///< of a plot with its kind: "plot load"
+    std::string file;
+    lab::node_names names;
+    std::vector<lab::design> designs;
+};
+
+int draw(command const& c) {
+    std::ostringstream svg;
+    if (!lab::picture{svg, c.designs}.draw())
+        return wrong("one of these systems is too large to analyze");
+    return write(c.file, svg);
+}
+
+int plot(command const& c, lab::options const& o, lab::described_nodes const& nodes) {
+    if (auto const bad = lab::check_goal(o, nodes)) return ending(bad);
+    if (o.goal.load_max) return wrong("a plot shows every load: leave out --capacity-min");
+    if (c.verb == "plot latency" && !nodes.has_latencies)
+        return wrong("plot latency needs the latency of each node: --latency a=1,b=20,...");
+    auto const made = c.verb == "plot load"
+                          ? lab::load_chart(c.designs, nodes.where, o.goal, nodes.has_capacities)
+                          : lab::latency_chart(c.designs, nodes.where, o.goal);
+    if (auto const* bad = std::get_if<analysis::error>(&made)) return ending(*bad);
+    std::ostringstream svg;
+    {
+        lab::canvas page{svg, std::max(350.0, 60 + 24 * static_cast<double>(c.designs.size()))};
+        lab::draw_chart(page, std::get<lab::chart>(made));
+    }
+    return write(c.file, svg);
+}
+
+/// The commands that need to know about the nodes.
+int choose(command& c, lab::options const& o) {
+    auto const read = lab::node_reader{c.names}.read(o, c.designs);
+    if (auto const* bad = std::get_if<analysis::error>(&read)) return ending(*bad);
+    auto const& nodes = std::get<lab::described_nodes>(read);
+    if (c.verb.starts_with("plot")) return plot(c, o, nodes);
+    lab::chooser const chooser{std::cout, std::cerr, o, nodes};
+    if (c.verb == "search") return ending(chooser.search());
+    auto const& system = c.designs.front().system;
+    auto const placed = chooser.placed(system);
+    if (c.verb == "strategy") return ending(chooser.strategy(placed));
+    return ending(c.verb == "leaders" ? chooser.leaders(placed) : chooser.advise(system, placed));
+}
+
+int tabulate(command const& c, lab::options const& o) {
+    auto const made = lab::figures_table(c.designs, o.down);
+    if (auto const* bad = std::get_if<analysis::error>(&made)) return ending(*bad);
+    std::cout << std::get<std::string>(made);
+    return 0;
+}
+
+int change(command const& c, lab::options const& o) {
+    auto const explain = o.distinct ? lab::explain_change<quorate::distinct_terms>
+                                    : lab::explain_change<quorate::sequential_terms>;
+    explain(std::cout, c.designs[0], c.designs[1], c.names, o.down);
+    return 0;
+}
+
+int run(command& c, lab::options const& o) {
+    auto const& verb = c.verb;
+    auto const count = c.designs.size();
+    auto const miscounted = [&] {
+        return wrong(verb + ": " + std::to_string(count) + " systems are not what it takes");
+    };
+    if (verb == "show")
+        return count != 1                                            ? miscounted()
+               : lab::show(std::cout, c.designs[0], c.names, o.down) ? 0
+                                                                     : 1;
+    if (verb == "compare")
+        return count == 0 ? miscounted() : lab::compare(std::cout, c.designs, o.down) ? 0 : 1;
+    if (verb == "change") return count == 2 ? change(c, o) : miscounted();
+    if (verb == "table") return tabulate(c, o);
+    if (verb == "picture") return count > 0 ? draw(c) : miscounted();
+    if (verb == "plot load" || verb == "plot latency")
+        return count > 0 ? choose(c, o) : miscounted();
+    if (verb == "search") return count == 0 ? choose(c, o) : miscounted();
+    if (verb == "strategy" || verb == "leaders" || verb == "advise")
+        return count == 1 ? choose(c, o) : miscounted();
+    return wrong("unknown command " + verb);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
-    std::vector<std::string> words{argv + 1, argv + argc};
-    bool distinct = false;
-    double down = 0.01;
-    while (!words.empty() && words.front().starts_with("--")) {
-        auto const option = words.front();
-        if (option == "--help") return std::cout << usage, 0;
-        if (words.size() < 2) return wrong(option + " needs a value");
-        auto const value = words[1];
-        words.erase(words.begin(), words.begin() + 2);
-        if (option == "--terms") {
-            if (value != "sequential" && value != "distinct")
-                return wrong("--terms is sequential or distinct");
-            distinct = value == "distinct";
-        } else if (option == "--down") {
-            char* end = nullptr;
-            down = std::strtod(value.c_str(), &end);
-            if (value.empty() || *end != '\0' || !(0 <= down && down <= 1))
-                return wrong("--down is from 0 to 1");
-        } else {
-            return wrong("unknown option " + option);
-        }
+    lab::options o;
+    if (auto const bad = lab::parse({argv + 1, argv + argc}, o); !bad.empty()) return wrong(bad);
+    if (o.help) return std::cout << usage, 0;
+    if (o.words.empty()) return std::cerr << usage, 2;
+    auto word = o.words.begin();
+    command c{*word++, {}, {}, {}};
+    if (c.verb == "plot") {
+        if (word == o.words.end() || (*word != "load" && *word != "latency"))
+            return wrong("a plot is of load or of latency");
+        c.verb += " " + *word++;
     }
-    if (words.empty()) return std::cerr << usage, 2;
-    auto const verb = words.front();
-    words.erase(words.begin());
-    std::string file;
-    if (verb == "picture") {
-        if (words.empty()) return wrong("picture needs a file to write");
-        file = words.front();
-        words.erase(words.begin());
+    if (c.verb == "picture" || c.verb.starts_with("plot ")) {
+        if (word == o.words.end()) return wrong(c.verb + " needs a file to write");
+        c.file = *word++;
     }
-    lab::node_names names;
-    std::vector<lab::design> designs;
-    for (auto const& text : words) {
-        auto d = read(kv::with_plain_blanks(text), names, designs.size() + 1);
+    std::vector<std::string> texts{word, o.words.end()};
+    if (c.verb == "table" && texts.empty())
+        for (auto const& [name, text] : lab::known_systems)
+            texts.push_back(std::string{name}.append("=").append(text));
+    for (auto const& text : texts) {
+        auto d = read(kv::with_plain_blanks(text), c.names, c.designs.size() + 1);
         if (!d) return 1;
-        designs.push_back(std::move(*d));
+        c.designs.push_back(std::move(*d));
     }
-    auto const count = designs.size();
-    if (verb == "show" && count == 1) return lab::show(std::cout, designs[0], names, down) ? 0 : 1;
-    if (verb == "compare" && count > 0) return lab::compare(std::cout, designs, down) ? 0 : 1;
-    if (verb == "picture" && count > 0) return draw(file, designs);
-    if (verb == "change" && count == 2) {
-        if (distinct)
-            lab::explain_change<quorate::distinct_terms>(std::cout, designs[0], designs[1], names,
-                                                         down);
-        else
-            lab::explain_change<quorate::sequential_terms>(std::cout, designs[0], designs[1], names,
-                                                           down);
-        return 0;
-    }
-    return wrong(verb == "show" || verb == "compare" || verb == "change" || verb == "picture"
-                     ? verb + ": " + std::to_string(count) + " systems are not what it takes"
-                     : "unknown command " + verb);
+    return run(c, o);
 }

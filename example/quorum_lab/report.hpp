@@ -4,15 +4,14 @@
 #define QUORATE_EXAMPLE_QUORUM_LAB_REPORT_HPP
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
-#include <cstdio>
 #include <functional>
-#include <iomanip>
 #include <ostream>
-#include <quorate/quorums/analysis.hpp>
+#include <quorate/analysis/analyze.hpp>
+#include <quorate/analysis/minimal_quorums.hpp>
 #include <quorate/quorums/joint.hpp>
-#include <quorate/quorums/minimal_quorums.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/term_policy.hpp>
@@ -20,6 +19,7 @@
 #include <string_view>
 #include <vector>
 #include "names.hpp"
+#include "table.hpp"
 
 namespace lab {
 
@@ -29,51 +29,22 @@ struct design {
     quorate::threshold_tree system;
 };
 
-/// One row of a table, and one column for each thing that is compared.
-class table {
-public:
-    explicit table(std::vector<std::string> heads) : heads_{std::move(heads)} {}
-    void row(std::string label, std::vector<std::string> cells) {
-        rows_.push_back({std::move(label), std::move(cells)});
-    }
-    void print(std::ostream& out) const {
-        std::size_t left = 0;
-        std::vector<std::size_t> widths;
-        for (auto const& h : heads_) widths.push_back(h.size());
-        for (auto const& [label, cells] : rows_) {
-            left = std::max(left, label.size());
-            for (std::size_t i = 0; i < cells.size(); ++i)
-                widths[i] = std::max(widths[i], cells[i].size());
-        }
-        auto const line = [&](std::string const& label, std::vector<std::string> const& cells) {
-            out << std::left << std::setw(static_cast<int>(left)) << label << std::right;
-            for (std::size_t i = 0; i < cells.size(); ++i)
-                out << std::setw(static_cast<int>(widths[i] + 3)) << cells[i];
-            out << '\n';
-        };
-        line("", heads_);
-        for (auto const& [label, cells] : rows_) line(label, cells);
-    }
-
-private:
-    struct entry {
-        std::string label;
-        std::vector<std::string> cells;
-    };
-    std::vector<std::string> heads_;
-    std::vector<entry> rows_;
-};
-
-inline std::string fixed(double value, int digits) {
-    char text[40];
-    std::snprintf(text, sizeof text, "%.*f", digits, value);
-    return text;
-}
-
 inline std::uint64_t choose(std::size_t n, std::size_t k) {
     std::uint64_t ways = 1;
     for (std::size_t i = 0; i < k; ++i) ways = ways * (n - i) / (i + 1);
     return ways;
+}
+
+/// The probability that the nodes that are up do not decide, if each one is down so often.
+inline double unavailability(quorate::rule_analysis const& rule, double down) {
+    auto const n = rule.sets_survived.size() - 1;
+    double sum = 0;
+    for (std::size_t f = 0; f <= n; ++f) {
+        auto const fatal = static_cast<double>(choose(n, f) - rule.sets_survived[f]);
+        sum += fatal * std::pow(down, static_cast<double>(f)) *
+               std::pow(1 - down, static_cast<double>(n - f));
+    }
+    return sum;
 }
 
 /// Adds the rows that say what a rule is worth, with one column for each rule.

@@ -41,6 +41,12 @@ check "released: old servers become new ones, one by one and under load" \
     test/released/upgrade build/demo/bin
 check "service: doc/running_under_systemd.md, on three machines with systemd" \
     test/service/run build/demo/bin
+if cmake --build build/demo --target quorum_lab; then
+    check "quoracle: strategies agree with SciPy's, and searches find as much as quoracle's" \
+        test/quoracle/run build/demo/bin/quorum_lab
+else
+    count 1 "quorum_lab: build"
+fi
 check "bench: it is built" cmake --build build/gcc --target bench
 check "exhaustive: the larger scopes" \
     env QUORATE_LONG=1 build/gcc/bin/exhaustive --report_level=short

@@ -1,0 +1,199 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORUM_LAB_DESCRIBED_NODES_HPP
+#define QUORATE_EXAMPLE_QUORUM_LAB_DESCRIBED_NODES_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/analysis/deployment.hpp>
+#include <quorate/quorum_system.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "../kv/words.hpp"
+#include "names.hpp"
+#include "options.hpp"
+#include "report.hpp"
+
+namespace lab {
+
+namespace analysis = quorate::analysis;
+
+/// The deployment that a command line describes, and which facts the line gives.
+struct described_nodes {
+    analysis::deployment where;
+    bool has_zones = false;
+    bool has_capacities = false;
+    bool has_latencies = false;
+};
+
+/// Reads the options that describe nodes. Only systems, `--nodes` and `--zone` bring in a node, and
+/// a fact that one node has must be given for all, so that a slip of the pen is never a default.
+/// Each private function gives what is wrong, or an empty text.
+class node_reader {
+public:
+    explicit node_reader(node_names& names) : names_{names} {}
+
+    analysis::result<described_nodes> read(options const& o,
+                                           std::vector<design> const& designs) && {
+        where_.reads = o.reads;
+        where_.leases = o.lease;
+        for (auto const& d : designs)
+            for (auto const id : d.system.members()) add(id);
+        for (auto const& [name, value] : o.of_nodes)
+            if (auto bad = declare(name, value); !bad.empty()) return wrong(name, bad);
+        if (where_.nodes.empty()) return analysis::bad_input("name the nodes by --nodes or --zone");
+        if (auto bad = analysis::check(where_)) return *bad;
+        std::ranges::sort(where_.nodes, {}, &analysis::node_profile::id);
+        for (auto const& node : where_.nodes)
+            if (std::ranges::count(where_.nodes, node.name, &analysis::node_profile::zone) != 0)
+                return wrong("--zone", node.name + " names a zone and a node: rename one");
+        for (auto const& [name, value] : o.of_nodes)
+            for (auto const item : kv::split_list(value))
+                if (auto bad = describe(name, item); !bad.empty()) return wrong(name, bad);
+        if (auto bad = missing(); !bad.empty()) return analysis::bad_input(std::move(bad));
+        if (auto bad = analysis::check(where_)) return *bad;
+        bool const has_zones = std::ranges::count(o.of_nodes, "--zone", &option::name) != 0;
+        return described_nodes{std::move(where_), has_zones,
+                               !(read_capacities_ | write_capacities_).empty(),
+                               !latencies_.empty()};
+    }
+
+private:
+    static constexpr double not_given = -1;
+
+    static analysis::error wrong(std::string const& option, std::string const& text) {
+        return analysis::bad_input(option + ": " + text);
+    }
+
+    analysis::node_profile& add(quorate::node_id id) {
+        auto const at = where_.position_of(id);
+        if (at == where_.nodes.size()) where_.nodes.push_back({.id = id, .name = names_.text(id)});
+        return where_.nodes[at];
+    }
+    // "--nodes a,b" and "--zone eu=a,b".
+    std::string declare(std::string const& option, std::string_view value) {
+        if (option != "--nodes" && option != "--zone") return "";
+        std::string zone;
+        if (option == "--zone") {
+            auto const parts = split_at('=', value);
+            if (!parts || parts->first.empty() || parts->first.find_first_of(",:") != value.npos)
+                return kv::in_quotes(value) + " is no zone with its nodes, such as eu=a,b,c";
+            zone = parts->first;
+            value = parts->second;
+        }
+        for (auto const name : kv::split_list(value)) {
+            // A name is what a system takes as one.
+            quorate::threshold_tree alone;
+            if (quorate::threshold_tree::parse("{" + std::string{name} + "}", names_, alone))
+                return kv::in_quotes(name) + " is no name of a node, such as 1, a or eu-west1";
+            auto& node = add(alone.members().front());
+            if (!zone.empty() && !node.zone.empty() && node.zone != zone)
+                return node.name + " is in two zones: leave it in one";
+            if (!zone.empty()) node.zone = zone;
+            if (where_.nodes.size() > analysis::deployment::nodes_max)
+                return "name at most 16 nodes";
+        }
+        return "";
+    }
+
+    // The node of this name, or the nodes of this zone.
+    quorate::slot_set named(std::string_view name) const {
+        quorate::slot_set found;
+        for (std::size_t i = 0; i < where_.nodes.size() && !name.empty(); ++i)
+            if (where_.nodes[i].name == name || where_.nodes[i].zone == name) found.insert(i);
+        return found;
+    }
+    static std::string unknown(std::string_view name) {
+        return kv::in_quotes(name) + " is no node or zone: name it in a system, --nodes or --zone";
+    }
+    // One item of a list: "name=number" or "name:name=number".
+    std::string describe(std::string const& option, std::string_view item) {
+        if (option == "--nodes" || option == "--zone") return "";
+        auto const parts = split_at('=', item);
+        auto const value = parts ? number_of(parts->second) : std::nullopt;
+        if (!value)
+            return kv::in_quotes(item) +
+                   " is no name with a number, such as a=2.5; all=2.5 names all";
+        auto const name = parts->first;
+        if (auto const ends = split_at(':', name); ends && option == "--latency")
+            return set_round_trip(ends->first, ends->second, *value);
+        auto const nodes = group(name);
+        if (nodes.empty()) return unknown(name);
+        using profile = analysis::node_profile;
+        if (option == "--latency") set(&profile::latency, nodes, *value, latencies_);
+        if (option == "--capacity" || option == "--read-capacity")
+            set(&profile::read_capacity, nodes, *value, read_capacities_);
+        if (option == "--capacity" || option == "--write-capacity")
+            set(&profile::write_capacity, nodes, *value, write_capacities_);
+        if (option != "--clients") return "";
+        if (clients_.empty()) set(&profile::clients, where_.all(), 0, clients_);
+        set(&profile::clients, nodes, *value / nodes.size(), clients_);
+        return "";
+    }
+    quorate::slot_set group(std::string_view name) const {
+        auto const nodes = named(name);
+        return nodes.empty() && name == "all" ? where_.all() : nodes;
+    }
+    void set(double analysis::node_profile::*field, quorate::slot_set nodes, double value,
+             quorate::slot_set& given) {
+        for (std::size_t i = 0; i < where_.nodes.size(); ++i)
+            if (nodes.contains(i)) where_.nodes[i].*field = value;
+        given = given | nodes;
+    }
+    std::string set_round_trip(std::string_view first, std::string_view second, double time) {
+        auto const from = group(first);
+        auto const to = group(second);
+        if (from.empty() || to.empty()) return unknown(from.empty() ? first : second);
+        auto const& nodes = where_.nodes;
+        auto& times = where_.round_trips;
+        if (times.empty()) {
+            times.assign(nodes.size(), std::vector(nodes.size(), not_given));
+            for (auto const zone : analysis::zones_of(where_)) fill(zone, zone, 0);
+        }
+        fill(from, to, time);
+        return "";
+    }
+    void fill(quorate::slot_set from, quorate::slot_set to, double time) {
+        auto& times = where_.round_trips;
+        for (std::size_t i = 0; i < times.size(); ++i)
+            for (std::size_t j = 0; j < times.size(); ++j)
+                if (from.contains(i) && to.contains(j)) times[i][j] = times[j][i] = time;
+    }
+
+    std::string missing() const {
+        auto const capacities = read_capacities_ | write_capacities_;
+        for (std::size_t i = 0; i < where_.nodes.size(); ++i) {
+            auto const name = where_.name_of(i);
+            if (!capacities.empty() && !(read_capacities_ & write_capacities_).contains(i))
+                return name + " lacks a capacity for " +
+                       (read_capacities_.contains(i) ? "writes" : "reads") +
+                       ": give one to all nodes";
+            if (!latencies_.empty() && !latencies_.contains(i))
+                return "--latency: " + name + " has none: give one to all nodes";
+            for (std::size_t j = 0; j < where_.nodes.size(); ++j)
+                if (where_.round_trip(i, j) == not_given)
+                    return "--latency: the round trip " + name + ":" + where_.name_of(j) +
+                           " is missing: give one for every two nodes or zones";
+        }
+        return "";
+    }
+
+    node_names& names_;
+    analysis::deployment where_;
+    // The nodes for which each fact was given.
+    quorate::slot_set read_capacities_;
+    quorate::slot_set write_capacities_;
+    quorate::slot_set latencies_;
+    quorate::slot_set clients_;
+};
+
+}  // namespace lab
+
+#endif

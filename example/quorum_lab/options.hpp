@@ -1,0 +1,157 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORUM_LAB_OPTIONS_HPP
+#define QUORATE_EXAMPLE_QUORUM_LAB_OPTIONS_HPP
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <optional>
+#include <quorate/analysis/search.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "../kv/odd_characters.hpp"
+#include "../kv/words.hpp"
+
+/// The command line of quorum_lab. Each function that reads gives what is wrong, or an empty text.
+namespace lab {
+
+struct option {
+    std::string name;
+    std::string value;
+};
+
+struct options {
+    std::vector<std::string> words;  ///< the command, and what it takes
+    /// What describes the nodes, in the order of the line; it is read when the nodes are known
+    /// (described_nodes.hpp).
+    std::vector<option> of_nodes;
+    std::vector<quorate::analysis::read_mix> reads{{0.5, 1}};
+    quorate::analysis::strategy_goal goal;
+    std::string minimize;  ///< empty: it follows from what is known of the nodes
+    std::optional<std::size_t> survive;
+    std::optional<std::size_t> survive_zones;
+    quorate::analysis::search_options search;
+    std::optional<double> seconds;
+    double down = 0.01;
+    int digits = 4;
+    bool distinct = false;
+    bool lease = false;
+    bool help = false;
+};
+
+/// A finite number that is not negative, with a point and without a unit.
+inline std::optional<double> number_of(std::string_view text) {
+    std::string const terminated{text};
+    char* end = nullptr;
+    auto const value = std::strtod(terminated.c_str(), &end);
+    if (text.empty() || *end != '\0' || !std::isfinite(value) || value < 0) return std::nullopt;
+    return value;
+}
+
+/// The text before the first separator and behind it, without blanks; nothing if there is none.
+inline std::optional<std::pair<std::string_view, std::string_view>> split_at(
+    char separator, std::string_view text) {
+    auto const at = text.find(separator);
+    if (at == std::string_view::npos) return std::nullopt;
+    auto const trimmed = [](std::string_view part) {
+        part.remove_prefix(std::min(part.find_first_not_of(' '), part.size()));
+        return part.substr(0, part.find_last_not_of(' ') + 1);
+    };
+    return std::pair{trimmed(text.substr(0, at)), trimmed(text.substr(at + 1))};
+}
+
+/// "0.9", or fractions with weights: "0.9:3,0.5:1". In a list the weights must be there, lest the
+/// decimal comma of "0,1" be read as two fractions.
+inline std::string read_mixes(std::string_view text, options& o) {
+    auto const items = kv::split_list(text);
+    o.reads.clear();
+    for (auto const item : items) {
+        auto const parts = split_at(':', item);
+        auto const fraction = number_of(parts ? parts->first : item);
+        auto const weight = parts ? number_of(parts->second) : 1.0;
+        if (!fraction || *fraction > 1 || !weight || (!parts && items.size() > 1))
+            return "--reads: " + kv::in_quotes(text) +
+                   " is neither a fraction such as 0.9 nor fractions with weights: 0.9:3,0.5:1";
+        o.reads.push_back({*fraction, *weight});
+    }
+    return "";
+}
+
+/// An option whose value is one number.
+struct number_option {
+    std::string_view name;
+    double least;
+    double most;
+    bool is_whole;
+    std::string_view bounds;
+    void (*set)(options&, double);
+};
+
+inline constexpr number_option number_options[] = {
+    {"--down", 0, 1, false, "from 0 to 1", [](options& o, double v) { o.down = v; }},
+    {"--capacity-min", 1e-3, 1e15, false, "requests a second, from 0.001 to 1e15",
+     [](options& o, double v) { o.goal.load_max = 1 / v; }},
+    {"--latency-max", 0, 1e9, false, "milliseconds, from 0 to 1e9",
+     [](options& o, double v) { o.goal.latency_max = v; }},
+    {"--network-max", 1, 32, false, "a number of nodes, from 1 to 32",
+     [](options& o, double v) { o.goal.network_max = v; }},
+    {"--resilience", 0, 32, true, "a whole number from 0 to 32",
+     [](options& o, double v) { o.goal.resilience = static_cast<std::size_t>(v); }},
+    {"--survive", 0, 32, true, "a whole number from 0 to 32",
+     [](options& o, double v) { o.survive = static_cast<std::size_t>(v); }},
+    {"--survive-zones", 0, 32, true, "a whole number from 0 to 32",
+     [](options& o, double v) { o.survive_zones = static_cast<std::size_t>(v); }},
+    {"--seed", 0, 1e15, true, "a whole number from 0 to 1e15",
+     [](options& o, double v) { o.search.seed = static_cast<std::uint64_t>(v); }},
+    {"--effort", 1e-3, 1e6, false, "from 0.001 to 1000000",
+     [](options& o, double v) { o.search.steps_max = static_cast<std::uint64_t>(v * 1e9); }},
+    {"--seconds", 0, 1e6, false, "from 0 to 1000000", [](options& o, double v) { o.seconds = v; }},
+    {"--digits", 1, 15, true, "a whole number from 1 to 15",
+     [](options& o, double v) { o.digits = static_cast<int>(v); }},
+};
+
+inline std::string set(options& o, std::string const& name, std::string const& value) {
+    for (auto const& known : number_options) {
+        if (known.name != name) continue;
+        auto const v = number_of(value);
+        if (!v || *v < known.least || *v > known.most || (known.is_whole && *v != std::floor(*v)))
+            return name + " is " + std::string{known.bounds};
+        known.set(o, *v);
+        return "";
+    }
+    for (std::string_view const known : {"--nodes", "--zone", "--capacity", "--read-capacity",
+                                         "--write-capacity", "--latency", "--clients"})
+        if (known == name) return o.of_nodes.push_back({name, value}), "";
+    if (name == "--reads") return read_mixes(value, o);
+    if (name == "--terms") {
+        o.distinct = value == "distinct";
+        return o.distinct || value == "sequential" ? "" : "--terms is sequential or distinct";
+    }
+    if (name != "--minimize") return "unknown option " + name;
+    o.minimize = value;
+    bool const is_known =
+        value == "raft" || value == "load" || value == "latency" || value == "network";
+    return is_known ? "" : "--minimize is raft, load, latency or network";
+}
+
+/// Options may stand anywhere; what is left is the command.
+inline std::string parse(std::vector<std::string> const& words, options& o) {
+    for (std::size_t i = 0; i < words.size() && !o.help; ++i) {
+        auto const& word = words[i];
+        if (!word.starts_with("--")) o.words.push_back(word);
+        else if (word == "--help") o.help = true;
+        else if (word == "--lease") o.lease = true;
+        else if (++i == words.size()) return word + " needs a value";
+        else if (auto bad = set(o, word, kv::with_plain_blanks(words[i])); !bad.empty()) return bad;
+    }
+    return "";
+}
+
+}  // namespace lab
+
+#endif
