@@ -101,7 +101,7 @@ def main() -> None:
     parser.add_argument("what", nargs="*", help="keys, clients or values; default: all")
     parser.add_argument("--dir", help="for the data; default: that of temporary files")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--seconds", type=float, default=2, help="of each measurement")
+    parser.add_argument("--seconds", type=float, default=1.5, help="of each measurement")
     options = parser.parse_args()
     if unknown := set(options.what) - set(SIZES):
         parser.error(f"{unknown.pop()} is none of {', '.join(SIZES)}")
