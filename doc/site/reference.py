@@ -20,10 +20,13 @@ from names import head_of, name_of, tokens_of  # noqa: E402
 MODELS = re.compile(r"(backups|clocks)/\w+|observers/(both|metrics|none|trace)"
                     r"|log_stores/(memory|wal|rocksdb)|snapshot_stores/(memory|files)"
                     r"|transports/((in_process|tcp|tls)(_options)?|in_process_hub)"
-                    r"|analysis/(advice|deployment|leaders|search|strategy)"
+                    r"|analysis/(advice|deployment|judge|leaders|search|strategy\w*)"
                     r"|membership/(plan|survival)|sim/(campaign|cluster|subject)|testing/\w+_suite")
 # Of these namespaces users need only so much.
 NEEDED = {"quorate::testing": r"\w+_suite\(|struct crash_(counts|scope)",
+          "quorate::analysis": r"struct (?!score)|enum |using result| (place|tolerance_of|pick"
+                               r"|(best|make|uniform)_strategy|figures_of|leaders_of|raft_capacity"
+                               r"|best_system|advise|steps_between)\(",
           "quorate::codecs": r"concept ", "quorate::quorums": r"concept "}
 
 
