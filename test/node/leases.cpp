@@ -180,9 +180,9 @@ BOOST_AUTO_TEST_CASE(a_real_node_reads_and_leads_alone) {
     instant until;
     n.async_bootstrap({{{1}, "127.0.0.1:0"}}, everyone,
                       [](error_code ec, auto const& report) { BOOST_TEST(!ec, report.text); });
-    n.async_lead([&](error_code ec, office const& o) {
+    n.async_lead([&](error_code ec, office const& held) {
         BOOST_TEST(!ec);
-        n.async_office_until(o, [&](error_code why, instant told) {
+        n.async_office_until(held, [&](error_code why, instant told) {
             BOOST_TEST(!why);
             until = told;
             n.async_stop([](error_code) {});
