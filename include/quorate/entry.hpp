@@ -49,26 +49,48 @@ struct log_base {
 
 namespace quorate::inline v1::codecs {
 
-/// Writes header and checksum to `out`, in front of a payload that already lies at `out +
-/// entry_header_size`. Precondition: payload_size <= entry_payload_max.
-inline void seal_entry(std::byte* out, log_id id, entry_kind kind, std::size_t payload_size) {
+/// The two halves of `seal_entry`: the header but for its checksum, and then the checksum.
+inline void write_entry_fields(std::byte* out, log_id id, entry_kind kind,
+                               std::size_t payload_size) {
     store_little(out + 4, static_cast<std::uint32_t>(payload_size));
     store_little(out + 8, id.term.value);
     store_little(out + 16, id.index.value);
     store_little(out + 24, static_cast<std::uint64_t>(kind));
+}
+inline void write_entry_checksum(std::byte* out, std::size_t payload_size) {
     store_little(out, codecs::crc32c(0, {out + 4, entry_header_size - 4 + payload_size}));
+}
+
+/// Writes header and checksum to `out`, in front of a payload that already lies at `out +
+/// entry_header_size`. Precondition: payload_size <= entry_payload_max.
+inline void seal_entry(std::byte* out, log_id id, entry_kind kind, std::size_t payload_size) {
+    write_entry_fields(out, id, kind, payload_size);
+    write_entry_checksum(out, payload_size);
+}
+
+/// Whether a header stands at the front of `bytes` whose length and kind are in range.
+inline bool has_entry_header(bytes_view bytes) {
+    return entry_header_size <= bytes.size() &&
+           load_little<std::uint64_t>(bytes.data() + 24) <=
+               std::numeric_limits<std::uint8_t>::max() &&
+           load_little<std::uint32_t>(bytes.data() + 4) <= entry_payload_max;
+}
+/// The size of the entry at the front of `bytes`; 0 unless it is whole, of a known kind and
+/// unharmed.
+inline std::size_t checked_entry_size(bytes_view bytes) {
+    if (!has_entry_header(bytes)) return 0;
+    auto const h = load_entry_header(bytes.data());
+    if (!is_known(h.kind) || bytes.size() < h.encoded_size()) return 0;
+    auto const size = h.encoded_size();
+    return codecs::crc32c(0, bytes.subspan(4, size - 4)) == h.crc ? size : 0;
 }
 
 /// Reads the fields of the header at the front of `bytes`. Nothing if there are too few bytes for
 /// it, or the length or the kind is out of range. Neither the checksum nor the payload is looked
 /// at.
 inline std::optional<entry_header> peek_entry(bytes_view bytes) {
-    if (bytes.size() < entry_header_size) return std::nullopt;
-    auto const h = load_entry_header(bytes.data());
-    if (load_little<std::uint64_t>(bytes.data() + 24) > std::numeric_limits<std::uint8_t>::max() ||
-        h.length > entry_payload_max)
-        return std::nullopt;
-    return h;
+    if (!has_entry_header(bytes)) return std::nullopt;
+    return load_entry_header(bytes.data());
 }
 
 }  // namespace quorate::inline v1::codecs
@@ -78,10 +100,9 @@ namespace quorate::inline v1 {
 /// Decodes the entry at the front of `bytes`. Total: nothing unless the entry is whole, of a known
 /// kind and unharmed.
 inline std::optional<entry_view> decode_entry(bytes_view bytes) {
-    auto const h = codecs::peek_entry(bytes);
-    if (!h || !is_known(h->kind) || bytes.size() < h->encoded_size()) return std::nullopt;
-    if (codecs::crc32c(0, bytes.subspan(4, h->encoded_size() - 4)) != h->crc) return std::nullopt;
-    return entry_view{*h, bytes.subspan(entry_header_size, h->length)};
+    if (codecs::checked_entry_size(bytes) == 0) return std::nullopt;
+    auto const h = codecs::load_entry_header(bytes.data());
+    return entry_view{h, bytes.subspan(entry_header_size, h.length)};
 }
 
 /// Runs that follow each other: what one request carries, or one load from a store gives.
@@ -92,7 +113,7 @@ using entry_runs = boost::container::small_vector<entry_run, 2>;
 inline entry_run sub_run(entry_run const& run, std::uint32_t skip, std::uint32_t count) {
     auto const walk = [&](std::size_t from, std::uint32_t n) {
         for (; n != 0; --n)
-            from += codecs::peek_entry(run.bytes.view().subspan(from))->encoded_size();
+            from += codecs::load_entry_header(run.bytes.data() + from).encoded_size();
         return from;
     };
     auto const begin = walk(0, skip);
@@ -106,9 +127,10 @@ inline std::optional<entry_run> check_run(log_index first, std::uint32_t count,
                                           shared_bytes bytes) {
     auto rest = bytes.view();
     for (std::uint32_t i = 0; i < count; ++i) {
-        auto const e = decode_entry(rest);
-        if (!e || e->header.index != first + i) return std::nullopt;
-        rest = rest.subspan(e->header.encoded_size());
+        auto const size = codecs::checked_entry_size(rest);
+        if (size == 0 || codecs::load_entry_header(rest.data()).index != first + i)
+            return std::nullopt;
+        rest = rest.subspan(size);
     }
     if (!rest.empty()) return std::nullopt;
     return entry_run{first, count, std::move(bytes)};

@@ -60,13 +60,13 @@ double allocations_of_one(three_nodes& t, int width, int count) {
 
 }  // namespace
 
-// The machine allocates nothing. So there is the operation of the caller, and on each node one
-// buffer for a batch of entries.
-BOOST_AUTO_TEST_CASE(an_entry_in_steady_state_allocates_nothing_but_its_operation) {
+// The machine allocates nothing. The memory of an operation serves the next one, so there is on
+// each node one buffer for a batch of entries.
+BOOST_AUTO_TEST_CASE(an_entry_in_steady_state_allocates_nothing) {
     three_nodes t;
     t.start();
-    BOOST_TEST(allocations_of_one(t, 256, 20000) < 1.1);
-    BOOST_TEST(allocations_of_one(t, 1, 300) < 4.1);
+    BOOST_TEST(allocations_of_one(t, 256, 20000) < 0.1);
+    BOOST_TEST(allocations_of_one(t, 1, 300) < 3.1);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

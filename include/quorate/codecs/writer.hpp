@@ -84,12 +84,8 @@ public:
     void u32(std::uint32_t v) { put(codecs::little_endian(v)); }
     void u64(std::uint64_t v) { put(codecs::little_endian(v)); }
     void bytes(bytes_view v) {
-        for (auto room = piece_bytes_ - out_.size(); room <= v.size(); room = piece_bytes_) {
-            out_.append(v.first(room));
-            v = v.subspan(room);
-            flush();
-        }
-        out_.append(v);
+        if (v.size() < piece_bytes_ - out_.size()) out_.append(v);
+        else across_pieces(v);
     }
     /// Hands on what is left. Does nothing if nobody takes pieces.
     void flush() {
@@ -127,6 +123,15 @@ private:
     template <class T>
     void put(T v) {
         bytes(std::as_bytes(std::span{&v, 1}));
+    }
+
+    [[gnu::noinline]] void across_pieces(bytes_view v) {
+        for (auto room = piece_bytes_ - out_.size(); room <= v.size(); room = piece_bytes_) {
+            out_.append(v.first(room));
+            v = v.subspan(room);
+            flush();
+        }
+        out_.append(v);
     }
 
     codecs::byte_buffer out_;  // never more than piece_bytes_

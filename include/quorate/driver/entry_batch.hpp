@@ -31,10 +31,17 @@ inline entry_run seal_run(log_id first, entry_kind kind, std::span<bytes_view co
     auto* out = bytes.mutable_data();
     log_id id = first;
     for (bytes_view p : payloads) {
+        codecs::write_entry_fields(out, id, kind, p.size());
         if (!p.empty()) std::memcpy(out + entry_header_size, p.data(), p.size());
-        codecs::seal_entry(out, id, kind, p.size());
         out += entry_header_size + p.size();
         id.index = next(id.index);
+    }
+    // In a pass of its own: a checksum of bytes that were just stored waits until they have reached
+    // the cache, and this buffer is fresh memory.
+    out = bytes.mutable_data();
+    for (bytes_view p : payloads) {
+        codecs::write_entry_checksum(out, p.size());
+        out += entry_header_size + p.size();
     }
     return {first.index, static_cast<std::uint32_t>(payloads.size()), std::move(bytes)};
 }

@@ -66,7 +66,7 @@ public:
         // only cover those, and does not read the payloads once more.
         for (std::uint32_t i = 0; i < run.count; ++i) {
             crc_ = codecs::crc32c(crc_, rest.first(4));
-            rest = rest.subspan(codecs::peek_entry(rest)->encoded_size());
+            rest = rest.subspan(codecs::load_entry_header(rest.data()).encoded_size());
         }
         parts_.push_back({run.bytes.view(), 0, 0});
         bytes_ += run.bytes.size();

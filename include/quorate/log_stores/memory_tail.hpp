@@ -72,7 +72,10 @@ public:
     std::uint32_t load(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max,
                        entry_runs& out) const {
         auto const begin = runs_.begin() + static_cast<std::ptrdiff_t>(head_);
-        auto run = std::ranges::upper_bound(begin, runs_.end(), i, {}, &entry_run::first);
+        // Nearly always the newest run is wanted, and a search would touch many old ones.
+        auto run = !empty() && runs_.back().first <= i
+                       ? runs_.end()
+                       : std::ranges::upper_bound(begin, runs_.end(), i, {}, &entry_run::first);
         std::uint32_t count = 0;
         if (run == begin || i <= base_ || i > last_ || entries_max == 0) return 0;
         std::uint64_t bytes = 0;
@@ -99,7 +102,7 @@ private:
         std::uint32_t count = 0;
         std::size_t size = 0;
         while (count < std::min(from.count, entries_max)) {
-            auto const next = codecs::peek_entry(from.bytes.view().subspan(size))->encoded_size();
+            auto const next = codecs::load_entry_header(from.bytes.data() + size).encoded_size();
             if (size + next > bytes_max && !(force && count == 0)) break;
             size += next;
             ++count;

@@ -135,6 +135,14 @@ std::uint64_t connect_cancellation(Handler const& handler, engine_link<Engine> c
     return id;
 }
 
+/// The arguments of a handler. Success is written anew and not copied: to read an error code that
+/// was just written stalls the processor, which took a tenth of a leader's time.
+template <class... Values>
+std::tuple<error_code, Values...> with_code(error_code const& why, Values... values) {
+    static constexpr error_code success{};
+    return {why ? why : success, std::move(values)...};
+}
+
 /// Runs the query on the strand, where entries are applied too, and turns its result into the
 /// handler's arguments. A query that throws ends the read with machine_failed.
 template <class Engine, class Machine, class Query>
@@ -142,8 +150,9 @@ struct query_map {
     using value = typename read_signature<Machine, Query>::value;
     Query query;
 
-    auto operator()(std::tuple<error_code, void const*> in) {
-        auto [why, given] = in;
+    auto operator()(std::tuple<error_code&&, void const*&&> in) {
+        error_code& why = std::get<0>(in);
+        void const* const given = std::get<1>(in);
         auto const answer = [&]() -> decltype(auto) {
             auto const& asked = *static_cast<asked_machine const*>(given);
             return driver::ask(query, *static_cast<Machine const*>(asked.machine), asked.applied);
@@ -154,7 +163,7 @@ struct query_map {
             } catch (...) {
                 why = Engine::query_threw(what_was_thrown());
             }
-            return std::tuple<error_code>{as_error_code(why)};
+            return with_code(why);
         } else {
             value out{};
             try {
@@ -162,7 +171,7 @@ struct query_map {
             } catch (...) {
                 why = Engine::query_threw(what_was_thrown());
             }
-            return std::tuple<error_code, value>{as_error_code(why), std::move(out)};
+            return with_code(why, std::move(out));
         }
     }
 };
@@ -170,22 +179,21 @@ struct query_map {
 /// Turns the outcome of a write into the handler's arguments.
 template <class Result>
 struct result_map {
-    auto operator()(std::tuple<error_code, write_result> in) const {
-        auto [why, given] = in;
+    auto operator()(std::tuple<error_code&&, write_result&&> in) const {
+        auto const& [why, given] = in;
         if constexpr (std::is_void_v<Result>) {
-            return std::tuple<error_code>{as_error_code(why)};
+            return with_code(why);
         } else {
             Result value = given.value ? std::move(*static_cast<Result*>(given.value)) : Result{};
             // The leader may have the program before a wrapper, with a result that is void.
             if constexpr (requires { Result::may_be_absent; })
                 if (!why && !given.value && Result::may_be_absent && given.encoded.empty())
-                    return std::tuple<error_code, Result>{as_error_code(why), Result{}};
+                    return with_code(why, Result{});
             // The write was applied elsewhere, but its result does not decode. So what it gave is
             // not known here.
             if (!why && !given.value && !decode_value(given.encoded, value))
-                return std::tuple<error_code, Result>{as_error_code(errc::outcome_unknown),
-                                                      Result{}};
-            return std::tuple<error_code, Result>{as_error_code(why), std::move(value)};
+                return with_code(errc::outcome_unknown, Result{});
+            return with_code(why, std::move(value));
         }
     }
 };

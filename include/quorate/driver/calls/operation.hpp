@@ -7,6 +7,7 @@
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/associated_executor.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/recycling_allocator.hpp>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -36,7 +37,7 @@ public:
     /// Posts the handler with these arguments, or adds it to `others`, which are posted soon, if it
     /// runs on the node's executor as they do. The operation is gone afterwards.
     void complete(due_handlers* others, Args... args) {
-        std::tuple<Args...> values{std::move(args)...};
+        std::tuple<Args&&...> values{std::move(args)...};
         act_(this, &values, others);
     }
     /// Drops handler and operation; the handler is not called.
@@ -44,7 +45,7 @@ public:
 
 protected:
     /// Completes the operation with the values; destroys it if there are none.
-    using act_function = void (*)(operation*, std::tuple<Args...>*, due_handlers*);
+    using act_function = void (*)(operation*, std::tuple<Args&&...>*, due_handlers*);
 
     explicit operation(act_function act) : act_{act} {}
     ~operation() = default;
@@ -93,23 +94,33 @@ void post_together(Executor const& executor, due_handlers all) {
 /// Gives the handler the arguments that the operation is completed with, as they are.
 struct pass_through {
     template <class... Args>
-    std::tuple<Args...> operator()(std::tuple<Args...> args) const {
+    std::tuple<Args...> operator()(std::tuple<Args&&...> args) const {
         return args;
     }
 };
+
+/// The allocator of a handler that names none is the one that Asio takes for such a handler: it
+/// keeps the memory of the last operations of this thread for the next ones.
+template <class Handler>
+auto allocator_of(Handler const& handler) {
+    if constexpr (std::is_same_v<boost::asio::associated_allocator_t<Handler>,
+                                 std::allocator<void>>)
+        return boost::asio::recycling_allocator<void>{};
+    else return boost::asio::get_associated_allocator(handler);
+}
 
 /// The operation of one handler type. `Map` turns the operation's arguments into the handler's.
 template <class Handler, class Executor, class Map, class... Args>
 class handler_operation final : public operation<Args...>, public due_handlers::element {
     using executor_type = boost::asio::associated_executor_t<Handler, Executor>;
-    using allocator_type = typename std::allocator_traits<
-        boost::asio::associated_allocator_t<Handler>>::template rebind_alloc<handler_operation>;
+    using allocator_type = typename std::allocator_traits<decltype(driver::allocator_of(
+        std::declval<Handler>()))>::template rebind_alloc<handler_operation>;
     using traits = std::allocator_traits<allocator_type>;
-    using values_type = decltype(std::declval<Map&>()(std::declval<std::tuple<Args...>>()));
+    using values_type = decltype(std::declval<Map&>()(std::declval<std::tuple<Args&&...>>()));
 
 public:
     static operation_ptr<Args...> make(Handler handler, Executor const& fallback, Map map) {
-        allocator_type allocator{boost::asio::get_associated_allocator(handler)};
+        allocator_type allocator{driver::allocator_of(handler)};
         auto const executor = boost::asio::get_associated_executor(handler, fallback);
         handler_operation* const memory = traits::allocate(allocator, 1);
         return operation_ptr<Args...>{::new (static_cast<void*>(memory)) handler_operation{
@@ -137,11 +148,11 @@ private:
         else return false;
     }
 
-    static void act(operation<Args...>* base, std::tuple<Args...>* args, due_handlers* others) {
+    static void act(operation<Args...>* base, std::tuple<Args&&...>* args, due_handlers* others) {
         auto* const self = static_cast<handler_operation*>(base);
         if (!args) return static_cast<void>(self->release());
         operation_ptr<Args...> mine{base};  // destroyed if a result cannot be moved
-        self->values_.emplace(self->map_(std::move(*args)));
+        self->values_.emplace(self->map_, std::move(*args));
         mine.release();
         if (others && self->is_at_home_) return others->add(self);
         due_handlers alone;
@@ -152,7 +163,7 @@ private:
     /// called this function.
     static void end(due_handlers::element* base, bool call) {
         auto* const self = static_cast<handler_operation*>(base);
-        auto values = std::move(*self->values_);
+        auto values = std::move(self->values_->all);
         auto [work, handler] = self->release();
         if (!call) return;
         // The handler of the slot names an operation that is over. It is cleared here and not
@@ -166,7 +177,7 @@ private:
     /// own something of the context that the work keeps alive.
     auto release() {
         std::pair held{std::move(work_), std::move(handler_)};
-        allocator_type allocator{boost::asio::get_associated_allocator(held.second)};
+        allocator_type allocator{driver::allocator_of(held.second)};
         this->~handler_operation();
         traits::deallocate(allocator, this, 1);
         return held;
@@ -176,12 +187,18 @@ private:
     }
     static constexpr due_handlers::element::functions functions{&end, &post};
 
+    /// Made in place: each copy of an error code that was just written stalls the processor.
+    struct mapped {
+        mapped(Map& map, std::tuple<Args&&...> args) : all{map(std::move(args))} {}
+        values_type all;
+    };
+
     bool is_at_home_;  ///< it runs on the node's executor, as the others do
     executor_type executor_;
     std::optional<counted_executor<executor_type>> work_;
     Handler handler_;
     Map map_;
-    std::optional<values_type> values_;  ///< once it is due
+    std::optional<mapped> values_;  ///< once it is due
 };
 
 /// An operation that calls `handler` with the arguments that it is completed with. `fallback` is
