@@ -87,12 +87,14 @@ public:
         auto const at = links_.find(p.message.to.id);
         if (at == links_.end()) return false;
         auto& [id, l] = *at;
+        has_unflushed_ = true;
         if (lane_of(p.message) == lane::messages) return l.connection && l.connection->send(p);
         if (!l.snapshots && l.connection && l.connection->is_established())
             l.snapshots = new_connection(id, l, l.connection->endpoint(), lane::snapshots);
         return l.snapshots && l.snapshots->send(p);
     }
     void flush() {
+        if (!std::exchange(has_unflushed_, false)) return;  // a batch asks several times
         for (auto& [id, l] : links_) {
             if (l.connection) l.connection->flush();
             if (l.snapshots) l.snapshots->flush();
@@ -277,6 +279,7 @@ private:
     Owner& owner_;
     bool only_asks_;
     bool has_begun_ = false;
+    bool has_unflushed_ = false;
     std::map<node_id, link> links_;
     /// Apart from the links, so that a peer has one look-up at a time, however often it is
     /// forgotten and dialled again.

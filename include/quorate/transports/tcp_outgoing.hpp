@@ -71,7 +71,12 @@ public:
     void flush() {
         if (!is_established() || outbox_.is_writing() || !outbox_.has_waiting()) return;
         outbox_.start_batch();
-        write();
+        // Mostly the system takes all at once, and no handler need run, or thread wake, to say so.
+        // Of a long queue each batch has its handler, so that other work comes in between.
+        if constexpr (requires { stream_.write_now(gather()); })
+            if (carries() == lane::messages && !outbox_.has_waiting())
+                outbox_.consume(stream_.write_now(gather()));
+        if (outbox_.is_writing()) write();
     }
 
     /// This node was bound to cluster `c`. Tells the other side, if the handshake is over and so
@@ -185,18 +190,19 @@ private:
                                   }});
     }
 
-    // Not async_write, which gives the system 64 KiB at a time.
-    void write() {
-        end_if_idle();
+    std::span<boost::asio::const_buffer const> gather() {
         auto const rest = outbox_.rest();
         gathered_.clear();
         for (auto const& part : rest.first(std::min(rest.size(), gather_max)))
             gathered_.emplace_back(part.data(), part.size());
+        return gathered_;
+    }
+    // Not async_write, which gives the system 64 KiB at a time.
+    void write() {
+        end_if_idle();
         stream_.async_write_some(
-            std::span<boost::asio::const_buffer const>{gathered_},
-            on_bytes{share(), [](tcp_outgoing& self, socket_error const& ec, std::size_t size) {
-                         self.on_written(ec, size);
-                     }});
+            gather(), on_bytes{share(), [](tcp_outgoing& self, socket_error const& ec,
+                                           std::size_t size) { self.on_written(ec, size); }});
     }
     void on_written(socket_error const& ec, std::size_t size) {
         if (ec) return obey(state_.lost(stream_.why()));

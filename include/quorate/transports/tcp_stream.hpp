@@ -5,6 +5,7 @@
 
 #include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <cstddef>
 #include <quorate/failure.hpp>
 #include <quorate/transports/handshake.hpp>
 #include <quorate/transports/tcp_options.hpp>
@@ -29,6 +30,14 @@ public:
     template <class Handler>
     void async_reach(endpoint_type const& at, peer_claim const&, Handler handler) {
         this->async_connect(at, std::move(handler));
+    }
+    /// Writes what the system takes without waiting, and gives how much that is. An error gives 0:
+    /// the next write meets it again. A stream need not have this function.
+    template <class Buffers>
+    std::size_t write_now(Buffers const& buffers) {
+        boost::system::error_code ec;
+        if (!this->non_blocking()) this->non_blocking(true, ec);
+        return ec ? 0 : this->write_some(buffers, ec);
     }
     /// What the other side lacks to be whom it says.
     static failure vouch(peer_claim const&) { return {}; }
