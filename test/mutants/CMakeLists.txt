@@ -51,7 +51,7 @@ set(parts crash/snapshots.cpp unit/core/raft.cpp unit/core/state.cpp unit/driver
     unit/driver/dial_list.cpp unit/driver/waiters/open_questions.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp
-    unit/log_stores/compaction.cpp unit/log_stores/log_repair.cpp
+    unit/log_stores/compaction.cpp unit/log_stores/direct_batch.cpp unit/log_stores/log_repair.cpp
     unit/log_stores/recovery.cpp unit/log_stores/spare_segment.cpp
     unit/machines/sessions.cpp unit/membership/laws.cpp unit/node/session.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp

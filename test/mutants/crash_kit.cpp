@@ -44,6 +44,9 @@ BOOST_AUTO_TEST_CASE(the_kit_finds_the_bugs_of_real_logs) {
         contains(found(fsync_every_n_seconds), "what a sync covered is gone after the crash: "));
     BOOST_TEST(contains(found(retry_fsync),
                         "what a sync covered is gone after the crash: failure of change "));
+    for (auto const m :
+         {short_write_counts, failed_direct_write_counts, direct_write_forgets_its_block})
+        BOOST_TEST(found(m) != "");
     BOOST_TEST(contains(found(meta_rewrite_in_place), "open: fails: "));
     BOOST_TEST(contains(found(truncate_cuts_file), "the log is in a state that it never was in: "));
     BOOST_TEST(contains(found(cut_tail_not_voided),

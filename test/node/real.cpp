@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <support/direct_writes.hpp>
 #include <utility>
 #include "three_nodes.hpp"
 
@@ -52,6 +53,51 @@ BOOST_AUTO_TEST_CASE(three_nodes_over_tcp_and_disk_keep_what_they_acknowledged) 
                       });
         BOOST_REQUIRE(t.run_until([&] { return seen.has_value(); }));
         BOOST_TEST(*seen == writes);
+    }
+}
+
+// The executor for the disk is run by hand here, and only if a write waits for it.
+BOOST_AUTO_TEST_CASE(a_write_becomes_durable_without_the_executor_for_the_disk,
+                     *boost::unit_test::precondition(wal_test::has_direct_writes)) {
+    wal_test::temporary_directory const directory;
+    std::int64_t acknowledged = 0;
+    // The first node ends with its context and a write under way, and the second one goes on.
+    for (bool const is_stopped : {false, true}) {
+        boost::asio::io_context context{1};
+        boost::asio::io_context disk;
+        quorate::node_options o;
+        o.id = {1};
+        o.store.directory = directory.path();
+        o.nobody_else = true;
+        o.disk = disk.get_executor();
+        node_type node{context.get_executor(), o};
+        auto const jobs_of = [&](auto begin) {
+            bool ended = false;
+            begin([&](error_code ec, auto const&...) {
+                ended = true;
+                BOOST_TEST(!ec);
+            });
+            std::size_t jobs = 0;
+            for (auto const end = std::chrono::steady_clock::now() + 20s; !ended;) {
+                BOOST_REQUIRE(std::chrono::steady_clock::now() < end);
+                disk.restart();
+                jobs += disk.poll();
+                context.run_one_for(1ms);
+            }
+            return jobs;
+        };
+        jobs_of([&](auto done) { node.async_bootstrap({{{1}, "127.0.0.1:0"}}, done); });
+        jobs_of([&](auto done) { node.async_wait(quorate::until::in_office, done); });
+        jobs_of([&](auto done) {
+            node.async_read([&](counter const& c) { BOOST_TEST(c.value >= acknowledged); }, done);
+        });
+        int directly = 0;
+        for (int i = 0; i < 2000 && directly < 20; ++i, ++acknowledged)
+            directly += jobs_of([&](auto done) { node.async_propose(1, done); }) == 0 ? 1 : 0;
+        BOOST_TEST(directly == 20);
+        node.async_propose(1, [](error_code, std::int64_t) {});
+        context.run_one();
+        if (is_stopped) jobs_of([&](auto done) { node.async_stop(done); });
     }
 }
 

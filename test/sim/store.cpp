@@ -41,6 +41,7 @@ public:
     explicit store_run(std::uint64_t seed) : world_{seed}, oracle_{1} {
         segment_bytes_ = std::uint64_t{8 + 8 * world_.dice().below(4)} << 10U;
         filler_most_ = world_.dice().chance(1, 2) ? 40 : 3000;
+        submits_ = seed % 2 == 0;
     }
     std::string run() {
         for (int i = 0; i < 12 && oracle_.violation().empty(); ++i) {
@@ -54,6 +55,7 @@ public:
     }
     std::uint64_t crashes = 0;
     std::uint64_t entries = 0;
+    sim::direct_writes const& direct() const { return disk_.direct; }
 
 private:
     sim::random& dice() { return world_.dice(); }
@@ -66,7 +68,8 @@ private:
                                                 .memory_bytes_max = 4096,
                                                 .files = sim::files{world_, disk_, *process_}},
                                       .oracle = &oracle_,
-                                      .owner = process_});
+                                      .owner = process_,
+                                      .submits = submits_});
         auto const high = dice()();
         auto const [found, why] =
             store_->open({open_mode::create_if_missing, node_id{1}, incarnation{high, 1}});
@@ -161,6 +164,7 @@ private:
     std::uint64_t numbers_ = 0;
     std::uint64_t segment_bytes_ = 0;
     std::uint64_t filler_most_ = 0;
+    bool submits_ = false;
 };
 
 }  // namespace
@@ -171,6 +175,7 @@ BOOST_AUTO_TEST_CASE(a_log_gives_back_what_was_synced_and_a_prefix_of_the_rest) 
     auto const [first, seeds] = test::seeds_to_run(test::seeds_by_default);
     std::uint64_t crashes = 0;
     std::uint64_t entries = 0;
+    sim::direct_writes direct;
     for (auto seed = first; seed < first + seeds; ++seed) {
         store_run run{seed};
         auto const violation = run.run();
@@ -178,11 +183,18 @@ BOOST_AUTO_TEST_CASE(a_log_gives_back_what_was_synced_and_a_prefix_of_the_rest) 
                                             << seed << " simulation --run_test=sim_store)");
         crashes += run.crashes;
         entries += run.entries;
+        direct.confirmed += run.direct().confirmed;
+        direct.refused += run.direct().refused;
+        direct.cut_short += run.direct().cut_short;
         if (!violation.empty()) break;
     }
     BOOST_TEST_MESSAGE(seeds << " seeds: " << crashes << " crashes, " << entries << " entries");
     BOOST_TEST(crashes >= seeds * 6);
     BOOST_TEST(entries >= seeds * 100);
+    if (seeds < 20) return;
+    BOOST_TEST(direct.confirmed >= seeds);
+    BOOST_TEST(direct.refused > 0U);
+    BOOST_TEST(direct.cut_short > 0U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,6 +12,8 @@
 // number n is 127.0.0.n. "hang" is none, but takes as long as the file is there that
 // QUORATE_NAMES_HANG names. Whoever hangs writes into that file first.
 //
+// A disk that hangs or kills takes no direct writes, which would pass fdatasync by.
+//
 // The wall clock is ahead by as many seconds as the file says that QUORATE_CLOCK_AHEAD names: eight
 // bytes, which may change at any time.
 #include <dlfcn.h>
@@ -23,6 +25,7 @@
 #include <time.h>
 #include <unistd.h>
 #include <atomic>
+#include <cerrno>
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
@@ -89,6 +92,13 @@ extern "C" int fdatasync(int descriptor) {
     die_when_due();
     hang_while_there("QUORATE_DISK_HANGS");
     return sync(descriptor);
+}
+
+// The log drops its file from the cache before direct writes, and begins none if that fails.
+extern "C" int posix_fadvise(int descriptor, ::off_t at, ::off_t size, int advice) noexcept {
+    static auto* const call = real<int(int, ::off_t, ::off_t, int)>("posix_fadvise");
+    if (std::getenv("QUORATE_DISK_HANGS") || std::getenv("QUORATE_DIES_AT")) return EINVAL;
+    return call(descriptor, at, size, advice);
 }
 
 extern "C" int getaddrinfo(char const* host, char const* service, addrinfo const* hints,

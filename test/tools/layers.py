@@ -90,6 +90,8 @@ OTHERS = {"log_stores/rocksdb": "rocksdb/", "transports/tls": "openssl/"}
 # processor has.
 SYSTEM = re.compile(r"^(sys/(?!auxv)|netinet/|arpa/|linux/|unistd\.h|fcntl\.h|netdb\.h|poll\.h)")
 SYSTEM_LAYERS = {"log_stores", "transports"}
+# The one header of another layer that may: it waits for a store on the node's executor.
+SYSTEM_HEADER = "driver/sync_signal.hpp"
 
 
 def layer_of(name):
@@ -153,7 +155,7 @@ def check_edges(problems):
             elif layer_of(target) not in ALLOWED[layer]:
                 problems.append(f"{where}: {layer} may not include {layer_of(target)} ({target})")
         elif SYSTEM.match(target):
-            if layer not in SYSTEM_LAYERS:
+            if layer not in SYSTEM_LAYERS and name != SYSTEM_HEADER:
                 problems.append(f"{where}: {layer} may not include <{target}>")
         elif "/" in target and not target.startswith(("boost/", "sys/", *others_of(name))):
             problems.append(f"{where}: <{target}> is neither Boost nor the standard library")
@@ -218,7 +220,7 @@ def check_reach(problems):
                 kind = re.sub(r"\w+", lambda m: aliases.get(m.group(), m.group()), kind)
             reached = [word for word in re.findall(r"\w+", kind) if word in bodies]
             graph.setdefault(name, []).extend(r for r in reached if r != name)
-            for inner in reached[1:]:
+            for inner in (r for r in reached[1:] if r != reached[0]):
                 graph.setdefault(reached[0], []).append(inner)
     check_cycles(graph, problems)
 

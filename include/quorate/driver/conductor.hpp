@@ -159,6 +159,8 @@ public:
                                            options_.clock.now() - pump_.machine().turn().since});
         if (!is_open()) pump_.end_reads(not_running(pump_.bad()));
     }
+    /// For a sync that is submitted in place of `run`.
+    store_lane<typename Policies::log_store>& disk() { return pump_.lane(); }
     /// Behind a turn of the machine: could the next one follow at once?
     bool has_more_to_apply() const { return pump_.has_more_to_apply(); }
 
@@ -170,6 +172,12 @@ public:
         follow_configuration();
         // The network is flushed first, so that messages travel while the disk works.
         if constexpr (Policies::log_store::blocking) network_.flush();
+    }
+    /// Behind the disk's work: what a store in memory has made ready need not wait for the machine.
+    void flush() {
+        if (Policies::log_store::blocking || !is_open()) return;
+        follow_configuration();
+        network_.flush();
     }
     void finish() {
         if (!is_open()) return;
@@ -204,7 +212,6 @@ public:
 private:
     using clock_type = typename Policies::clock;
 
-    store_lane<typename Policies::log_store>& disk() { return pump_.lane(); }
     /// Blocks. An open log is followed by the newest snapshot that it reaches.
     void run_disk() {
         disk().run();

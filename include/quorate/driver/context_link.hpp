@@ -3,7 +3,10 @@
 #ifndef QUORATE_DRIVER_CONTEXT_LINK_HPP
 #define QUORATE_DRIVER_CONTEXT_LINK_HPP
 
+#include <boost/asio/defer.hpp>
+#include <boost/asio/dispatch.hpp>
 #include <boost/asio/execution/context.hpp>
+#include <boost/asio/execution/relationship.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/query.hpp>
 #include <boost/asio/strand.hpp>
@@ -71,6 +74,23 @@ public:
     void post(F f) {
         std::lock_guard const lock{guard_};
         if (strand_) boost::asio::post(*strand_, std::move(f));
+    }
+
+    /// The same from the strand itself, for what goes on with its work. A strand would wake another
+    /// thread of the context for `f`, which costs more than a batch, and leaves its data in the
+    /// cache of this one. A continuation of the executor stays with this thread.
+    template <class F>
+    void defer(F f) {
+        namespace asio = boost::asio;
+        using continuation = asio::execution::relationship_t::continuation_t;
+        if constexpr (asio::can_require<Executor, continuation>::value) {
+            if (!strand_) return;
+            asio::defer(executor_, [strand = *strand_, f = std::move(f)]() mutable {
+                asio::dispatch(strand, std::move(f));
+            });
+        } else {
+            post(std::move(f));
+        }
     }
 
     /// Keeps `watch` until `release` or the end of the context, and destroys it then.

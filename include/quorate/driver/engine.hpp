@@ -19,6 +19,7 @@
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/network.hpp>
+#include <quorate/driver/sync_signal.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/node/check_contracts.hpp>
@@ -28,6 +29,7 @@
 #include <quorate/observer.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 // Policies that are derived from the default ones need their parts.
 #ifdef QUORATE_SEPARATE_COMPILATION
@@ -65,6 +67,7 @@ private:
     using link_type = context_link<executor_type>;
     using strand_type = typename link_type::strand_type;
     using observer_type = typename Policies::observer;
+    using signal_type = sync_signal_for<typename Policies::log_store, strand_type>;
     friend context_watch<pointer>;
     friend blocking_job<running_engine>;
 
@@ -89,7 +92,7 @@ private:
     static void wake(pointer const& engine) { engine->link_.post(posted_batch{engine, false}); }
     /// Runs another batch soon: one, however often it is asked for.
     void schedule() {
-        if (!std::exchange(scheduled_, true)) link_.post(posted_batch{pointer{this}, true});
+        if (!std::exchange(scheduled_, true)) link_.defer(posted_batch{pointer{this}, true});
     }
     /// Calls `begin()`, takes in what has come, and then does all that is due by that.
     /// `scheduled`: it was asked for by `schedule`.
@@ -107,6 +110,8 @@ private:
     /// Starts what the disk should do next, if it is idle. A store that does not block is called in
     /// place, until there is nothing to do. True if it was.
     bool use_disk();
+    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so.
+    bool submit_sync();
     /// Starts the next turn of the state machine, if none is under way. A machine without an
     /// executor of its own takes it in place. True if another one may follow at once.
     bool use_machine();
@@ -129,6 +134,7 @@ private:
     mail mail_;
     conductor<Policies> conductor_;
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
+    signal_type signal_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
     bool scheduled_ = false;
 };
@@ -186,6 +192,7 @@ void running_engine<Policies>::go_on(gathered& callers_want) {
     conductor_.replicate();
     conductor_.settle_snapshots();
     use_disk();
+    conductor_.flush();
     // Before the machine is busy again: it may never rest otherwise.
     for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend})
         if (conductor_.begin(which)) start_job(which);
@@ -195,6 +202,7 @@ void running_engine<Policies>::go_on(gathered& callers_want) {
     bool const used = use_disk();
     if (used || (more && conductor_.is_open()) || conductor_.has_more_to_say()) schedule();
     set_alarm();
+    if (!conductor_.is_open() && !signal_.is_awaited()) signal_.close();
     conductor_.tell_waiters();
     if (conductor_.is_over()) link_.release();
 }
@@ -204,7 +212,7 @@ bool running_engine<Policies>::use_disk() {
     bool used = false;
     while (conductor_.begin(lane::disk)) {
         if constexpr (Policies::log_store::blocking) {
-            start_job(lane::disk);
+            if (!submit_sync()) start_job(lane::disk);
             break;
         } else {
             conductor_.run(lane::disk);
@@ -214,6 +222,22 @@ bool running_engine<Policies>::use_disk() {
         }
     }
     return used;
+}
+
+template <class Policies>
+bool running_engine<Policies>::submit_sync() {
+    if constexpr (std::is_same_v<signal_type, no_sync_signal>) {
+        return false;
+    } else {
+        if (!conductor_.disk().may_submit()) return false;
+        int const signal = signal_.open(link_.strand());
+        if (signal < 0 || !conductor_.disk().submit(signal)) return false;
+        signal_.async_wait([self = pointer{this}](bool has_come) {
+            if (!has_come || !self->conductor_.disk().confirm()) return self->start_job(lane::disk);
+            self->run_batch([&] { self->conductor_.end(lane::disk); });
+        });
+        return true;
+    }
 }
 
 template <class Policies>
@@ -252,6 +276,7 @@ void running_engine<Policies>::on_context_gone() {
     link_.cut();
     link_.release();
     alarm_.close();
+    signal_.close();
     conductor_.drop();
     // Moved out first: the destruction of a handler may run code that comes back here.
     auto const dropped = std::exchange(inbox_.take(), {});

@@ -219,8 +219,24 @@ public:
         return call_.what != disk_call::none;
     }
 
+    /// Whether the call that `begin` took is a sync that should be offered to `submit`. A slow disk
+    /// gains nothing by that. And to submit, the file system may wait for its journal, which on
+    /// such a disk would hold up the strand.
+    bool may_submit() const {
+        return call_.what == disk_call::sync && !is_short() && last_sync_ < quick_sync;
+    }
+    /// In place of `run`, on the strand (log_submitter). False if `run` must follow.
+    bool submit(int signal) {
+        return attempt([&] { return store_.submit_sync(signal); });
+    }
+    /// On the strand, behind the signal. True: `end` follows. False: `run` must follow.
+    bool confirm() {
+        return attempt([&] { return store_.confirm_sync(); });
+    }
+
     /// Blocks. Called where the store may block.
     void run() {
+        if (call_.bad && !is_short()) return;  // `submit` or `confirm` has thrown
         call_.bad = guarded("the log store", [&]() -> failure {
             switch (call_.what) {
                 case disk_call::open: {
@@ -299,6 +315,7 @@ public:
         if (call_.what == disk_call::read && !call_.read.is_for_machine())
             reads_.ended(count_bytes(call_.runs), call_.since, now);
         if (call_.what == disk_call::sync && !call_.bad) {
+            last_sync_ = now - call_.since;
             store_.end_sync();
             auto const done = std::exchange(syncing_, {});
             call_.upto = done.upto;
@@ -308,6 +325,14 @@ public:
     }
 
 private:
+    static constexpr duration quick_sync = std::chrono::milliseconds{10};
+
+    template <class Call>
+    bool attempt(Call call) {
+        bool succeeded = false;
+        call_.bad = guarded("the log store", [&] { return succeeded = call(), failure{}; });
+        return succeeded;
+    }
     disk_call next(bool failed, instant now) {
         if (closing_) return disk_call::close;
         if (failed) return disk_call::none;
@@ -345,8 +370,9 @@ private:
     };
 
     Store store_;
-    handed staged_;   ///< since the last sync began
-    handed syncing_;  ///< what the sync under way took
+    handed staged_;         ///< since the last sync began
+    handed syncing_;        ///< what the sync under way took
+    duration last_sync_{};  ///< how long it took
     read_queue reads_;
     bool unmarked_ = false;  ///< something was synced since the last mark
     bool mark_wanted_ = false;

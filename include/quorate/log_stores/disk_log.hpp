@@ -12,6 +12,7 @@
 #include <quorate/entry.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/batch_builder.hpp>
+#include <quorate/log_stores/direct_batch.hpp>
 #include <quorate/log_stores/entry_cursor.hpp>
 #include <quorate/log_stores/log_repair.hpp>
 #include <quorate/log_stores/recovery.hpp>
@@ -20,6 +21,7 @@
 #include <quorate/log_stores/store_directory.hpp>
 #include <span>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -27,8 +29,9 @@
 namespace quorate::inline v1::log_stores {
 
 /// The blocking half of the write-ahead log: the stream on the disk. `wal` calls it on the disk's
-/// executor only. Invariant: once `sync` has failed, nothing is written any more, and every call
-/// gives that failure (rule: failed-sync-is-final; Z11).
+/// executor, but for `submit` and `confirm`, and never twice at once. Invariant: once `sync` has
+/// failed, nothing is written any more, and every call gives that failure
+/// (rule: failed-sync-is-final; Z11).
 template <class Files>
 class disk_log {
 public:
@@ -42,7 +45,8 @@ public:
         : directory_{files, directory},
           spare_{files, directory, segment_bytes},
           stream_{files, std::move(directory)},
-          writer_{files, segment_bytes} {}
+          writer_{files, segment_bytes},
+          direct_{files} {}
 
     /// Locks the directory, makes what it finds durable anew, and begins the segment of this start.
     failure open(open_request const& request, recovered_log& out) {
@@ -55,6 +59,16 @@ public:
     /// batch, if that lacks one. After store_shortage the same call goes on where it stopped
     /// (rule: shortage-is-no-damage).
     failure sync(std::span<staged_record const> records);
+    /// Begins the `sync` of these records as one direct write, without waiting. False if none was
+    /// begun. Unless `confirm` gives true, `sync` must follow with the same records, and goes on
+    /// where this has stopped.
+    bool submit(std::span<staged_record const> records, int signal);
+    /// Waits for that write. True if the records are durable.
+    bool confirm() {
+        if constexpr (direct_files<Files>)
+            if (direct_.confirm(writer_)) return note_synced(false), true;
+        return false;
+    }
     failure read(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max, entry_runs& out);
     /// While nobody writes, the segments go that are left over from a longer log, and those that
     /// were set aside for a repair which is over.
@@ -83,8 +97,20 @@ private:
     failure copy_entries(log_image& log, log_index i, std::uint32_t entries_max,
                          std::uint64_t bytes_max, entry_runs& out);
     failure write_batches(std::span<staged_record const> records);
+    void note_synced(bool is_mark) {
+        noted_ = 0;
+        durable_ = {end_.at, durable_.end, is_mark};
+        stream_.forget();
+    }
     failure flush();
     failure write_batch();
+    batch_header next_header() const {
+        return {.position = end_.at, .durable = durable_.end, .previous = end_.previous};
+    }
+    void pass_batch(batch_header const& h) {
+        end_ = {end_of(h), h.crc, image_.state};
+        builder_.clear();
+    }
     failure write_mark();
     failure roll();
     failure publish(segment_name const& name, segment_writer<Files>& begun);
@@ -117,6 +143,8 @@ private:
     spare_segment<Files> spare_;
     stream_type stream_;
     segment_writer<Files> writer_;
+    // Behind the file that it writes, so that it ends before that file and before the lock.
+    std::conditional_t<direct_files<Files>, direct_batch<Files>, no_direct_batch<Files>> direct_;
     batch_builder builder_;
     log_image image_;  // of all configurations it has only those of the base
     // Where the next batch goes. `image_` is ahead of that: it also has what the builder holds.
@@ -260,19 +288,37 @@ failure disk_log<Files>::rewrite(log_image& old, work_progress* progress) {
 template <class Files>
 failure disk_log<Files>::sync(std::span<staged_record const> records) {
     if (failed_ || (records.empty() && durable_.is_last)) return failed_;
+    if (confirm()) return {};
     auto const begin = end_.at;
-    auto f = write_batches(records);
+    auto f = direct_.finish(writer_);
+    if (!f) f = write_batches(records);
     if (f.code == errc::store_shortage) return f;
     failed_ = f ? std::move(f) : writer_.sync();
     if (failed_) return failed_;
-    noted_ = 0;
-    durable_ = {end_.at, durable_.end, records.empty()};
-    stream_.forget();
+    note_synced(records.empty());
+    direct_.prepare(writer_);
     // Clients wait for a sync with records. It removes a segment only if it has begun a new one.
     if (!records.empty() && stream_.segments().back().base < begin) return {};
     f = remove_oldest();
     if (f.code != errc::store_shortage) failed_ = std::move(f);
     return failed_;
+}
+
+/// A direct write makes only its own blocks durable. That is enough: every sync before it has left
+/// nothing behind that is not.
+template <class Files>
+bool disk_log<Files>::submit(std::span<staged_record const> records, int signal) {
+    if (failed_ || !direct_.ask() || records.empty()) return false;
+    begin_batches(true);
+    while (noted_ < records.size()) {
+        codecs::match(records[noted_++], [&](auto const& r) { take(r); });
+        if (batch_bytes_max <= builder_.total()) return false;
+    }
+    if (!direct_.fits(writer_, builder_.total())) return false;
+    auto h = next_header();
+    direct_.hold(builder_.finish(h, seed_));
+    pass_batch(h);
+    return direct_.submit(writer_, signal);
 }
 
 /// Can the log be read without its oldest segment? No entry of it may stand there, and what the log
@@ -312,9 +358,10 @@ void disk_log<Files>::begin_batches(bool has_records) {
 
 template <class Files>
 failure disk_log<Files>::write_batches(std::span<staged_record const> records) {
-    // Only flush() can fail. So after a shortage the builder holds the batch that must go first.
+    // Only flush() can fail. So after a shortage the builder holds the batch that must go first. So
+    // it does after a `submit` that has found no room.
     if (noted_ == 0) begin_batches(!records.empty());
-    else if (auto f = flush()) return f;
+    else if (auto f = builder_.empty() ? failure{} : flush()) return f;
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });
         if (builder_.total() < batch_bytes_max) continue;
@@ -352,11 +399,10 @@ failure disk_log<Files>::write_mark() {
 template <class Files>
 failure disk_log<Files>::write_batch() {
     auto const total = builder_.total();
-    batch_header h{.position = end_.at, .durable = durable_.end, .previous = end_.previous};
+    auto h = next_header();
     auto const parts = builder_.finish(h, seed_);
     if (auto f = writer_.write(parts, total)) return f;
-    end_ = {end_of(h), h.crc, image_.state};
-    builder_.clear();
+    pass_batch(h);
     return {};
 }
 
@@ -443,6 +489,7 @@ void disk_log<Files>::close() {
 
 template <class Files>
 void disk_log<Files>::release() {
+    direct_.close();
     writer_.close();
     spare_.close();
     stream_.set_segments({});

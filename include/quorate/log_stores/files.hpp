@@ -82,6 +82,32 @@ concept file_bytes =
 template <class F>
 concept files = std::copyable<F> && file_directory<F> && file_bytes<F>;
 
+/// What a file policy may have besides: *direct writes*, which go to the device past the system's
+/// cache, and are durable when they end. `F::direct_writer` has one under way at a time. It names
+/// `F` as its `files`, so that a class which is derived from `F` and changes `write` or `sync` is
+/// not passed by. Its destructor does what `close` does.
+template <class F>
+concept direct_files =
+    std::same_as<typename F::direct_writer::files, F> &&
+    std::constructible_from<typename F::direct_writer, F const&> &&
+    requires(typename F::direct_writer& w, typename F::file& file, std::uint64_t offset,
+             bytes_view blocks, int signal, std::size_t& written) {
+        // Offset, size and address of a write are multiples of this power of two.
+        { F::direct_writer::block_bytes() } -> std::same_as<std::size_t>;
+        // Blocks. Called behind each `sync` of a file that direct writes shall follow. False if the
+        // file takes none.
+        { w.prepare(file) } -> std::same_as<bool>;
+        // Begins a write within the file, and does not wait for the device. False if nothing was
+        // begun. `signal` is as for log_submitter. File and bytes stay until `collect` or `close`.
+        { w.submit(file, offset, blocks, signal) } -> std::same_as<bool>;
+        // Waits for the end of that write. If `written` is all of it, these blocks are durable, and
+        // nothing else is by that. If it is less, any of their sectors may be new. A failure is
+        // final, as that of `sync` is.
+        { w.collect(file, written) } -> std::same_as<failure>;
+        // Blocks until no write is under way. `prepare` may follow.
+        { w.close() } -> std::same_as<void>;
+    };
+
 /// Says in our words what a file policy lacks; `wal` calls it.
 template <class F>
 consteval bool check_files() {

@@ -19,6 +19,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
+#include <quorate/log_stores/linux_aio.hpp>
 #include <quorate/log_stores/posix_calls.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <span>
@@ -40,9 +41,12 @@ public:
         file() = default;
         file(int descriptor, std::string path) : descriptor_{descriptor}, path_{std::move(path)} {}
         file(file&& other) noexcept
-            : descriptor_{std::exchange(other.descriptor_, -1)}, path_{std::move(other.path_)} {}
+            : descriptor_{std::exchange(other.descriptor_, -1)},
+              is_direct_{other.is_direct_},
+              path_{std::move(other.path_)} {}
         file& operator=(file&& other) noexcept {
             std::swap(descriptor_, other.descriptor_);
+            std::swap(is_direct_, other.is_direct_);
             std::swap(path_, other.path_);
             return *this;
         }
@@ -56,9 +60,15 @@ public:
         void renamed(std::string to) { path_ = std::move(to); }
 
     private:
+        friend posix_files;
+
         int descriptor_ = -1;
+        mutable bool is_direct_ = false;  ///< the descriptor has O_DIRECT now
         std::string path_;
     };
+#ifdef __linux__
+    class direct_writer;
+#endif
 
     failure make_directory(std::string const& path);
     failure list(std::string const& path, std::vector<std::string>& names);
@@ -88,7 +98,52 @@ private:
     }
     static failure open_regular(std::string const& path, int flags, char const* what, file& out);
     static std::string holder(int descriptor);
+    static bool set_direct(file const& f, bool is_direct);
 };
+
+#ifdef __linux__
+/// Direct writes (files.hpp) with O_DIRECT and RWF_DSYNC.
+class posix_files::direct_writer {
+public:
+    using files = posix_files;
+
+    explicit direct_writer(posix_files const&) {}
+    static std::size_t block_bytes() { return page_bytes(); }
+
+    /// The system refuses to write past a page that it has in its cache, so the file leaves that.
+    bool prepare(file& f) {
+        return queue_.open() && set_direct(f, true) &&
+               ::posix_fadvise(f.descriptor(), 0, 0, POSIX_FADV_DONTNEED) == 0;
+    }
+    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
+        return queue_.submit(f.descriptor(), offset, blocks, signal);
+    }
+    failure collect(file& f, std::size_t& written) {
+        auto const result = queue_.collect();
+        written = result < 0 ? 0 : static_cast<std::size_t>(result);
+        // These say that the write cannot be done this way. Any other error may be the device's.
+        for (int const no : {EAGAIN, EINVAL, EOPNOTSUPP, ENOMEM, EINTR})
+            if (result == -no) return {};
+        return result < 0 ? refused(f.path(), "write", static_cast<int>(-result)) : failure{};
+    }
+    void close() { queue_.close(); }
+
+private:
+    posix::aio_queue queue_;
+};
+#endif
+
+/// One descriptor serves both kinds of writes. A second one could be refused in a shortage.
+inline bool posix_files::set_direct([[maybe_unused]] file const& f,
+                                    [[maybe_unused]] bool is_direct) {
+#ifdef __linux__
+    if (f.is_direct_ == is_direct) return true;
+    if (::fcntl(f.descriptor(), F_SETFL, O_NONBLOCK | (is_direct ? O_DIRECT : 0)) != 0)
+        return false;
+    f.is_direct_ = is_direct;
+#endif
+    return true;
+}
 
 inline failure posix_files::refused(std::string const& path, char const* what, int error) {
     auto const full = error == ENOSPC || error == EDQUOT;
@@ -222,6 +277,7 @@ inline failure posix_files::open(std::string const& path, file_mode mode, file& 
 
 inline failure posix_files::write(file& f, std::uint64_t offset,
                                   std::span<bytes_view const> parts) {
+    if (!set_direct(f, false)) return refused(f.path(), "write", errno);
     std::array<::iovec, 64> gathered{};
     std::size_t skip = 0;  // bytes of parts.front() that are written already
     while (!parts.empty()) {
@@ -255,6 +311,7 @@ inline failure posix_files::write(file& f, std::uint64_t offset,
 inline failure posix_files::read(file const& f, std::uint64_t offset, std::span<std::byte> into,
                                  std::size_t& got) {
     got = 0;
+    if (!set_direct(f, false)) return refused(f.path(), "read", errno);
     while (got < into.size()) {
         auto const n = retried([&] {
             return ::pread(f.descriptor(), into.data() + got,

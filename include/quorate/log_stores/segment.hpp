@@ -265,8 +265,10 @@ public:
         std::array<bytes_view, 1> const parts{block};
         return write(parts, block.size());
     }
-    failure write(std::span<bytes_view const> parts, std::uint64_t bytes) {
-        auto f = files_.write(file_, offset_, parts);
+    /// Adds so many bytes to the segment. The parts begin with its last `repeated` bytes.
+    failure write(std::span<bytes_view const> parts, std::uint64_t bytes,
+                  std::uint64_t repeated = 0) {
+        auto f = files_.write(file_, offset_ - repeated, parts);
         if (f) return f;
         offset_ += bytes;
         return offset_ > written_ && bytes < large_batch ? zero_ahead() : failure{};
@@ -277,6 +279,12 @@ public:
     }
     /// Can a batch of so many bytes be added without making the segment larger than it should be?
     bool fits(std::uint64_t bytes) const { return offset_ + bytes <= segment_bytes_; }
+    /// Are the next bytes of the file, so many, there already?
+    bool overwrites(std::uint64_t bytes) const { return offset_ + bytes <= written_; }
+    /// For a direct write: the file, where the next batch goes, and that it stands there now.
+    typename Files::file& file() { return file_; }
+    std::uint64_t offset() const { return offset_; }
+    void advance(std::uint64_t bytes) { offset_ += bytes; }
     /// How far it is to the next page of the file.
     std::size_t to_next_page() const {
         auto const page = page_of<Files>();

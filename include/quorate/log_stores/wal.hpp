@@ -40,10 +40,12 @@ public:
     static inline std::uint64_t const mark_bytes = page_of<Files>();
 
     using options = wal_options<Files>;
+    using submitter = wal;
 
     explicit wal(options o)
         : directory_{o.directory},
           segment_bytes_{o.segment_bytes},
+          writes_directly_{o.direct_writes},
           tail_{o.memory_bytes_max},
           disk_{o.files, std::move(o.directory), o.segment_bytes} {}
     // The destructor writes nothing. A record that was staged but not synced is lost, as in a
@@ -88,6 +90,12 @@ public:
         tail_.taken();
     }
     failure sync() { return disk_.sync(taken_); }
+    bool submit_sync(int signal)
+        requires direct_files<Files>
+    {
+        return writes_directly_ && disk_.submit(taken_, signal);
+    }
+    bool confirm_sync() { return disk_.confirm(); }
     void end_sync() {
         taken_.clear();
         tail_.synced();
@@ -132,6 +140,7 @@ private:
 
     std::string directory_;
     std::uint64_t segment_bytes_;
+    bool writes_directly_;
     memory_tail tail_;                   // strand
     std::vector<staged_record> staged_;  // strand
     std::vector<staged_record> taken_;   // handed over: strand, then disk during sync, then strand

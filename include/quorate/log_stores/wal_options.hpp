@@ -26,6 +26,10 @@ struct wal_options {
     /// first, and read from the disk when they are needed.
     std::uint64_t memory_bytes_max = 64U << 20U;
     Files files{};
+    /// Where the system can (Linux), a batch goes from the node's thread to the device, past the
+    /// cache, and no thread waits for it. False: each batch is written and synced on the executor
+    /// for the disk, which takes longer.
+    bool direct_writes = true;
 };
 
 template <class Files>

@@ -57,7 +57,8 @@ struct assembly {
 
     /// A store on that disk, for one run of a process.
     store_options store_on(sim::disk& d, process& p) const {
-        store_options o{.inner = {}, .oracle = &oracle, .owner = &p};
+        store_options o{
+            .inner = {}, .oracle = &oracle, .owner = &p, .submits = options.direct_writes};
         o.inner.directory = "data";
         o.inner.segment_bytes = options.segment_bytes;
         if constexpr (requires { o.inner.memory_bytes_max; })
@@ -231,7 +232,8 @@ public:
     /// Flips a bit of an entry on the disk of node n (host.hpp). The next start of the node repairs
     /// the log, or fails.
     bool rot(std::size_t n, std::uint64_t amount) {
-        bool const hit = hosts_[n].rot(oracle_.at(n), oracle_.committed(), amount);
+        bool const hit =
+            hosts_[n].rot(oracle_.at(n), oracle_.committed(), amount, options_.direct_writes);
         if (hit) oracle_.lost.damage(n);
         return hit;
     }

@@ -35,6 +35,7 @@ struct cluster_options {
     duration clock_step{};  ///< clocks show the time in such steps; 0: they do not
     /// At one of so many looks at a clock the process stops for a while; 0: at none.
     std::uint64_t looks_per_stop = 0;
+    bool direct_writes = false;  ///< syncs are submitted, if the store can (log_submitter)
 };
 
 /// The ids of the first nodes of a cluster: 1, 2, 3, ...

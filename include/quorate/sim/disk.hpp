@@ -41,11 +41,19 @@ struct disk_errors {
     std::uint64_t shortages = 0;
 };
 
+/// How the direct writes to a disk have ended, but for errors and deaths.
+struct direct_writes {
+    std::uint64_t confirmed = 0;
+    std::uint64_t refused = 0;
+    std::uint64_t cut_short = 0;
+};
+
 /// One node's disk. It outlives the processes on it; `sim::files` is the view of one process.
 class disk : public testing::memory_disk {
 public:
     disk_faults faults;
     disk_errors told;
+    direct_writes direct;
 
     /// The process died: its bytes stay in the cache, its locks are gone.
     void process_ended() { locks_.clear(); }

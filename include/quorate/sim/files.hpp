@@ -54,6 +54,8 @@ public:
         process* owner_ = nullptr;
     };
 
+    class direct_writer;
+
     files() = default;
     files(world& w, disk& d, process& p) : world_{&w}, disk_{&d}, process_{&p} {}
 
@@ -135,14 +137,7 @@ public:
         return {};
     }
     failure sync(file& f) {
-        if (dies()) return dead();
-        if (disk_->faults.syncs_until_error != disk_faults::never &&
-            disk_->faults.syncs_until_error-- == 0) {
-            disk_->faults.syncs_until_error = disk_faults::never;
-            f.body_->forget_dirty();
-            ++disk_->told.syncs;
-            return {errc::store_io, f.path_ + ": fsync: input/output error"};
-        }
+        if (auto bad = sync_fault(f)) return bad;
         f.body_->sync();
         return {};
     }
@@ -154,6 +149,16 @@ public:
 
 private:
     static failure dead() { return {errc::store_io, "this process is dead"}; }
+    /// Why nothing becomes durable now, if that is so.
+    failure sync_fault(file& f) {
+        if (dies()) return dead();
+        auto& left = disk_->faults.syncs_until_error;
+        if (left == disk_faults::never || left-- != 0) return {};
+        left = disk_faults::never;
+        f.body_->forget_dirty();
+        ++disk_->told.syncs;
+        return {errc::store_io, f.path_ + ": fsync: input/output error"};
+    }
     /// Whether a living process gets no file descriptor now.
     bool is_short() {
         if (process_->dead || !disk_->faults.short_of_files) return false;
@@ -187,7 +192,46 @@ private:
     bool dying_ = false;
 };
 
-static_assert(log_stores::files<files>);
+/// Direct writes. Of sixteen, one is refused and one is short. The sectors of the others are not
+/// durable until the answer is collected, and all that can strike a sync can strike that answer.
+class files::direct_writer {
+public:
+    using files = sim::files;
+
+    explicit direct_writer(files const& on) : files_{on} {}
+    static std::size_t block_bytes() { return testing::file_body::sector; }
+
+    bool prepare(file&) const { return !files_.process_->dead; }
+    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int) {
+        if (files_.process_->dead) return false;
+        auto& dice = files_.world_->dice();
+        auto const lot = dice.below(16);
+        if (lot == 0) return ++files_.disk_->direct.refused, false;
+        is_short_ = lot == 1;
+        if (is_short_)
+            blocks = blocks.first(dice.below(blocks.size() / block_bytes()) * block_bytes());
+        offset_ = offset;
+        size_ = blocks.size();
+        return !files_.write(f, offset, {&blocks, 1});
+    }
+    failure collect(file& f, std::size_t& written) {
+        written = size_;
+        if (is_short_) return ++files_.disk_->direct.cut_short, failure{};
+        if (auto bad = files_.sync_fault(f)) return bad;
+        f.body_->sync(offset_, size_);
+        ++files_.disk_->direct.confirmed;
+        return {};
+    }
+    static void close() {}
+
+private:
+    files files_;
+    std::uint64_t offset_ = 0;
+    std::size_t size_ = 0;
+    bool is_short_ = false;
+};
+
+static_assert(log_stores::files<files> && log_stores::direct_files<files>);
 
 }  // namespace quorate::inline v1::sim
 

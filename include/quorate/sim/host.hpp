@@ -88,7 +88,8 @@ struct host {
     /// Flips a bit of a committed entry that is durable, below a durable mark, or any bit of a
     /// segment that is not the newest. False if there is none yet, or if the node has not started:
     /// it may write anew what it finds.
-    bool rot(shadow const& s, log_index committed, std::uint64_t amount) {
+    bool rot(shadow const& s, log_index committed, std::uint64_t amount,
+             bool writes_directly = false) {
         if (amount >> 62U == 0) return rot_anywhere(amount);
         auto const last = std::min<std::uint64_t>(s.marked(), committed.value);
         auto const base = s.staged().base;
@@ -97,10 +98,21 @@ struct host {
         log_id const entry{s.durable().log[index - 1].term, {index}};
         auto const found = disk.find_entry(entry.term, entry.index);
         if (!found || !found->body->settled(found->offset, found->size)) return false;
-        found->body->damage(found->offset + (amount >> 32U) % found->size);
+        auto const at = found->offset + (amount >> 32U) % found->size;
+        if (writes_directly && may_be_written_again(s, found->body, at)) return false;
+        found->body->damage(at);
         may_be_lost = may_be_lost || disk.ends_in(found->body);
         rotten = std::max(rotten, entry);
         return damaged = true;
+    }
+    /// A direct write repeats the sector in which the log ends from memory, and so mends a flipped
+    /// bit there. Only a sector before that of the last durable entry's end is safe from it.
+    bool may_be_written_again(shadow const& s, testing::file_ref const& body,
+                              std::size_t at) const {
+        constexpr auto sector = testing::file_body::sector;
+        auto const& log = s.durable().log;
+        auto const last = disk.find_entry(log.back().term, {log.size()});
+        return !last || (last->body == body && (last->offset + last->size) / sector <= at / sector);
     }
     /// Of a byte that is not used any more nobody may notice it.
     bool rot_anywhere(std::uint64_t amount) {

@@ -23,11 +23,14 @@ public:
         typename Store::options inner;
         witness* oracle = nullptr;
         process* owner = nullptr;
+        /// A sync is submitted when it begins, and confirmed when the disk's job runs. That job
+        /// stands for the time of the device, and for the signal at its end.
+        bool submits = false;
     };
     static constexpr bool blocking = Store::blocking;
 
     explicit observed_store(options const& o)
-        : inner_{o.inner}, oracle_{o.oracle}, owner_{o.owner} {}
+        : inner_{o.inner}, oracle_{o.oracle}, owner_{o.owner}, submits_{o.submits} {}
 
     std::pair<recovered_log, failure> open(open_request const& request) {
         auto result = inner_.open(request);
@@ -116,9 +119,11 @@ public:
     void begin_sync() {
         if (!owner_->dead) oracle_->on_begin_sync(owner_->node);
         inner_.begin_sync();
+        if constexpr (log_stores::log_submitter<Store>)
+            is_submitted_ = submits_ && inner_.submit_sync(-1);
     }
     failure sync() {
-        auto result = inner_.sync();
+        auto result = confirm() ? failure{} : inner_.sync();
         if (!result && !owner_->dead) oracle_->on_synced(owner_->node);
         return result;
     }
@@ -144,6 +149,11 @@ public:
     void release(log_index i) { inner_.release(i); }
 
 private:
+    bool confirm() {
+        if constexpr (log_stores::log_submitter<Store>)
+            return std::exchange(is_submitted_, false) && inner_.confirm_sync();
+        else return false;
+    }
     stamp stamp_of(entry_view const& e) {
         stamp s{e.header.term, e.header.crc, 0, 0, e.header.encoded_size()};
         if (e.header.kind == entry_kind::command) s.command = Entries::number_of(e.payload);
@@ -193,6 +203,8 @@ private:
     Store inner_;
     witness* oracle_;
     process* owner_;
+    bool submits_;
+    bool is_submitted_ = false;
 };
 
 }  // namespace quorate::inline v1::sim

@@ -65,6 +65,7 @@ inline plan plan::draw(std::uint64_t seed, std::size_t nodes) {
     if (p.weights[static_cast<std::size_t>(fault::change)] != changes_only)
         p.draw_apart(fault::expire, random{seed ^ 0xCE47U});
     p.has_services = random{seed ^ 0x0FF1CEU}.chance(1, 3);
+    p.cluster.direct_writes = random{seed ^ 0xD1EC7U}.chance(1, 2);
     return p;
 }
 
@@ -225,6 +226,7 @@ inline std::string describe(plan const& p) {
                std::to_string(c.core.pending_reads_max) + " reads, " +
                std::to_string(c.core.inflight_bytes_max >> 10U) + " KiB under way, " +
                std::to_string(c.core.message_bytes_max >> 10U) + " a message";
+    if (c.direct_writes) out += "; direct writes";
     out += "\nfaults:";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         if (p.weights[i] != 0) {

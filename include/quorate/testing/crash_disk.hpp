@@ -116,6 +116,8 @@ public:
         std::uint64_t generation_ = 0;
     };
 
+    class direct_writer;
+
     crash_files() = default;
     explicit crash_files(crash_disk& d) : disk_{&d}, generation_{d.generation_} {}
 
@@ -219,7 +221,40 @@ private:
     std::uint64_t generation_ = 0;
 };
 
-static_assert(log_stores::files<crash_files>);
+/// A direct write is two changes. If the first one fails, the write is refused, or short if it is
+/// half done. In the second one the device confirms the write, or fails and loses its sectors.
+class crash_files::direct_writer {
+public:
+    using files = crash_files;
+
+    explicit direct_writer(crash_files const& on) : files_{on} {}
+    static std::size_t block_bytes() { return file_body::sector; }
+
+    bool prepare(file&) const { return !files_.dead(); }
+    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int) {
+        offset_ = offset;
+        size_ = blocks.size();
+        is_short_ = static_cast<bool>(files_.write(f, offset, {&blocks, 1}));
+        return !is_short_ || files_.disk_->fail_halfway;
+    }
+    failure collect(file& f, std::size_t& written) {
+        written = is_short_ ? size_ / 2 : size_;
+        if (is_short_) return {};
+        auto refused = files_.change();
+        if (!refused) f.body_->sync(offset_, size_);
+        else if (!files_.dead()) f.body_->forget_dirty();
+        return refused;
+    }
+    static void close() {}
+
+private:
+    crash_files files_;
+    std::uint64_t offset_ = 0;
+    std::size_t size_ = 0;
+    bool is_short_ = false;
+};
+
+static_assert(log_stores::files<crash_files> && log_stores::direct_files<crash_files>);
 
 }  // namespace quorate::inline v1::testing
 

@@ -129,6 +129,7 @@ struct crash_history {
     bool went_on = false;               ///< a failure of sync was not final
     bool forgot = false;                ///< after a clean end, the next start found another log
     failure stopped;                    ///< what an opening or a sync failed with
+    bool submits = false;               ///< each sync is offered to `submit_sync` first
 };
 
 /// Stages one record of the script in the store and in the history.
@@ -172,12 +173,21 @@ bool passes(Store& store, failure const& f, crash_history& h, Alive alive) {
     return false;
 }
 
+/// The sync behind `begin_sync`. Of those that are submitted, some are left to `sync` at once.
+template <class Store>
+failure submit_or_sync(Store& store, crash_history const& h) {
+    if constexpr (log_stores::log_submitter<Store>)
+        if (h.submits && store.submit_sync(-1) && h.records.size() % 4 != 0 && store.confirm_sync())
+            return {};
+    return store.sync();
+}
+
 /// A whole sync, and the maintenance that is due then. False if it failed, or if its process died
 /// in it: then its success was told to nobody, and is no promise.
 template <class Store, class Alive>
 bool sync_all(Store& store, crash_history& h, Alive alive) {
     store.begin_sync();
-    if (!passes(store, store.sync(), h, alive)) return false;
+    if (!passes(store, submit_or_sync(store, h), h, alive)) return false;
     store.end_sync();
     h.promised = h.records.size();
     if constexpr (log_stores::log_maintainer<Store>)

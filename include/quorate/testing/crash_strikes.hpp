@@ -38,6 +38,15 @@ struct crash_counts {
     std::uint64_t second_crashes = 0;
 
     std::uint64_t states() const { return power_losses + kills + 3 * failures + second_crashes; }
+    crash_counts& operator+=(crash_counts const& more) {
+        changes += more.changes;
+        power_losses += more.power_losses;
+        sampled_points += more.sampled_points;
+        kills += more.kills;
+        failures += more.failures;
+        second_crashes += more.second_crashes;
+        return *this;
+    }
 };
 
 /// Findings of thousands of states. Each rule is listed once, with the first state that broke it

@@ -35,6 +35,9 @@
 ///    kernels do; of a failed write nothing has happened, or half;
 ///  - power is lost there, and once more in each operation of the opening that follows.
 ///
+/// A store that has `submit_sync` and passes goes through the first three once more with it. There
+/// a direct write is also refused, short, or failed by the device.
+///
 /// Each time the store is opened again. It must hold all that a sync covered and, of the rest, the
 /// first records in the order of staging. It must hold the same after another power loss, and it
 /// must take and keep new entries.
@@ -144,6 +147,7 @@ public:
 
     crash_history play(crash_disk& d) {
         crash_history h;
+        h.submits = submits;
         auto make = [&]() -> decltype(auto) { return make_(crash_files{d}); };
         ended_ = testing::play(
             make, [&d] { return !d.dead; }, script_, h);
@@ -163,6 +167,7 @@ public:
     }
 
     crash_findings findings;
+    bool submits = false;  ///< see crash_history
 
 private:
     Make& make_;
@@ -173,10 +178,16 @@ private:
 template <class Make>
 std::vector<std::string> log_store_crash_suite(Make make, crash_scope const& scope = {},
                                                crash_counts* counts = nullptr) {
-    static_assert(
-        check_log_store<std::remove_cvref_t<decltype(make(std::declval<crash_files>()))>>());
+    using store = std::remove_cvref_t<decltype(make(std::declval<crash_files>()))>;
+    static_assert(check_log_store<store>());
     log_trial<Make> trial{make, scope.script};
-    auto const done = strike_everywhere(trial, scope);
+    auto done = strike_everywhere(trial, scope);
+    if constexpr (log_stores::log_submitter<store>) {
+        auto once = scope;
+        once.second_crashes = false;  // an opening submits nothing
+        trial.submits = true;
+        if (trial.findings.list().empty()) done += strike_everywhere(trial, once);
+    }
     if (counts) *counts = done;
     return trial.findings.list();
 }
@@ -201,6 +212,7 @@ std::vector<std::string> log_store_restart_suite(
         auto cut = [&] { world.crash(); };
         static_assert(check_log_store<std::remove_cvref_t<decltype(make())>>());
         crash_history h;
+        h.submits = steps % 2 == 1;
         auto const ended = play(
             make, [] { return true; }, script, h, steps);
         if (steps == script.size()) judge_script(ended, h, findings);

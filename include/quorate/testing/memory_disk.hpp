@@ -57,6 +57,15 @@ public:
         for (auto s : dirty_list_) keep(s, sector);
         clean();
     }
+    /// A direct write has ended: its sectors are durable, and no others by that.
+    void sync(std::uint64_t offset, std::size_t size) {
+        std::erase_if(dirty_list_, [&](std::size_t s) {
+            if (s * sector < offset || offset + size <= s * sector) return false;
+            keep(s, sector);
+            dirty_[s] = false;
+            return true;
+        });
+    }
     /// A failed sync: the cache still shows the bytes, and they will never be written.
     void forget_dirty() { clean(); }
 

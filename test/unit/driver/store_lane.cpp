@@ -5,6 +5,7 @@
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/log_stores/memory.hpp>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct maintained_store : log_stores::memory {
     failure bad;
     bool is_maintenance_due() const { return pieces != 0; }
     failure maintain() { return --pieces, bad; }
+    static bool submit_sync(int) { throw std::runtime_error{"no memory"}; }
 };
 
 using lane_type = driver::store_lane<maintained_store>;
@@ -84,6 +86,41 @@ BOOST_AUTO_TEST_CASE(reads_for_a_follower_take_a_tenth_of_a_disk_that_others_use
     write(5, 100);
     BOOST_TEST(call(lane, at(1100), at(1100)) == "sync");
     BOOST_TEST((lane.deadline() == at(1200)));
+}
+
+BOOST_AUTO_TEST_CASE(a_sync_is_submitted_unless_the_last_one_was_slow) {
+    using std::chrono::milliseconds;
+    lane_type lane{{}};
+    lane.store().pieces = 0;
+    auto const offers = [&](milliseconds takes) {
+        lane.store().save_ballot({});
+        BOOST_REQUIRE(lane.begin(false, {}));
+        bool const may = lane.may_submit();
+        lane.run();
+        lane.end(instant{takes});
+        return may;
+    };
+    BOOST_TEST(offers(milliseconds{1}));
+    BOOST_TEST(offers(milliseconds{50}));
+    BOOST_TEST(!offers(milliseconds{1}));
+    BOOST_TEST(offers(milliseconds{1}));
+    lane.want({{}, {1}, 1, 1});
+    BOOST_REQUIRE(lane.begin(false, {}));
+    BOOST_TEST(!lane.may_submit());
+}
+
+// The store may have taken a part of its records, so no sync may follow and call them durable.
+BOOST_AUTO_TEST_CASE(an_exception_of_a_submitted_sync_is_its_failure) {
+    lane_type lane{{}};
+    lane.store().pieces = 0;
+    lane.begin_write({1});
+    lane.store().save_ballot({});
+    BOOST_REQUIRE(lane.begin(false, {}));
+    BOOST_TEST(!lane.submit(-1));
+    lane.run();
+    auto const answer = lane.end({});
+    BOOST_TEST(answer.bad.text == "the log store threw: no memory");
+    BOOST_TEST(!answer.upto);
 }
 
 BOOST_AUTO_TEST_CASE(maintenance_that_fails_is_told) {

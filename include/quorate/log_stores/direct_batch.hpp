@@ -1,0 +1,161 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_LOG_STORES_DIRECT_BATCH_HPP
+#define QUORATE_LOG_STORES_DIRECT_BATCH_HPP
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <memory>
+#include <quorate/failure.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/log_stores/segment.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <span>
+#include <utility>
+
+namespace quorate::inline v1::log_stores {
+
+/// Stands in for direct_batch where the file policy has no direct writes.
+template <class Files>
+struct no_direct_batch {
+    explicit no_direct_batch(Files const&) {}
+    static failure finish(segment_writer<Files>&) { return {}; }
+    static void prepare(segment_writer<Files>&) {}
+    static void close() {}
+};
+
+/// The next batch of a segment as a direct write (files.hpp), which no thread waits for.
+///
+/// A device takes whole blocks only. So the buffer begins with the bytes that the last block of the
+/// segment has already, and zeros fill it behind the batch: the file gets the same bytes as from a
+/// write through the cache.
+///
+/// A batch goes from `hold` to `submit` and `confirm`. If the device has not confirmed all of it,
+/// `finish` writes it through the cache, and the caller syncs the file as for any other batch
+/// (rule: confirmed-or-synced).
+template <class Files>
+class direct_batch {
+public:
+    explicit direct_batch(Files const& files) : files_{files}, device_{files} {}
+
+    /// Whether `hold` may be called. If not, the next `prepare` tries to make it so.
+    bool ask() {
+        is_wanted_ = true;
+        return stage_ == stage::ready;
+    }
+    /// Has the segment room for the blocks of a batch of so many bytes?
+    bool fits(segment_writer<Files> const& segment, std::uint64_t bytes) const {
+        return segment.fits(whole_blocks(head_ + static_cast<std::size_t>(bytes)) - head_);
+    }
+    /// Copies the batch that follows in the segment. Precondition: `ask` and `fits` gave true.
+    void hold(std::span<bytes_view const> parts) {
+        bytes_ = 0;
+        for (auto const part : parts) bytes_ += part.size();
+        auto const size = whole_blocks(head_ + bytes_);
+        reserve(size);
+        auto* at = buffer_ + head_;
+        for (auto const part : parts) at = std::copy_n(part.data(), part.size(), at);
+        std::fill(at, buffer_ + size, std::byte{});
+        stage_ = stage::held;
+    }
+    /// Hands what is held to the device. False if the device does not take it, or if it would make
+    /// the file longer: the system could not do that without waiting.
+    bool submit(segment_writer<Files>& segment, int signal) {
+        if (!segment.overwrites(blocks().size() - head_)) return false;
+        if (device_.submit(segment.file(), segment.offset() - head_, blocks(), signal))
+            stage_ = stage::submitted;
+        else note_refusal();
+        return stage_ == stage::submitted;
+    }
+    /// Waits for the device's answer, if a write was submitted. True if the batch is durable.
+    bool confirm(segment_writer<Files>& segment) {
+        if (stage_ != stage::submitted) return false;
+        stage_ = stage::held;
+        std::size_t written = 0;
+        failed_ = device_.collect(segment.file(), written);
+        if (failed_ || written != blocks().size()) return note_refusal(), false;
+        segment.advance(bytes_);
+        auto const end = head_ + bytes_;
+        head_ = end % block_;
+        std::memmove(buffer_, buffer_ + (end - head_), head_);
+        refusals_ = 0;
+        is_wanted_ = false;
+        stage_ = stage::ready;
+        return true;
+    }
+    /// Blocks. Writes what is held through the cache; the caller syncs it. Must be called before
+    /// anything else is written to the segment. Gives the failure of a direct write, which is final
+    /// as that of a sync is (rule: failed-sync-is-final).
+    failure finish(segment_writer<Files>& segment) {
+        if (std::exchange(stage_, stage::unready) != stage::held || failed_) return failed_;
+        std::array<bytes_view, 1> const parts{blocks()};
+        return segment.write(parts, bytes_, head_);
+    }
+
+    /// Blocks. Gets ready for the next batch, if a direct write was asked for since the last call.
+    /// Precondition: all that was written to the segment is durable.
+    void prepare(segment_writer<Files>& segment) {
+        if (!std::exchange(is_wanted_, false) || !segment.overwrites(1)) return;
+        if (pause_ != 0) return static_cast<void>(--pause_);
+        head_ = 0;
+        reserve(block_);
+        auto const head = static_cast<std::size_t>(segment.offset() % block_);
+        auto const bad =
+            files_.read(segment.file(), segment.offset() - head, {buffer_, head}, head_);
+        if (!bad && head_ == head && device_.prepare(segment.file())) stage_ = stage::ready;
+        else note_refusal();
+    }
+    /// Blocks until the device is done with the buffer and the file.
+    void close() {
+        device_.close();
+        stage_ = stage::unready;
+    }
+
+private:
+    enum class stage : std::uint8_t { unready, ready, held, submitted };
+
+    std::size_t whole_blocks(std::size_t bytes) const {
+        return (bytes + block_ - 1) / block_ * block_;
+    }
+    bytes_view blocks() const { return {buffer_, whole_blocks(head_ + bytes_)}; }
+    /// The device wants the address of the buffer to be a multiple of a block, too.
+    void reserve(std::size_t size) {
+        if (size <= capacity_) return;
+        auto const capacity = std::max(size, 2 * capacity_);
+        auto room = capacity + block_;
+        auto memory = std::make_unique_for_overwrite<std::byte[]>(room);
+        void* start = memory.get();
+        std::align(block_, capacity, start, room);
+        if (head_ != 0) std::memcpy(start, buffer_, head_);
+        memory_ = std::move(memory);
+        buffer_ = static_cast<std::byte*>(start);
+        capacity_ = capacity;
+    }
+    /// Some file systems refuse every direct write, and each try costs them their cache. So each
+    /// refusal in a row doubles the number of syncs before the next try, up to 1,023.
+    void note_refusal() {
+        pause_ = (1U << refusals_) - 1;
+        refusals_ = std::min(refusals_ + 1, 10U);
+    }
+
+    Files files_;
+    std::size_t block_ = Files::direct_writer::block_bytes();
+    std::unique_ptr<std::byte[]> memory_;
+    std::byte* buffer_ = nullptr;  ///< the first whole block of `memory_`
+    std::size_t capacity_ = 0;
+    std::size_t head_ = 0;   ///< bytes of the buffer that the file has already
+    std::size_t bytes_ = 0;  ///< of the batch behind them
+    stage stage_ = stage::unready;
+    bool is_wanted_ = false;
+    unsigned refusals_ = 0;  ///< in a row
+    unsigned pause_ = 0;     ///< syncs that go without a try
+    failure failed_;
+    typename Files::direct_writer device_;  ///< ends first, and waits for a write from the buffer
+};
+
+}  // namespace quorate::inline v1::log_stores
+
+#endif
