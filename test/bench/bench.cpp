@@ -59,7 +59,12 @@ template <bool HasPool>
 std::vector<point> run_with_threads(settings how) {
     how.threads = 2;
     how.has_disk_pool = HasPool;
-    return three_processes<quorate::default_policies>(how);
+    return processes<quorate::default_policies>(how);
+}
+
+std::vector<point> run_without_direct_writes(settings how) {
+    how.direct_writes = false;
+    return processes<quorate::default_policies>(how);
 }
 
 struct with_a_lease : in_memory {
@@ -71,7 +76,7 @@ template <class Policies, int Distance>
 std::vector<point> run_apart(settings how) {
     how.round_trip = std::chrono::milliseconds{Distance};
     how.widths = {1, 64};
-    return three_processes<Policies, operation::read>(how);
+    return processes<Policies, operation::read>(how);
 }
 
 /// Another library, which is a program beside this one if its packages were there.
@@ -97,10 +102,10 @@ std::vector<point> run_peer(settings const& how) {
     return points;
 }
 
-constexpr char const* durable = "3 nodes, WAL with fdatasync";
+constexpr char const* durable = "3 nodes, WAL";
 constexpr char const* memory = "3 nodes, memory store";
-constexpr char const* threads = "the same, 2 threads and a pool";
-constexpr char const* no_pool = "the same, 2 threads, no pool";
+constexpr char const* threads = "WAL, 2 threads and a pool";
+constexpr char const* no_pool = "WAL, 2 threads, no pool";
 constexpr char const* one = "3 nodes in one thread";
 constexpr char const* durable_skeleton = "skeleton with fdatasync";
 constexpr char const* memory_skeleton = "skeleton without a disk";
@@ -111,6 +116,10 @@ std::vector<subject> const subjects{
      [](settings const& how) {
          return std::vector{floor::sync(how.directory, entry_bytes(how), how.per_point)};
      }},
+    {"one direct write",
+     [](settings const& how) {
+         return floor::direct_write(how.directory, entry_bytes(how), how.per_point);
+     }},
     {"one round trip",
      [](settings const& how) {
          return std::vector{floor::round_trip(entry_bytes(how), how.per_point)};
@@ -118,14 +127,15 @@ std::vector<subject> const subjects{
     {"to a thread and back",
      [](settings const& how) { return std::vector{floor::hand_over(how.per_point)}; }},
     {memory_skeleton, [](settings const& how) { return run_skeleton(how, ""); }},
-    {memory, three_processes<in_memory>},
+    {memory, processes<in_memory>},
     {durable_skeleton, [](settings const& how) { return run_skeleton(how, how.directory); }},
-    {durable, three_processes<quorate::default_policies>},
+    {durable, processes<quorate::default_policies>},
+    {"3 nodes, no direct writes", run_without_direct_writes},
     {peer, run_peer},
     {threads, run_with_threads<true>},
     {no_pool, run_with_threads<false>},
-    {"reads at the leader", three_processes<in_memory, operation::read>},
-    {"reads at a follower", three_processes<in_memory, operation::read, 2>},
+    {"reads at the leader", processes<in_memory, operation::read>},
+    {"reads at a follower", processes<in_memory, operation::read, 2>},
     {"reads, nodes 1 ms apart", run_apart<in_memory, 1>},
     {"the same with a lease", run_apart<with_a_lease, 1>},
     {"reads, nodes 50 ms apart", run_apart<in_memory, 50>},

@@ -4,14 +4,17 @@
 #define QUORATE_TEST_BENCH_COSTS_HPP
 
 #include <dlfcn.h>
+#include <linux/aio_abi.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/types.h>
 #include <sys/uio.h>
 #include <time.h>
 #include <unistd.h>
 #include <atomic>
+#include <cstdarg>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
@@ -29,7 +32,7 @@ namespace quorate_bench {
 struct tally {
     std::atomic<std::uint64_t> calls{0};        ///< of the system, but for locks and memory
     std::atomic<std::uint64_t> sends{0};        ///< of these: to a socket
-    std::atomic<std::uint64_t> syncs{0};        ///< of these: fdatasync
+    std::atomic<std::uint64_t> syncs{0};        ///< of these: fdatasync, or a direct write
     std::atomic<std::uint64_t> written{0};      ///< bytes, to files
     std::atomic<std::uint64_t> allocations{0};  ///< by operator new
     std::atomic<::pid_t> process{0};
@@ -142,6 +145,22 @@ int fdatasync(int file) {
     quorate_bench::count_call();
     quorate_bench::counted->syncs.fetch_add(1, std::memory_order_relaxed);
     return call(file);
+}
+/// For the direct writes of the log, each of which is a sync.
+long syscall(long number, ...) noexcept {
+    static auto* const call = quorate_bench::real<long(long, ...)>("syscall");
+    std::va_list given;
+    va_start(given, number);
+    long a[6];
+    for (long& each : a) each = va_arg(given, long);
+    va_end(given);
+    if (number == SYS_io_submit || number == SYS_io_getevents) quorate_bench::count_call();
+    if (number == SYS_io_submit) {
+        auto const bytes = (*reinterpret_cast<::iocb**>(a[2]))->aio_nbytes;
+        quorate_bench::counted->syncs.fetch_add(1, std::memory_order_relaxed);
+        quorate_bench::counted->written.fetch_add(bytes, std::memory_order_relaxed);
+    }
+    return call(number, a[0], a[1], a[2], a[3], a[4], a[5]);
 }
 int epoll_wait(int set, epoll_event* events, int count, int timeout) {
     static auto* const call = quorate_bench::real<int(int, epoll_event*, int, int)>("epoll_wait");

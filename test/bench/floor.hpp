@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstddef>
 #include <future>
+#include <quorate/log_stores/linux_aio.hpp>
 #include <string>
 #include <thread>
 #include <vector>
@@ -37,6 +38,27 @@ inline point sync(std::string const& directory, std::size_t bytes,
     skeleton::file log{directory};
     std::string const record(bytes, 'x');
     return repeat(how_long, [&] { log.append(record.data(), record.size()); });
+}
+
+/// The same bytes as a direct write of one page, for which this thread waits. Nothing if the file
+/// system refuses.
+inline std::vector<point> direct_write(std::string const& directory, std::size_t bytes,
+                                       std::chrono::milliseconds how_long) {
+    skeleton::file const log{directory};
+    quorate::log_stores::posix::aio_queue queue;
+    alignas(4096) static std::array<std::byte, 4096> page{};
+    std::uint64_t at = 0;
+    auto const write = [&] {
+        at = (at + bytes) % (16U << 20U);
+        return queue.submit(log.descriptor(), at - at % page.size(), page, -1) &&
+               queue.collect() == std::ssize(page);
+    };
+    if (!queue.open() || ::fcntl(log.descriptor(), F_SETFL, O_DIRECT) != 0 ||
+        ::posix_fadvise(log.descriptor(), 0, 0, POSIX_FADV_DONTNEED) != 0 || !write())
+        return {};
+    bool all_taken = true;
+    auto const measured = repeat(how_long, [&] { all_taken = write() && all_taken; });
+    return all_taken ? std::vector{measured} : std::vector<point>{};
 }
 
 /// There and back between two threads that block in recv.

@@ -69,7 +69,7 @@ struct saved {
     double seconds = 0;
     std::uint64_t bytes = 0;
 };
-saved save(kv::keyspace::frozen const& frozen) {
+saved save(auto const& frozen) {
     saved s;
     auto const begin = passed_us();
     quorate::writer out{{&s.bytes,

@@ -68,7 +68,7 @@ struct costs {
     double switches = 0;  ///< a thread was taken off a processor
     double calls = 0;     ///< of the system, but for locks and memory
     double sends = 0;     ///< of these: to a socket
-    double syncs = 0;     ///< of these: fdatasync
+    double syncs = 0;     ///< of these: fdatasync, or a direct write
     double written = 0;   ///< bytes, to files
     double allocations = 0;
 

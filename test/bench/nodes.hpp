@@ -63,6 +63,8 @@ struct settings {
     std::size_t payload_bytes = 256;
     std::chrono::milliseconds per_point{500};
     std::string directory = std::filesystem::temp_directory_path().string();
+    std::size_t members = 3;
+    bool direct_writes = true;
     int threads = 1;                         ///< of each node's context
     bool has_disk_pool = true;               ///< else these threads write the log, too
     std::chrono::milliseconds round_trip{};  ///< between two nodes, beyond what it takes anyway
@@ -101,9 +103,11 @@ public:
     }
 
 private:
+    /// Of large commands the node takes fewer than 256 at a time.
+    std::uint32_t warm_width() const { return how_.payload_bytes <= (64U << 10U) ? 256 : 16; }
     void next() {
         if (at_ == how_.widths.size()) return;
-        width_ = has_warmed_up_ ? how_.widths[at_] : 256;
+        width_ = has_warmed_up_ ? how_.widths[at_] : warm_width();
         lasts_ = has_warmed_up_ ? how_.per_point : std::chrono::milliseconds{2000};
         latencies_.clear();
         failed_ = 0;
@@ -185,8 +189,8 @@ inline std::vector<std::string> free_addresses(int count) {
 }
 
 template <class Quorum>
-Quorum all_three() {
-    auto all = quorate::majority::of(1, 2, 3);
+Quorum majority_of(std::vector<quorate::first_member> const& members) {
+    auto all = quorate::driver::majority_of<quorate::majority>(members);
     if constexpr (quorate::quorums::lease_holder<Quorum>)
         return {std::move(all), std::chrono::milliseconds{750}};
     else return all;
@@ -201,7 +205,8 @@ void start(Node& node, std::uint64_t id, std::vector<std::string> const& address
     if (id != 1) return node.async_join(started);
     std::vector<quorate::first_member> members;
     for (std::size_t i = 0; i < addresses.size(); ++i) members.push_back({{i + 1}, addresses[i]});
-    node.async_bootstrap(std::move(members), all_three<typename Node::quorum>(), started);
+    node.async_bootstrap(members, quorate_bench::majority_of<typename Node::quorum>(members),
+                         started);
 }
 
 /// Makes a process with one node, which runs until it is killed. `change` is given its options, and
@@ -223,6 +228,7 @@ template <class Policies, class Change, class Work>
     if (how.has_disk_pool) o.disk = disk.get_executor();
     if constexpr (requires { o.store.directory; })
         o.store.directory = how.directory + "/" + std::to_string(id);
+    if constexpr (requires { o.store.direct_writes; }) o.store.direct_writes = how.direct_writes;
     o.snapshot_log_bytes = 8U << 20U;  // soon the log is cut, and its files are used again
     change(o);
     quorate::node<sink, Policies> node{network.get_executor(), o};
@@ -249,21 +255,21 @@ private:
     std::string path_;
 };
 
-/// Three processes over TCP. Node `At` does `What`. Gives a point for each width.
+/// A process for each member, over TCP. Node `At` does `What`. Gives a point for each width.
 template <class Policies, operation What = operation::write, std::uint64_t At = 1>
-std::vector<point> three_processes(settings how) {
+std::vector<point> processes(settings how) {
     run_directory const directory{how.directory};
     how.directory = directory.path();
-    auto const addresses = free_addresses(3);
+    auto const addresses = free_addresses(static_cast<int>(how.members));
     std::array<int, 2> ends{};
     check(::pipe(ends.data()) == 0, "no pipe");
-    auto const tallies = shared_tallies(3);
+    auto const tallies = shared_tallies(how.members);
     std::vector<::pid_t> nodes;
     if (how.round_trip != std::chrono::milliseconds{}) {
-        how.doors = free_addresses(3);
+        how.doors = free_addresses(static_cast<int>(how.members));
         nodes.push_back(keep_apart(how.doors, addresses, how.round_trip));
     }
-    for (std::uint64_t id = 1; id <= 3; ++id)
+    for (std::uint64_t id = 1; id <= how.members; ++id)
         nodes.push_back(node_process<Policies>(
             id, addresses, how, [](auto&) {},
             [&](auto& node) {

@@ -13,7 +13,7 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PICTURE = "doc/pictures/speed.svg"
-DURABLE = "3 nodes, WAL with fdatasync"
+DURABLE = "3 nodes, WAL"
 MEMORY = "3 nodes, memory store"
 PEER = "cowsql/raft, on disk"
 LINES = {  # in the picture: name there, colour, dashes

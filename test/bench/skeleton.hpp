@@ -54,6 +54,7 @@ public:
         if (fd_ >= 0) ::close(fd_);
     }
 
+    int descriptor() const { return fd_; }
     void append(char const* bytes, std::size_t count) {
         if (fd_ < 0) return;
         if (size < at_ + count) at_ = 0;

@@ -40,8 +40,8 @@ int main(int argc, char** argv) {
     std::map<std::uint32_t, std::vector<point>> plain;
     std::map<std::uint32_t, std::vector<point>> tls;
     for (int i = 0; i < rounds; ++i) {
-        for (auto const& p : three_processes<in_memory>(how)) plain[p.width].push_back(p);
-        for (auto const& p : three_processes<with_tls>(how)) tls[p.width].push_back(p);
+        for (auto const& p : processes<in_memory>(how)) plain[p.width].push_back(p);
+        for (auto const& p : processes<with_tls>(how)) tls[p.width].push_back(p);
     }
     std::printf("%5s %11s %11s %6s %8s %8s %6s %8s %8s %6s\n", "W", "plain/s", "TLS/s", "ratio",
                 "p50 us", "p50 us", "ratio", "CPU us", "CPU us", "ratio");
