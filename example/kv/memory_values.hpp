@@ -32,7 +32,7 @@ public:
     void prefetch(std::span<std::uint32_t const> hashes) const { settled().map.prefetch(hashes); }
     /// Precondition, also of `insert`: the value has this key.
     void put(std::string_view key, record r) {
-        bool const is_large = r.value.size() > deferred_bytes_max;
+        bool const is_large = key.size() + r.value.size() > deferred_bytes_max;
         deferred_hashes_.push_back(hashed_key{key}.hash);
         deferred_.push_back(std::move(r));
         if (is_large || deferred_.size() == value_map::prefetched_max) settle();
@@ -89,7 +89,7 @@ public:
 
 private:
     static constexpr std::size_t freed_at_once = 1024;
-    /// A larger value is not deferred, or it would take memory beside the value that it replaces.
+    /// Of key and value. More is not deferred, or it would take memory beside what it replaces.
     static constexpr std::size_t deferred_bytes_max = 4096;
 
     struct state {

@@ -24,7 +24,9 @@ public:
     /// What follows is written behind it.
     std::string& text() { return text_; }
     void bulk(shared_value const& value) {
-        if (value.size() <= copied_max) return reply::bulk(text_, *value);
+        // To share a value keeps its key alive, too, which `memory` does not count.
+        if (value.size() <= std::max(copied_max, value.key().size()))
+            return reply::bulk(text_, *value);
         text_.append("$").append(std::to_string(value.size())).append("\r\n");
         values_.push_back({text_.size(), value});
         value_bytes_ += value.size();

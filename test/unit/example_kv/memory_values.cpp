@@ -47,4 +47,13 @@ BOOST_AUTO_TEST_CASE(other_changes_come_after_the_puts_before_them) {
     BOOST_TEST(!after_puts(3).insert("k", {{"k", "again"}, 0, 0}));
 }
 
+BOOST_AUTO_TEST_CASE(a_large_key_is_not_kept_twice) {
+    std::string const key(100'000, 'k');
+    kv::shared_value const old{key, "old"};
+    kv::memory_values values;
+    values.put(key, {old, 0, 0});
+    values.put(key, {{key, "new"}, 0, 0});
+    BOOST_TEST(old.is_sole_owner());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -70,4 +70,13 @@ BOOST_AUTO_TEST_CASE(a_reply_keeps_the_values_that_it_was_made_of) {
     BOOST_TEST(*store.find("a") == old + "more");
 }
 
+// A key may have 8 MiB. A client that reads no replies could else hold a thousand of them.
+BOOST_AUTO_TEST_CASE(a_reply_keeps_no_large_key_alive) {
+    kv::shared_value const value{std::string(100'000, 'k'), std::string(300, 'v')};
+    kv::reply_text reply;
+    reply.bulk(value);
+    BOOST_TEST(value.is_sole_owner());
+    BOOST_TEST(reply.text() == "$300\r\n" + std::string(300, 'v') + "\r\n");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
