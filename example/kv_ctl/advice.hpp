@@ -89,9 +89,9 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
 
 /// The milliseconds that `from` has measured to `to` and back, or else `to` to `from`.
 inline std::optional<double> round_trip(seen_member const& from, seen_member const& to) {
-    for (auto const& [near, far] : {std::pair{&from, &to}, std::pair{&to, &from}}) {
-        auto const head = std::to_string(far->id.value) + "=";
-        for (auto const item : kv::split_list(near->round_trips)) {
+    for (auto const& [asker, asked] : {std::pair{&from, &to}, std::pair{&to, &from}}) {
+        auto const head = std::to_string(asked->id.value) + "=";
+        for (auto const item : kv::split_list(asker->round_trips)) {
             auto const time =
                 item.starts_with(head) ? kv::parse_integer(item.substr(head.size())) : std::nullopt;
             if (time) return static_cast<double>(*time) / 1000;
