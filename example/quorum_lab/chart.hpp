@@ -107,7 +107,7 @@ struct axis {
 
 /// An axis with round ticks from 0 to beyond `most`.
 inline axis axis_up_to(double most, std::string name) {
-    if (most <= 0) most = 1;
+    if (most < 1e-300) most = 1;  // a step might round to 0
     auto step = std::pow(10.0, std::floor(std::log10(most / 6)));
     for (double const factor : {2.0, 2.5, 2.0})
         if (6 * step < most) step *= factor;
