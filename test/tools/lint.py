@@ -59,7 +59,8 @@ def tidy(files: list[str]) -> list[str]:
     kinds: dict[str, list[str]] = {}
     for name in files:
         kind = "headers" if name.endswith(".hpp") else "units" if "/unit/" in name else "others"
-        kinds.setdefault(kind, []).append(f'#include "{ROOT / name}"\n')
+        lines = kinds.setdefault(kind, [])
+        lines.append(f'#define main main_{len(lines)}\n#include "{ROOT / name}"\n#undef main\n')
     with tempfile.TemporaryDirectory() as folder:
         for kind, lines in kinds.items():
             pathlib.Path(folder, f"{kind}.cpp").write_text("".join(lines))
