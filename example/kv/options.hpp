@@ -71,6 +71,7 @@ inline constexpr std::string_view usage =
     "  --join         wait to be named a member: by the node that bootstraps, or by kv_ctl add or "
     "replace\n"
     "                 With none of them: open the node that lives in PATH, as at each later start\n"
+    "  --no-direct-writes   the log is written through the system's cache, and synced by a thread\n"
     "  --restore FILE   makes PATH, which must be new or empty (it may be a mount point), from a "
     "backup (kv_ctl\n"
     "                 backup), and ends; - is the standard input. Start the node as usual then: it "
@@ -141,6 +142,7 @@ struct server_options {
     std::vector<listed_member> members;  ///< to bootstrap with
     std::vector<listed_member> peers;    ///< where others may be
     bool nobody_else = false;
+    bool direct_writes = true;
     std::uint32_t clients_max = 0;     ///< 0: as many as can be (client_limit.hpp)
     std::uint32_t client_timeout = 0;  ///< in seconds; 0: none
     std::uint32_t snapshot_log = 64;   ///< in MiB
@@ -335,6 +337,7 @@ inline bool take_flag(std::string_view name, server_options& o) {
     else if (name == "--recover-lost-quorum") o.mode = start_mode::recover;
     else if (name == "--yes-lose-data") o.yes_lose_data = true;
     else if (name == "--nobody-else") o.nobody_else = true;
+    else if (name == "--no-direct-writes") o.direct_writes = false;
     else if (name == "--plain-peers") o.plain_peers = true;
     else return false;
     return true;

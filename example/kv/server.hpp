@@ -113,6 +113,7 @@ private:
         n.transport.mode = tls_mode_of(o);
         n.transport.credentials = peer_tls_;
         n.disk = disk;
+        n.store.direct_writes = o.direct_writes;
         n.nobody_else = o.nobody_else;
         for (auto const& m : o.peers) n.addresses[m.id] = m.address;
         // A command is a request in another encoding. What the parser lets in must fit into an

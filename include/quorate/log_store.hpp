@@ -170,6 +170,8 @@ concept log_maintainer = requires(S& s) {
 /// that a class which is derived from it and changes `sync` is not passed by.
 template <class S>
 concept log_submitter = std::same_as<typename S::submitter, S> && requires(S& s, int signal) {
+    // False: this store submits nothing, and needs no signal.
+    { s.submits() } -> std::same_as<bool>;
     // Strand, behind begin_sync: hands what was taken to the device. False if `sync` must do it.
     // `signal` is an eventfd, to which the system adds one when the device has answered; negative:
     // there is none. `sync` or `close` may follow at any time, and wait for that answer first.

@@ -34,7 +34,7 @@ struct tally {
     std::atomic<std::uint64_t> sends{0};        ///< of these: to a socket
     std::atomic<std::uint64_t> syncs{0};        ///< of these: fdatasync, or a direct write
     std::atomic<std::uint64_t> written{0};      ///< bytes, to files
-    std::atomic<std::uint64_t> allocations{0};  ///< by operator new
+    std::atomic<std::uint64_t> allocations{0};  ///< by operator new and aligned_alloc
     std::atomic<::pid_t> process{0};
 };
 
@@ -161,6 +161,13 @@ long syscall(long number, ...) noexcept {
         quorate_bench::counted->written.fetch_add(bytes, std::memory_order_relaxed);
     }
     return call(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+}
+/// Where Asio takes its memory.
+void* aligned_alloc(size_t alignment, size_t size) noexcept {
+    quorate_bench::counted->allocations.fetch_add(1, std::memory_order_relaxed);
+    void* p = nullptr;
+    return ::posix_memalign(&p, alignment < sizeof p ? sizeof p : alignment, size) == 0 ? p
+                                                                                        : nullptr;
 }
 int epoll_wait(int set, epoll_event* events, int count, int timeout) {
     static auto* const call = quorate_bench::real<int(int, epoll_event*, int, int)>("epoll_wait");

@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <atomic>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
@@ -10,6 +11,7 @@
 
 namespace {
 std::atomic<std::size_t> allocated{0};
+std::atomic<std::size_t> by_asio{0};
 }  // namespace
 
 // Of the whole program; only this file looks at the count.
@@ -18,6 +20,14 @@ void* operator new(std::size_t size) {
     if (void* const p = std::malloc(size)) return p;
     throw std::bad_alloc{};
 }
+#ifdef __GLIBC__
+// Asio takes its memory here, when it has none to use again.
+extern "C" void* aligned_alloc(std::size_t alignment, std::size_t size) noexcept {
+    ++by_asio;
+    void* p = nullptr;
+    return ::posix_memalign(&p, std::max(alignment, sizeof p), size) == 0 ? p : nullptr;
+}
+#endif
 void operator delete(void* p) noexcept { std::free(p); }
 void operator delete(void* p, std::size_t) noexcept { std::free(p); }
 
@@ -65,7 +75,9 @@ double allocations_of_one(three_nodes& t, int width, int count) {
 BOOST_AUTO_TEST_CASE(an_entry_in_steady_state_allocates_nothing) {
     three_nodes t;
     t.start();
+    auto const before = by_asio.load();
     BOOST_TEST(allocations_of_one(t, 256, 20000) < 0.1);
+    BOOST_TEST(by_asio - before < 20000U);  // of twice as many writes; handlers are posted together
     BOOST_TEST(allocations_of_one(t, 1, 300) < 3.1);
 }
 

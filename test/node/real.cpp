@@ -7,6 +7,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
 #include <memory>
 #include <optional>
 #include <string>
@@ -78,7 +80,8 @@ BOOST_AUTO_TEST_CASE(a_write_becomes_durable_without_the_executor_for_the_disk,
                 BOOST_TEST(!ec);
             });
             std::size_t jobs = 0;
-            for (auto const end = std::chrono::steady_clock::now() + 20s; !ended;) {
+            auto const end = std::chrono::steady_clock::now() + 20s;
+            while (!ended) {
                 BOOST_REQUIRE(std::chrono::steady_clock::now() < end);
                 disk.restart();
                 jobs += disk.poll();
@@ -95,8 +98,20 @@ BOOST_AUTO_TEST_CASE(a_write_becomes_durable_without_the_executor_for_the_disk,
         for (int i = 0; i < 2000 && directly < 20; ++i, ++acknowledged)
             directly += jobs_of([&](auto done) { node.async_propose(1, done); }) == 0 ? 1 : 0;
         BOOST_TEST(directly == 20);
-        node.async_propose(1, [](error_code, std::int64_t) {});
-        context.run_one();
+        // The system refuses a direct write past its cache, and then a job must write the batch.
+        for (auto const& file : std::filesystem::directory_iterator{directory.path()})
+            if (file.is_regular_file()) std::ifstream{file.path()}.ignore(1U << 24U);
+        BOOST_TEST(jobs_of([&](auto done) { node.async_propose(1, done); }) != 0U);
+        ++acknowledged;
+        for (int tries = 0;; ++tries) {
+            BOOST_REQUIRE(tries < 2000);
+            auto const last = node.status().last_index;
+            node.async_propose(1, [](error_code, std::int64_t) {});
+            while (node.status().last_index == last) context.run_one();
+            disk.restart();
+            if (disk.poll() == 0 && node.status().commit <= last) break;  // the device has it
+            jobs_of([&](auto done) { node.async_propose(1, done); });
+        }
         if (is_stopped) jobs_of([&](auto done) { node.async_stop(done); });
     }
 }

@@ -110,7 +110,8 @@ private:
     /// Starts what the disk should do next, if it is idle. A store that does not block is called in
     /// place, until there is nothing to do. True if it was.
     bool use_disk();
-    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so.
+    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so. False
+    /// if a job must make the call, or finish it.
     bool submit_sync();
     /// Starts the next turn of the state machine, if none is under way. A machine without an
     /// executor of its own takes it in place. True if another one may follow at once.
@@ -229,10 +230,15 @@ bool running_engine<Policies>::submit_sync() {
     if constexpr (std::is_same_v<signal_type, no_sync_signal>) {
         return false;
     } else {
-        if (!conductor_.disk().may_submit()) return false;
+        auto& disk = conductor_.disk();
+        if (!disk.store().submits() || !disk.may_submit()) return false;
+        // Without an executor for the disk, a job of the node's own waits for the answer. Such a
+        // context can count on it that `poll` leaves no sync under way.
+        if (!options_.disk) return static_cast<void>(disk.submit(-1)), false;
         int const signal = signal_.open(link_.strand());
-        if (signal < 0 || !conductor_.disk().submit(signal)) return false;
+        if (signal < 0 || !disk.submit(signal)) return false;
         signal_.async_wait([self = pointer{this}](bool has_come) {
+            if (!has_come) self->signal_.close();  // or the next wait would take this signal
             if (!has_come || !self->conductor_.disk().confirm()) return self->start_job(lane::disk);
             self->run_batch([&] { self->conductor_.end(lane::disk); });
         });

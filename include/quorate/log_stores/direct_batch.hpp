@@ -46,6 +46,8 @@ public:
         is_wanted_ = true;
         return stage_ == stage::ready;
     }
+    /// Takes `ask` back: batches are too large now, and need the cache that `prepare` would empty.
+    void decline() { is_wanted_ = false; }
     /// Has the segment room for the blocks of a batch of so many bytes?
     bool fits(segment_writer<Files> const& segment, std::uint64_t bytes) const {
         return segment.fits(whole_blocks(head_ + static_cast<std::size_t>(bytes)) - head_);

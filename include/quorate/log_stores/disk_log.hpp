@@ -312,7 +312,7 @@ bool disk_log<Files>::submit(std::span<staged_record const> records, int signal)
     begin_batches(true);
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });
-        if (batch_bytes_max <= builder_.total()) return false;
+        if (batch_bytes_max <= builder_.total()) return direct_.decline(), false;
     }
     if (!direct_.fits(writer_, builder_.total())) return false;
     auto h = next_header();

@@ -52,7 +52,7 @@ public:
     /// Waits for the end of the write. Gives how many bytes are durable, or minus an errno.
     std::int64_t collect() const {
         event one{};
-        while (::syscall(SYS_io_getevents, context_, 1L, 1L, &one, nullptr) != 1)
+        while (::syscall(get_events, context_, 1L, 1L, &one, nullptr, nullptr) != 1)
             if (errno != EINTR) return -EIO;
         return one.result;
     }
@@ -80,6 +80,11 @@ private:
         std::int64_t second_result = 0;
     };
     static_assert(sizeof(request) == 64 && sizeof(event) == 32);
+#ifdef SYS_io_getevents
+    static constexpr long get_events = SYS_io_getevents;
+#else  // the newer processors of 32 bits
+    static constexpr long get_events = SYS_io_pgetevents_time64;
+#endif
     static constexpr std::uint32_t durable = 2;
     static constexpr std::uint32_t without_waiting = 8;
 

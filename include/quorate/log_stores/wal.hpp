@@ -90,6 +90,7 @@ public:
         tail_.taken();
     }
     failure sync() { return disk_.sync(taken_); }
+    bool submits() const { return writes_directly_; }
     bool submit_sync(int signal)
         requires direct_files<Files>
     {

@@ -202,8 +202,8 @@ public:
     static std::size_t block_bytes() { return testing::file_body::sector; }
 
     bool prepare(file&) const { return !files_.process_->dead; }
-    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int) {
-        if (files_.process_->dead) return false;
+    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
+        if (files_.process_->dead || 0 <= signal) return false;  // nobody here would give a signal
         auto& dice = files_.world_->dice();
         auto const lot = dice.below(16);
         if (lot == 0) return ++files_.disk_->direct.refused, false;

@@ -231,7 +231,8 @@ public:
     static std::size_t block_bytes() { return file_body::sector; }
 
     bool prepare(file&) const { return !files_.dead(); }
-    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int) {
+    bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
+        if (0 <= signal) return false;  // no device is there to give it
         offset_ = offset;
         size_ = blocks.size();
         is_short_ = static_cast<bool>(files_.write(f, offset, {&blocks, 1}));

@@ -21,8 +21,10 @@
 #include <quorate/transports/outbox.hpp>
 #include <quorate/transports/tcp_options.hpp>
 #include <quorate/transports/tcp_socket.hpp>
+#include <quorate/transports/tcp_stream.hpp>
 #include <span>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -73,7 +75,7 @@ public:
         outbox_.start_batch();
         // Mostly the system takes all at once, and no handler need run, or thread wake, to say so.
         // Of a long queue each batch has its handler, so that other work comes in between.
-        if constexpr (requires { stream_.write_now(gather()); })
+        if constexpr (std::is_same_v<decltype(stream_), tcp_stream<typename Owner::executor_type>>)
             if (carries() == lane::messages && !outbox_.has_waiting())
                 outbox_.consume(stream_.write_now(gather()));
         if (outbox_.is_writing()) write();

@@ -32,7 +32,7 @@ public:
         this->async_connect(at, std::move(handler));
     }
     /// Writes what the system takes without waiting, and gives how much that is. An error gives 0:
-    /// the next write meets it again. A stream need not have this function.
+    /// the next write meets it again. Other streams, derived ones too, are not asked for this.
     template <class Buffers>
     std::size_t write_now(Buffers const& buffers) {
         boost::system::error_code ec;

@@ -138,6 +138,17 @@ BOOST_AUTO_TEST_CASE(an_error_of_the_device_is_final) {
     BOOST_TEST(l.disk.changes == changes);
 }
 
+// A node over this disk would wait for the signal for ever.
+BOOST_AUTO_TEST_CASE(a_disk_in_memory_takes_no_write_that_wants_a_signal) {
+    submitting_log l;
+    l.write();
+    l.log.append(make_run(1, ++l.last, 1, 100));
+    l.log.begin_sync();
+    BOOST_TEST(!l.log.submit_sync(0));
+    BOOST_TEST(!l.log.sync());
+    BOOST_TEST(l.durable_last() == 2U);
+}
+
 BOOST_AUTO_TEST_CASE(records_beyond_one_batch_are_left_to_a_sync) {
     submitting_log l;
     l.write();

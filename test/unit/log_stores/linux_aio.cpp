@@ -63,7 +63,7 @@ BOOST_AUTO_TEST_CASE(a_real_log_keeps_what_was_written_directly_between_reads_an
     BOOST_TEST(!bad, bad.text);
 }
 
-BOOST_AUTO_TEST_CASE(a_log_that_ends_under_a_write_waits_for_it_and_can_be_opened) {
+BOOST_AUTO_TEST_CASE(a_log_that_ends_under_a_write_opens_with_all_that_was_before_it) {
     wal_test::temporary_directory const directory;
     for (bool const is_closed : {true, false}) {
         std::uint64_t last = 0;

@@ -163,7 +163,7 @@ struct query_map {
             } catch (...) {
                 why = Engine::query_threw(what_was_thrown());
             }
-            return with_code(why);
+            return driver::with_code(why);
         } else {
             value out{};
             try {
@@ -171,7 +171,7 @@ struct query_map {
             } catch (...) {
                 why = Engine::query_threw(what_was_thrown());
             }
-            return with_code(why, std::move(out));
+            return driver::with_code(why, std::move(out));
         }
     }
 };
@@ -182,18 +182,18 @@ struct result_map {
     auto operator()(std::tuple<error_code&&, write_result&&> in) const {
         auto const& [why, given] = in;
         if constexpr (std::is_void_v<Result>) {
-            return with_code(why);
+            return driver::with_code(why);
         } else {
             Result value = given.value ? std::move(*static_cast<Result*>(given.value)) : Result{};
             // The leader may have the program before a wrapper, with a result that is void.
             if constexpr (requires { Result::may_be_absent; })
                 if (!why && !given.value && Result::may_be_absent && given.encoded.empty())
-                    return with_code(why, Result{});
+                    return driver::with_code(why, Result{});
             // The write was applied elsewhere, but its result does not decode. So what it gave is
             // not known here.
             if (!why && !given.value && !decode_value(given.encoded, value))
-                return with_code(errc::outcome_unknown, Result{});
-            return with_code(why, std::move(value));
+                return driver::with_code(errc::outcome_unknown, Result{});
+            return driver::with_code(why, std::move(value));
         }
     }
 };
