@@ -4,12 +4,14 @@
 #define QUORATE_ANALYSIS_ADVICE_HPP
 
 #include <algorithm>
+#include <cmath>
 #include <cstddef>
 #include <optional>
 #include <quorate/analysis/deployment.hpp>
 #include <quorate/analysis/judge.hpp>
 #include <quorate/analysis/leaders.hpp>
 #include <quorate/analysis/search.hpp>
+#include <quorate/analysis/strategy_program.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/plan.hpp>
@@ -79,7 +81,7 @@ result<std::vector<advice_step>> steps_between(threshold_tree const& from, thres
 
 /// Searches as `best_system` does, and compares with the system that runs `now`. Every node of the
 /// deployment gets a vote. Errors: those of `place` and of `best_system`; `bad_input` if `now` is
-/// not lawful with `Terms`.
+/// not lawful with `Terms`; `too_large` if the best strategy of `now` cannot be computed.
 template <term_policy Terms = sequential_terms, class Watcher = unwatched>
 result<advice> advise(threshold_tree const& now, deployment const& d, demands const& asked,
                       search_options const& options = {}, Watcher watcher = {}) {
@@ -92,6 +94,14 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
             "cluster with distinct terms can run it");
     auto const& present = std::get<placement>(placed);
     auto const today = judge{d, asked, Terms::elections_must_meet}.score_of(present);
+    if (asked.strategy && std::isinf(today.shortfall)) {
+        auto const why = strategy_program{present, *asked.strategy}.obstacle();
+        return error{
+            fault::too_large,
+            "the present system cannot be compared with others: " +
+                (why ? why->text
+                     : "its best strategy was not found to eight digits; give rounder figures")};
+    }
     advice a{now, today.value, std::nullopt, {}, {}};
     if (today.shortfall == 0) a.value_now = today.value;
 

@@ -42,6 +42,7 @@ struct demands {
 
 struct score {
     /// 0 if the system meets the demands. Otherwise it is the less, the nearer the system comes.
+    /// Infinite if the system could not be judged, as one that is too large to solve.
     double shortfall = std::numeric_limits<double>::infinity();
     double value = 0;            ///< of what is minimized
     std::size_t survived = 0;    ///< failures of any nodes
@@ -116,7 +117,8 @@ public:
     }
 
     std::vector<slot_set> const& kinds() const { return kinds_; }
-    /// A step is about one multiplication and addition. The count is the same on every machine.
+    /// A step is about one multiplication and addition. One build counts the same in every run;
+    /// another compiler or processor may round otherwise, and so count otherwise.
     std::uint64_t steps() const { return steps_; }
     /// How many different systems were scored.
     std::uint64_t systems() const { return systems_; }

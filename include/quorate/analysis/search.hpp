@@ -29,7 +29,8 @@ namespace quorate::inline v1::analysis {
 struct search_options {
     std::uint64_t seed = 1;
     /// The search ends after so many steps at the latest. A step takes about a nanosecond in an
-    /// optimized build. Unlike a bound in seconds, this one gives the same answer every time.
+    /// optimized build. Unlike a bound in seconds, this one gives the same answer in every run of
+    /// one build.
     std::uint64_t steps_max = 5'000'000'000;
 };
 
@@ -201,11 +202,11 @@ inline std::optional<error> check(deployment const& d, demands const& asked) {
     return std::nullopt;
 }
 
-/// Searches for the best system that is lawful with `Terms`. The same arguments give the same
-/// answer. `watcher(search_progress const&)` is called on the calling thread, about a hundred times
-/// a second; if it returns false, the search ends with the best system so far. That is how a caller
-/// bounds the time by its own clock. Errors: those of `place`; `bad_input` for a limit out of
-/// bounds; `unreachable` if no system that was tried meets the demands.
+/// Searches for the best system that is lawful with `Terms`. In one build, the same arguments give
+/// the same answer. `watcher(search_progress const&)` is called on the calling thread, about a
+/// hundred times a second; if it returns false, the search ends with the best system so far. That
+/// is how a caller bounds the time by its own clock. Errors: those of `place`; `bad_input` for a
+/// limit out of bounds; `unreachable` if no system that was tried meets the demands.
 template <term_policy Terms = sequential_terms, class Watcher = unwatched>
 result<search_result> best_system(deployment const& d, demands const& asked,
                                   search_options const& options = {}, Watcher watcher = {}) {

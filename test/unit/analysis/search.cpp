@@ -39,7 +39,8 @@ BOOST_AUTO_TEST_CASE(three_regions_decide_by_majority) {
         .round_trips = {{0, 80, 160}, {80, 0, 120}, {160, 120, 0}},
     };
     auto const answer = analysis::best_system(three, {.survive = {.nodes = 1}});
-    BOOST_TEST(std::get<analysis::search_result>(answer).system.text() == "2 of (1, 2, 3)");
+    auto const text = std::get<analysis::search_result>(answer).system.text();  // 2 of (1, 2, 3)
+    BOOST_TEST(text == "2 of (1, 2, 3)");
 }
 
 BOOST_AUTO_TEST_CASE(only_distinct_terms_allow_read_quorums_that_do_not_meet) {
