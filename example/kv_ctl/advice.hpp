@@ -197,6 +197,9 @@ inline analysis::result<std::string> advice_text(std::string_view system,
     print_round_trips(out, d);
     lab::plan_printer const printer{out, d, 3};
     printer.demands(asked);
+    for (auto const& node : d.nodes)
+        if (!r.zones.empty() && node.zone.empty())
+            out << "Node " << node.id.value << " is in no ZONE, and counts as a zone of its own.\n";
     printer.advice(a, asked);
     out << '\n';
     printer.leaders(std::get<analysis::placement>(analysis::place(a.system, d)));

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <ostream>
@@ -12,6 +13,7 @@
 #include <quorate/analysis/search.hpp>
 #include <quorate/analysis/strategy.hpp>
 #include <quorate/term_policy.hpp>
+#include <string>
 #include <variant>
 #include "described_nodes.hpp"
 #include "options.hpp"
@@ -107,6 +109,8 @@ struct chooser {
 
     outcome leaders(analysis::placement const& p) const {
         if (auto bad = check_round_trips(nodes)) return bad;
+        printer().outsiders(p, "Not in the system, and so without a vote: ");
+        raft_premises();
         printer().leaders(p);
         printer().requests(p, nodes.has_capacities);
         return std::nullopt;
@@ -130,7 +134,9 @@ struct chooser {
         auto const p = placed(found.system);
         printer().demands(asked);
         printer().found(found, p);
-        return asked.strategy ? strategy(p) : leaders(p);
+        if (!asked.strategy) return leaders(p);
+        not_for_raft();
+        return strategy(p);
     }
 
     /// Unless the line says otherwise, the new system must survive what the present one does.
@@ -147,14 +153,40 @@ struct chooser {
         if (auto const* bad = std::get_if<analysis::error>(&advised)) return *bad;
         auto const& a = std::get<analysis::advice>(advised);
         printer().demands(asked);
+        printer().outsiders(present, "New nodes, which are not in the present system: ");
+        if (asked.strategy) not_for_raft();
+        else raft_premises();
         printer().advice(a, asked);
         out << '\n';
         auto const p = placed(a.system);
         if (auto bad = asked.strategy ? strategy(p) : std::nullopt) return bad;
         if (d.round_trips.empty()) return std::nullopt;
-        if (asked.strategy) out << '\n';
+        if (asked.strategy) {
+            out << '\n';
+            raft_premises();
+        }
         printer().leaders(p);
         return std::nullopt;
+    }
+
+    /// What the figures of Raft rest on, so that a slip in the line shows.
+    void raft_premises() const {
+        if (nodes.has_zones) printer().zone_round_trips();
+        if (auto const& pairs = nodes.pairs_left_to_all; !pairs.empty()) {
+            out << "No round trip is given for " << pairs.front();
+            for (std::size_t i = 1; i < pairs.size(); ++i) out << ", " << pairs[i];
+            out << ". The value of all:all is taken.\n\n";
+        }
+        if (o.has_reads && !o.lease)
+            out << "--reads changes no latency under Raft: without --lease a read takes as long as "
+                   "a write.\n\n";
+    }
+    void not_for_raft() const {
+        out << "The figures of a strategy do not hold under Raft, whose leader asks all "
+               "nodes.\nFor Raft, "
+            << (nodes.where.round_trips.empty() ? "give round trips between nodes or zones, such "
+                                                  "as --latency a:b=1,a:c=80,...\n\n"
+                                                : "use --minimize raft.\n\n");
     }
 
     plan_printer printer() const { return {out, nodes.where, o.digits}; }

@@ -31,6 +31,9 @@ struct described_nodes {
     bool has_zones = false;
     bool has_capacities = false;
     bool has_latencies = false;
+    /// The pairs of zones, as "eu:us", that have the round trip of all:all while others have
+    /// their own.
+    std::vector<std::string> pairs_left_to_all;
 };
 
 /// Reads the options that describe nodes. Only systems, `--nodes` and `--zone` bring in a node, and
@@ -54,15 +57,17 @@ public:
         for (auto const& node : where_.nodes)
             if (std::ranges::count(where_.nodes, node.name, &analysis::node_profile::zone) != 0)
                 return wrong("--zone", node.name + " names a zone and a node: rename one");
-        for (auto const& [name, value] : o.of_nodes)
-            for (auto const item : kv::split_list(value))
-                if (auto bad = describe(name, item); !bad.empty()) return wrong(name, bad);
+        bool const has_zones = std::ranges::count(o.of_nodes, "--zone", &option::name) != 0;
+        if (auto bad = has_zones ? without_zone(designs) : ""; !bad.empty())
+            return wrong("--zone", bad);
+        for (auto const& [name, item] : items_of(o))
+            if (auto bad = describe(name, item); !bad.empty()) return wrong(name, bad);
         if (auto bad = missing(); !bad.empty()) return analysis::bad_input(std::move(bad));
         if (auto bad = analysis::check(where_)) return *bad;
-        bool const has_zones = std::ranges::count(o.of_nodes, "--zone", &option::name) != 0;
+        auto pairs = pairs_left_to_all();
         return described_nodes{std::move(where_), has_zones,
-                               !(read_capacities_ | write_capacities_).empty(),
-                               !latencies_.empty()};
+                               !(read_capacities_ | write_capacities_).empty(), !latencies_.empty(),
+                               std::move(pairs)};
     }
 
 private:
@@ -80,6 +85,11 @@ private:
     // "--nodes a,b" and "--zone eu=a,b".
     std::string declare(std::string const& option, std::string_view value) {
         if (option != "--nodes" && option != "--zone") return "";
+        if (option == "--nodes" && !value.empty() &&
+            value.find_first_not_of("0123456789 ") == value.npos)
+            return kv::in_quotes(value) +
+                   " is a lone number, and --nodes takes no count: list all nodes, such as a,b,c "
+                   "or 1,2,3";
         std::string zone;
         if (option == "--zone") {
             auto const parts = split_at('=', value);
@@ -103,6 +113,47 @@ private:
         return "";
     }
 
+    // A node without a zone was mostly misspelt in its zone, so a stranger is named too.
+    std::string without_zone(std::vector<design> const& designs) const {
+        auto const& nodes = where_.nodes;
+        auto const lone = std::ranges::find(nodes, "", &analysis::node_profile::zone);
+        if (lone == nodes.end()) return "";
+        auto text = lone->name + " is in no zone: put every node in one, if need be alone";
+        for (auto const& node : nodes) {
+            auto const has_it = [&](design const& d) {
+                return std::ranges::count(d.system.members(), node.id) != 0;
+            };
+            if (!node.zone.empty() && !designs.empty() && std::ranges::none_of(designs, has_it))
+                return text + "; " + node.name + " of the zone " + node.zone +
+                       " is not in the system";
+        }
+        return text;
+    }
+
+    // The items of all lists in the order in which they replace each other: "all", zones, nodes. Of
+    // a pair the wider end counts first.
+    std::vector<option> items_of(options const& o) const {
+        std::vector<option> items;
+        for (auto const& [name, value] : o.of_nodes)
+            if (name != "--nodes" && name != "--zone")
+                for (auto const item : kv::split_list(value))
+                    items.push_back({name, std::string{item}});
+        auto const rank = [&](std::string_view name) {
+            if (named(name).empty()) return 0;
+            return std::ranges::count(where_.nodes, name, &analysis::node_profile::name) == 0 ? 1
+                                                                                              : 2;
+        };
+        std::ranges::stable_sort(items, {}, [&](option const& item) {
+            auto const parts = split_at('=', item.value);
+            auto const name = parts ? parts->first : std::string_view{};
+            auto const ends = split_at(':', name).value_or(std::pair{name, name});
+            auto const first = rank(ends.first);
+            auto const second = rank(ends.second);
+            return std::pair{std::min(first, second), std::max(first, second)};
+        });
+        return items;
+    }
+
     // The node of this name, or the nodes of this zone.
     quorate::slot_set named(std::string_view name) const {
         quorate::slot_set found;
@@ -115,12 +166,16 @@ private:
     }
     // One item of a list: "name=number" or "name:name=number".
     std::string describe(std::string const& option, std::string_view item) {
-        if (option == "--nodes" || option == "--zone") return "";
         auto const parts = split_at('=', item);
         auto const value = parts ? number_of(parts->second) : std::nullopt;
+        if (!value && option == "--latency" && item.find(':') != item.npos)
+            return kv::in_quotes(item) +
+                   " is no round trip: write two names and milliseconds without sign or unit, such "
+                   "as eu:us=80";
         if (!value)
             return kv::in_quotes(item) +
-                   " is no name with a number, such as a=2.5; all=2.5 names all";
+                   " is no name with a number: write it without sign or unit, such as a=2.5" +
+                   (option == "--latency" ? ", or a round trip as a:b=80" : " or all=2.5");
         auto const name = parts->first;
         if (auto const ends = split_at(':', name); ends && option == "--latency")
             return set_round_trip(ends->first, ends->second, *value);
@@ -158,6 +213,7 @@ private:
             for (auto const zone : analysis::zones_of(where_)) fill(zone, zone, 0);
         }
         fill(from, to, time);
+        if (!named(first).empty() || !named(second).empty()) named_pairs_.emplace_back(from, to);
         return "";
     }
     void fill(quorate::slot_set from, quorate::slot_set to, double time) {
@@ -165,6 +221,44 @@ private:
         for (std::size_t i = 0; i < times.size(); ++i)
             for (std::size_t j = 0; j < times.size(); ++j)
                 if (from.contains(i) && to.contains(j)) times[i][j] = times[j][i] = time;
+    }
+
+    bool is_named_pair(std::size_t i, std::size_t j) const {
+        return std::ranges::any_of(named_pairs_, [&](auto const& p) {
+            return (p.first.contains(i) && p.second.contains(j)) ||
+                   (p.first.contains(j) && p.second.contains(i));
+        });
+    }
+    // Two nodes of different zones as the line would name them: by their zones, unless it gives a
+    // round trip between other nodes of these zones.
+    std::string pair_name(std::size_t i, std::size_t j) const {
+        auto const& nodes = where_.nodes;
+        bool by_zones = !nodes[i].zone.empty();
+        for (std::size_t k = 0; k < nodes.size(); ++k)
+            for (std::size_t l = 0; l < nodes.size(); ++l)
+                if (nodes[k].zone == nodes[i].zone && nodes[l].zone == nodes[j].zone &&
+                    is_named_pair(k, l))
+                    by_zones = false;
+        if (!by_zones) return nodes[i].name + ":" + nodes[j].name;
+        auto const first_of = [&](std::size_t node) {
+            return std::ranges::find(nodes, nodes[node].zone, &analysis::node_profile::zone);
+        };
+        if (first_of(j) < first_of(i)) std::swap(i, j);
+        return nodes[i].zone + ":" + nodes[j].zone;
+    }
+    std::vector<std::string> pairs_left_to_all() const {
+        auto const& nodes = where_.nodes;
+        std::vector<std::string> left;
+        bool is_any_named = false;
+        for (std::size_t i = 0; i < nodes.size(); ++i)
+            for (auto j = i + 1; j < nodes.size(); ++j) {
+                if (!nodes[i].zone.empty() && nodes[i].zone == nodes[j].zone) continue;
+                if (is_named_pair(i, j)) is_any_named = true;
+                else if (auto name = pair_name(i, j); std::ranges::count(left, name) == 0)
+                    left.push_back(std::move(name));
+            }
+        if (!is_any_named) left.clear();
+        return left;
     }
 
     std::string missing() const {
@@ -179,7 +273,7 @@ private:
                 return "--latency: " + name + " has none: give one to all nodes";
             for (std::size_t j = 0; j < where_.nodes.size(); ++j)
                 if (where_.round_trip(i, j) == not_given)
-                    return "--latency: the round trip " + name + ":" + where_.name_of(j) +
+                    return "--latency: the round trip " + pair_name(i, j) +
                            " is missing: give one for every two nodes or zones";
         }
         return "";
@@ -192,6 +286,8 @@ private:
     quorate::slot_set write_capacities_;
     quorate::slot_set latencies_;
     quorate::slot_set clients_;
+    // The ends of each round trip that was given, but for all:all.
+    std::vector<std::pair<quorate::slot_set, quorate::slot_set>> named_pairs_;
 };
 
 }  // namespace lab

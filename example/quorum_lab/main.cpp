@@ -52,9 +52,9 @@ Options stand anywhere.
   --terms sequential|distinct   how the cluster numbers terms; default sequential
   --down P                      how often a node is down, from 0 to 1; default 0.01
   --digits N                    of the figures of strategies and leaders; default 4
-The nodes. A NAME is a node, a zone or "all"; a later value replaces an earlier one.
+The nodes. A NAME is a node, a zone or "all"; the more specific value wins.
   --nodes a,b,c                 nodes besides those of the systems; at most 16 together
-  --zone eu=a,b,c               nodes that may fail together; once for each zone
+  --zone eu=a,b,c               nodes that may fail together; once for each zone, for all nodes
   --capacity NAME=N,...         requests a second; or --read-capacity and --write-capacity
   --latency NAME:NAME=MS,...    round trips between nodes, for Raft; inside a zone 0 by default
   --latency NAME=MS,...         from a client to each node, for strategies
@@ -176,7 +176,17 @@ int run(command& c, lab::options const& o) {
     auto const& verb = c.verb;
     auto const count = c.designs.size();
     auto const miscounted = [&] {
-        return wrong(verb + ": " + std::to_string(count) + " systems are not what it takes");
+        if (verb == "search")
+            return wrong(
+                "search takes no system: name the nodes by --nodes or --zone, or use advise");
+        bool const takes_one =
+            verb == "show" || verb == "strategy" || verb == "leaders" || verb == "advise";
+        auto const* const wanted = takes_one          ? "one system"
+                                   : verb == "change" ? "two systems"
+                                                      : "at least one system";
+        return wrong(verb + " takes " + wanted + ", and the line has " +
+                     (count == 0 ? "none" : std::to_string(count)) +
+                     ": write a system in quotes, such as \"majority of (a,b,c)\"");
     };
     if (verb == "show")
         return count != 1                                            ? miscounted()
@@ -213,6 +223,8 @@ int main(int argc, char** argv) {
         if (word == o.words.end()) return wrong(c.verb + " needs a file to write");
         c.file = *word++;
     }
+    for (auto at = static_cast<std::size_t>(word - o.words.begin()); at < o.words.size(); ++at)
+        if (auto const bad = lab::stray_word(o, at); !bad.empty()) return wrong(bad);
     std::vector<std::string> texts{word, o.words.end()};
     if (c.verb == "table" && texts.empty())
         for (auto const& [name, text] : lab::known_systems)

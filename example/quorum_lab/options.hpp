@@ -27,6 +27,8 @@ struct option {
 
 struct options {
     std::vector<std::string> words;  ///< the command, and what it takes
+    /// For each word the option that stands right before it; empty if none does.
+    std::vector<std::string> option_before;
     /// What describes the nodes, in the order of the line; it is read when the nodes are known
     /// (described_nodes.hpp).
     std::vector<option> of_nodes;
@@ -39,6 +41,7 @@ struct options {
     std::optional<double> seconds;
     double down = 0.01;
     int digits = 4;
+    bool has_reads = false;
     bool distinct = false;
     bool lease = false;
     bool help = false;
@@ -70,6 +73,7 @@ inline std::optional<std::pair<std::string_view, std::string_view>> split_at(
 inline std::string read_mixes(std::string_view text, options& o) {
     auto const items = kv::split_list(text);
     o.reads.clear();
+    o.has_reads = true;
     for (auto const item : items) {
         auto const parts = split_at(':', item);
         auto const fraction = number_of(parts ? parts->first : item);
@@ -116,6 +120,9 @@ inline constexpr number_option number_options[] = {
 };
 
 inline std::string set(options& o, std::string const& name, std::string const& value) {
+    if (value.ends_with(','))
+        return name + ": " + kv::in_quotes(value) +
+               " ends with a comma: write the list without blanks, or put it in quotes";
     for (auto const& known : number_options) {
         if (known.name != name) continue;
         auto const v = number_of(value);
@@ -139,17 +146,43 @@ inline std::string set(options& o, std::string const& name, std::string const& v
     return is_known ? "" : "--minimize is raft, load, latency or network";
 }
 
-/// Options may stand anywhere; what is left is the command.
+inline constexpr std::string_view lease_has_no_value =
+    "--lease takes no value, as the length of a lease changes no figure: write --lease alone";
+
+/// Options may stand anywhere, as "--name value" or "--name=value"; what is left is the command.
 inline std::string parse(std::vector<std::string> const& words, options& o) {
+    std::string before;
     for (std::size_t i = 0; i < words.size() && !o.help; ++i) {
         auto const& word = words[i];
-        if (!word.starts_with("--")) o.words.push_back(word);
-        else if (word == "--help") o.help = true;
-        else if (word == "--lease") o.lease = true;
-        else if (++i == words.size()) return word + " needs a value";
-        else if (auto bad = set(o, word, kv::with_plain_blanks(words[i])); !bad.empty()) return bad;
+        if (!word.starts_with("--")) {
+            if (before == "--lease" && number_of(word)) return std::string{lease_has_no_value};
+            o.words.push_back(word);
+            o.option_before.push_back(std::exchange(before, ""));
+            continue;
+        }
+        auto const equals = word.find('=');
+        bool const has_value = equals != std::string::npos;
+        before = word.substr(0, equals);
+        if (before == "--help") o.help = true;
+        else if (before == "--lease" && has_value) return std::string{lease_has_no_value};
+        else if (before == "--lease") o.lease = true;
+        else if (!has_value && ++i == words.size()) return word + " needs a value";
+        else if (auto bad =
+                     set(o, before,
+                         kv::with_plain_blanks(has_value ? word.substr(equals + 1) : words[i]));
+                 !bad.empty())
+            return bad;
     }
     return "";
+}
+
+/// What is wrong if a word that is no system has slipped off the option before it.
+inline std::string stray_word(options const& o, std::size_t at) {
+    auto const& before = o.option_before[at];
+    if (before.empty() || o.words[at].find_first_of("({") != std::string::npos) return "";
+    if (before == "--lease") return std::string{lease_has_no_value};
+    return kv::in_quotes(o.words[at]) + " is no system: if it belongs to " + before +
+           ", write the value without blanks, and a list with commas";
 }
 
 }  // namespace lab

@@ -14,6 +14,8 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 #include "table.hpp"
 
@@ -37,6 +39,27 @@ public:
         if (asked.strategy || where_.leases)
             out_ << ", with " << number(100 * analysis::mean_read_fraction(where_)) << " % reads";
         out_ << "\nmust survive: " << survived(asked.survive) << "\n\n";
+    }
+
+    /// The nodes that are no voters, if there are any.
+    void outsiders(analysis::placement const& p, std::string_view heading) const {
+        if (p.voters != where_.all())
+            out_ << heading << listed(where_.all() - p.voters, ", ") << "\n\n";
+    }
+
+    /// Precondition: every node has a zone.
+    void zone_round_trips() const {
+        auto const zones = analysis::zones_of(where_);
+        std::vector<std::string> heads(zones.size());
+        for (std::size_t i = 0; i < zones.size(); ++i) heads[i] = "to " + zone_name(zones[i]);
+        table t{heads};
+        for (auto const from : zones) {
+            std::vector<std::string> cells(zones.size());
+            for (std::size_t i = 0; i < zones.size(); ++i) cells[i] = round_trips(from, zones[i]);
+            t.row("round trip from " + zone_name(from), std::move(cells));
+        }
+        t.print(out_);
+        out_ << '\n';
     }
 
     void found(analysis::search_result const& r, analysis::placement const& p) const {
@@ -76,9 +99,10 @@ public:
         out_ << '\n';
         table losses{{"next leader", "commit", "latency", "slowest election"}};
         auto const best = all.front().node;
-        add_loss(losses, p, where_.name_of(best), analysis::only(best));
+        add_loss(losses, p, all, where_.name_of(best), analysis::only(best));
         for (auto const zone : analysis::zones_of(where_))
-            if (auto const& name = zone_name(zone); !name.empty()) add_loss(losses, p, name, zone);
+            if (auto const& name = zone_name(zone); !name.empty())
+                add_loss(losses, p, all, name, zone);
         losses.print(out_);
     }
 
@@ -103,9 +127,11 @@ public:
     /// The verdict, and the steps with what each survives.
     void advice(analysis::advice const& a, analysis::demands const& asked) const {
         auto const value = [&](double v) {
-            bool const is_time =
-                !asked.strategy || asked.strategy->minimize == analysis::measure::latency;
-            return is_time ? ms(v) : number(v);
+            auto const figure =
+                asked.strategy ? asked.strategy->minimize : analysis::measure::latency;
+            if (figure == analysis::measure::load) return "a load of " + number(v);
+            return figure == analysis::measure::network ? number(v) + " nodes a request"
+                                                        : "a latency of " + ms(v);
         };
         if (a.steps.size() == 1)
             out_ << "Keep the system: it has " << value(a.value)
@@ -128,9 +154,6 @@ public:
             out_ << "\n  survives " << survived(step.survives) << "; a write is on at least "
                  << step.copies << (step.copies == 1 ? " node\n" : " nodes\n");
         }
-        if (asked.strategy)
-            out_ << "A Raft leader asks all nodes and follows no strategy; for Raft, use "
-                    "--minimize raft.\n";
         if (a.steps.size() > 1 && !has_zones())
             out_ << "No zones were named. If nodes may fail together, name them and ask again.\n";
     }
@@ -138,11 +161,23 @@ public:
 private:
     std::string number(double value) const { return significant(value, digits_); }
     std::string ms(double time) const { return number(time) + " ms"; }
-    std::string names(quorate::slot_set nodes) const {
+    std::string listed(quorate::slot_set nodes, char const* separator) const {
         std::string out;
         for (std::size_t i = 0; i < where_.nodes.size(); ++i)
-            if (nodes.contains(i)) out += (out.empty() ? "" : ", ") + where_.name_of(i);
-        return "{" + out + "}";
+            if (nodes.contains(i)) out += (out.empty() ? "" : separator) + where_.name_of(i);
+        return out;
+    }
+    std::string names(quorate::slot_set nodes) const { return "{" + listed(nodes, ", ") + "}"; }
+    // "80 ms", or "80 to 95 ms" if the nodes differ.
+    std::string round_trips(quorate::slot_set from, quorate::slot_set to) const {
+        std::vector<double> times;
+        for (std::size_t i = 0; i < where_.nodes.size(); ++i)
+            for (std::size_t j = 0; j < where_.nodes.size(); ++j)
+                if (i != j && from.contains(i) && to.contains(j))
+                    times.push_back(where_.round_trip(i, j));
+        if (times.empty()) return "-";
+        auto const [least, most] = std::ranges::minmax(times);
+        return least == most ? ms(most) : number(least) + " to " + ms(most);
     }
     std::string const& zone_name(quorate::slot_set zone) const {
         std::size_t first = 0;
@@ -169,15 +204,30 @@ private:
         }
         return "the network load of the best strategy";
     }
-    void add_loss(table& t, analysis::placement const& p, std::string const& name,
+    // `advised` are the leaders while all nodes run: their priorities hold after a loss, too.
+    void add_loss(table& t, analysis::placement const& p,
+                  std::vector<analysis::leader_figures> const& advised, std::string const& name,
                   quorate::slot_set down) const {
         auto const left = analysis::leaders_of(p, down);
         if (left.empty()) return t.row("without " + name, {"STOPS"});
-        // Whoever times out first wins the election, and then hands over by priority.
-        auto const slowest = std::ranges::max(left, {}, &analysis::leader_figures::election);
-        auto const& next = left.front();
-        t.row("without " + name,
-              {where_.name_of(next.node), ms(next.commit), ms(next.latency), ms(slowest.election)});
+        // A leader that lives stays. Otherwise whoever times out first wins the election, and then
+        // hands over by priority: any node of the highest one may lead, so the worst figures count.
+        auto const first =
+            std::ranges::find_if(advised, [&](auto const& l) { return !down.contains(l.node); });
+        auto next = analysis::only(first->node);
+        for (auto const& l : advised)
+            if (first != advised.begin() && l.priority == first->priority && !down.contains(l.node))
+                next.insert(l.node);
+        double commit = 0;
+        double latency = 0;
+        double election = 0;
+        for (auto const& l : left) {
+            election = std::max(election, l.election);
+            if (!next.contains(l.node)) continue;
+            commit = std::max(commit, l.commit);
+            latency = std::max(latency, l.latency);
+        }
+        t.row("without " + name, {listed(next, " or "), ms(commit), ms(latency), ms(election)});
     }
 
     std::ostream& out_;

@@ -92,9 +92,12 @@ inline analysis::result<chart> load_chart(std::vector<design> const& designs,
             {}};
     for (int percent = 0; percent <= 100; percent += 25)
         c.x.ticks.push_back({1.0 * percent, std::to_string(percent) + " %"});
-    return with_lines(std::move(c), designs, d, [&](analysis::placement const& p) {
+    auto made = with_lines(std::move(c), designs, d, [&](analysis::placement const& p) {
         return load_by_reads(p, goal, has_capacities ? 1e-3 : 1);
     });
+    if (auto* const shares = std::get_if<chart>(&made); shares && !has_capacities)
+        std::erase_if(shares->y.ticks, [](axis::tick const& t) { return t.at > 1 + 1e-9; });
+    return made;
 }
 
 /// Latency against the load that clients offer. Each line ends where its system is full.

@@ -49,6 +49,14 @@ BOOST_AUTO_TEST_CASE(a_present_system_that_cannot_run_is_refused) {
     BOOST_TEST(fails(advise(five, regions("eeuu"), {}), fault::bad_input, "member 5"));
 }
 
+BOOST_AUTO_TEST_CASE(a_present_system_that_is_too_large_to_solve_is_not_said_to_miss_the_demands) {
+    auto many = equal_nodes(16);
+    many.reads.resize(32);
+    auto const now = threshold_tree::of("9 of (a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p)");
+    BOOST_TEST(fails(advise(now, many, {{1, 0}, strategy_goal{}}, briefly), fault::too_large,
+                     "the present system"));
+}
+
 // test/process/kv_ctl.cpp has real servers, which are not far apart.
 BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     std::vector<kv_ctl::seen_member> members{{{1}, 0, "2=900,3=80000,14=80000,9=1"},
@@ -66,6 +74,8 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     BOOST_TEST(text.ends_with("  system 'commit 2 of (1, 2, 3, 14) elect 3 of (1, 2, 3, 14)'\n"
                               "  priority 3 1\n  priority 14 1\n"),
                text);
+    BOOST_TEST(must(ask({"advise", "zone", "x", "1,2,3"})).find("Node 14 is in no ZONE") !=
+               std::string::npos);
     members[2].priority = members[3].priority = 7;
     BOOST_TEST(
         must(ask({"advise", "clients", "3,14"}, "commit 2 of (1,2,3,14) elect 3 of (1,2,3,14)"))
