@@ -110,8 +110,8 @@ private:
     /// Starts what the disk should do next, if it is idle. A store that does not block is called in
     /// place, until there is nothing to do. True if it was.
     bool use_disk();
-    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so. False
-    /// if a job must make the call, or finish it.
+    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so.
+    /// False if a job must make the call, or finish it.
     bool submit_sync();
     /// Starts the next turn of the state machine, if none is under way. A machine without an
     /// executor of its own takes it in place. True if another one may follow at once.
