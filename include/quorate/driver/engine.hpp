@@ -227,7 +227,7 @@ bool running_engine<Policies>::use_disk() {
 
 template <class Policies>
 bool running_engine<Policies>::submit_sync() {
-    if constexpr (std::is_same_v<signal_type, no_sync_signal>) {
+    if constexpr (std::is_same_v<signal_type, no_sync_signal<strand_type>>) {
         return false;
     } else {
         auto& disk = conductor_.disk();

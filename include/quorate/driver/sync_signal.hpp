@@ -21,6 +21,7 @@
 namespace quorate::inline v1::driver {
 
 /// Stands in for sync_signal where no sync is submitted.
+template <class Strand>
 struct no_sync_signal {
     static bool is_awaited() { return false; }
     static void close() {}
@@ -67,11 +68,11 @@ private:
 
 /// The signal of a node with this store.
 template <class Store, class Strand>
-using sync_signal_for =
-    std::conditional_t<log_stores::log_submitter<Store>, sync_signal<Strand>, no_sync_signal>;
+using sync_signal_for = std::conditional_t<log_stores::log_submitter<Store>, sync_signal<Strand>,
+                                           no_sync_signal<Strand>>;
 #else
 template <class Store, class Strand>
-using sync_signal_for = no_sync_signal;
+using sync_signal_for = no_sync_signal<Strand>;
 #endif
 
 }  // namespace quorate::inline v1::driver
