@@ -119,11 +119,12 @@ private:
         std::memset(b.base, 'x', b.len);
         auto const done = [](struct raft_apply* r, int status, void*) {
             check(status == 0, "cowsql: a write failed");
-            auto* const w = reinterpret_cast<write*>(r);
+            auto* const ended = reinterpret_cast<write*>(r);
             auto* const me = static_cast<server*>(r->data);
             auto const now = steady::now();
-            if (me->begin_ <= w->sent) me->latencies_.push_back(microseconds(now - w->sent));
-            delete w;
+            if (me->begin_ <= ended->sent)
+                me->latencies_.push_back(microseconds(now - ended->sent));
+            delete ended;
             me->send();
         };
         check(raft_apply(&raft_, &w->request, &b, 1, done) == 0, "cowsql: a write was refused");
