@@ -27,8 +27,8 @@ struct wal_options {
     std::uint64_t memory_bytes_max = 64U << 20U;
     Files files{};
     /// Where the system can (Linux), a batch goes from the node's thread to the device, past the
-    /// cache, and no thread waits for it. False: each batch is written and synced on the executor
-    /// for the disk, which takes longer.
+    /// cache. If the node has an executor for the disk, no thread waits for it. False: each batch
+    /// is written through the cache and synced, which takes longer.
     bool direct_writes = true;
 };
 

@@ -136,7 +136,7 @@ std::uint64_t connect_cancellation(Handler const& handler, engine_link<Engine> c
 }
 
 /// The arguments of a handler. Success is written anew and not copied: to read an error code that
-/// was just written stalls the processor, which took a tenth of a leader's time.
+/// was just written stalls the processor, and this runs for each write and read.
 template <class... Values>
 std::tuple<error_code, Values...> with_code(error_code const& why, Values... values) {
     static constexpr error_code success{};
