@@ -3,14 +3,38 @@
 #ifndef QUORATE_NODE_FORMER_CALLS_HPP
 #define QUORATE_NODE_FORMER_CALLS_HPP
 
+#include <boost/asio/cancellation_state.hpp>
+#include <boost/asio/compose.hpp>
 #include <boost/asio/deferred.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/node/until.hpp>
+#include <string>
 #include <utility>
 #include <vector>
+
+namespace quorate::inline v1::driver {
+
+/// Runs a deferred `async_wait` and completes with the failure that its status reports.
+template <class Wait>
+struct wait_stopped_steps {
+    Wait wait;
+
+    template <class Self>
+    void operator()(Self& self) {
+        self.reset_cancellation_state(boost::asio::enable_total_cancellation{});
+        auto begin = std::move(wait);  // this object moves along with `self`
+        std::move(begin)(std::move(self));
+    }
+    template <class Self>
+    void operator()(Self& self, error_code ec, node_status status) {
+        self.complete(ec ? ec : as_error_code(status.failure.code), std::move(status.failure.text));
+    }
+};
+
+}  // namespace quorate::inline v1::driver
 
 namespace quorate::inline v1 {
 
@@ -31,13 +55,11 @@ struct former_calls {
     [[deprecated(
         "write async_wait(until::stopped, token): node_status::failure is the reason")]] auto
     async_wait_stopped(Token&& token) {
-        constexpr auto reason = [](error_code ec, node_status status) {
-            return boost::asio::deferred.values(
-                ec ? ec : driver::as_error_code(status.failure.code),
-                std::move(status.failure.text));
-        };
-        return static_cast<Node&>(*this).async_wait(
-            until::stopped, boost::asio::deferred(reason))(std::forward<Token>(token));
+        auto& node = static_cast<Node&>(*this);
+        auto wait = node.async_wait(until::stopped, boost::asio::deferred);
+        return boost::asio::async_compose<Token, void(error_code, std::string)>(
+            driver::wait_stopped_steps<decltype(wait)>{std::move(wait)}, token,
+            node.get_executor());
     }
 };
 

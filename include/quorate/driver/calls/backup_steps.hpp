@@ -29,8 +29,8 @@ struct lend_map {
 
 /// Opens the newest snapshot, which must be of the entry `from` or a later one.
 template <class Engine, class Source>
-struct initiate_lend {
-    engine_link<Engine> engine;
+struct initiate_lend : initiation<Engine> {
+    using initiation<Engine>::engine;
 
     template <class Handler>
     void operator()(Handler&& handler, log_index from) const {

@@ -55,6 +55,16 @@ private:
     boost::intrusive_ptr<Engine> share_;
 };
 
+/// The base of every initiation. Tokens such as `asio::cancel_after` ask an initiation for the
+/// executor on which their timer runs.
+template <class Engine>
+struct initiation {
+    using executor_type = typename Engine::executor_type;
+    executor_type get_executor() const noexcept { return engine->executor(); }
+
+    engine_link<Engine> engine;
+};
+
 /// Begins an operation as boost::asio::async_initiate does. If the token cannot be used, the
 /// compiler says so in one sentence, and not in a page about Asio.
 template <class Token, class Signature, class Initiation, class... Args>
@@ -199,8 +209,8 @@ struct result_map {
 };
 
 template <class Engine, class Machine>
-struct initiate_propose {
-    engine_link<Engine> engine;
+struct initiate_propose : initiation<Engine> {
+    using initiation<Engine>::engine;
 
     template <class Handler>
     void operator()(Handler&& handler, typename Machine::command const& command) const {
@@ -218,8 +228,8 @@ struct initiate_propose {
 };
 
 template <class Engine, class Machine>
-struct initiate_read {
-    engine_link<Engine> engine;
+struct initiate_read : initiation<Engine> {
+    using initiation<Engine>::engine;
 
     template <class Handler, class Query>
     void operator()(Handler&& handler, Query query,
@@ -257,8 +267,8 @@ struct changes_map {
     }
 };
 template <class Engine, class Machine>
-struct initiate_changes {
-    engine_link<Engine> engine;
+struct initiate_changes : initiation<Engine> {
+    using initiation<Engine>::engine;
 
     template <class Handler>
     void operator()(Handler&& handler, log_position const& after) const {
@@ -274,8 +284,8 @@ struct initiate_changes {
 
 /// Waits until this node is in office, and says in which.
 template <class Engine>
-struct initiate_lead {
-    engine_link<Engine> engine;
+struct initiate_lead : initiation<Engine> {
+    using initiation<Engine>::engine;
 
     struct office_map {
         static constexpr bool is_request = true;
@@ -298,8 +308,8 @@ struct initiate_lead {
 
 /// Asks the engine for what `Request` is (requests.hpp); `args` are what it begins with.
 template <class Engine, class Request>
-struct initiate_request {
-    engine_link<Engine> engine;
+struct initiate_request : initiation<Engine> {
+    using initiation<Engine>::engine;
 
     template <class Handler, class... Args>
     void operator()(Handler&& handler, Args... args) const {
