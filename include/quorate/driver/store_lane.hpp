@@ -8,11 +8,10 @@
 #include <chrono>
 #include <cstdint>
 #include <exception>
-#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/effects.hpp>
-#include <quorate/core/ring.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/read_queue.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -22,18 +21,6 @@
 #include <utility>
 
 namespace quorate::inline v1::driver {
-
-/// Entries that are wanted from the disk: for a follower, for a watcher or, without either, for
-/// this node's own state machine.
-struct read_job {
-    std::optional<core::load_request> load;
-    log_index first;
-    std::uint32_t entries_max = 0;
-    std::uint64_t bytes_max = 0;
-    std::uint64_t watcher = 0;
-
-    bool is_for_machine() const { return !load && watcher == 0; }
-};
 
 enum class disk_call : std::uint8_t { none, open, sync, read, maintain, close };
 
@@ -96,64 +83,7 @@ struct shortage_pause {
     }
 };
 
-/// What is to be read from the disk: first for this node's own machine, for which clients wait,
-/// then for lagging followers, and then for a watcher. These must not take the disk from the
-/// clients. While clients write, a read for a follower is small, and a pause of nine times its
-/// length follows, up to 100 ms. But followers get two bytes for each new one: otherwise they would
-/// never catch up.
-class read_queue {
-public:
-    void push(read_job r) {
-        if (r.load) followers_.push_back(std::move(r));
-        else if (r.watcher != 0) watcher_ = std::move(r);  // there is one at a time, too
-        else own_ = std::move(r);                          // the machine asks for one at a time
-    }
-    /// Precondition: is_due.
-    read_job take() {
-        if (own_) return *std::exchange(own_, {});
-        auto next = followers_.empty() ? *std::exchange(watcher_, {}) : followers_.take_front();
-        if (is_shared_)
-            next.bytes_max = std::min(next.bytes_max, std::max(shared_bytes_max, 2 * written_));
-        return next;
-    }
-    bool is_due(instant now) const { return own_ || (has_others() && due() <= now); }
-    /// Clients have written so much that a follower's read goes before their next sync.
-    bool is_owed() const { return !followers_.empty() && is_shared_ && bytes_ <= 2 * written_; }
-    /// When the next one may begin; instant::min() if it need not wait, or there is none.
-    instant due() const {
-        bool const waits = !own_ && has_others() && is_shared_ && !is_owed();
-        return waits ? due_ : instant::min();
-    }
-
-    /// The disk was used for clients, who wrote so many bytes.
-    void share(std::uint64_t written) {
-        is_shared_ = is_shared_ || written != 0;
-        written_ += written;
-    }
-    /// So many bytes were read for a follower.
-    void ended(std::uint64_t bytes, instant since, instant now) {
-        is_shared_ = false;
-        written_ = 0;
-        bytes_ = bytes;
-        due_ = now + std::min(9 * (now - since), pause_max);
-    }
-
-private:
-    static constexpr std::uint64_t shared_bytes_max = 256U << 10U;
-    static constexpr duration pause_max = std::chrono::milliseconds{100};
-
-    bool has_others() const { return watcher_ || !followers_.empty(); }
-
-    std::optional<read_job> own_;
-    core::ring<read_job> followers_;
-    std::optional<read_job> watcher_;
-    bool is_shared_ = false;     ///< clients have written since the last read for a follower
-    std::uint64_t written_ = 0;  ///< by them
-    std::uint64_t bytes_ = 0;    ///< of that read
-    instant due_{};
-};
-
-/// The log store and the order of its blocking calls: one at a time, mostly a sync before a read,
+/// The log store and the order of its blocking calls: one at a time, reads as read_queue allows,
 /// one piece of maintenance between two syncs, and after a close nothing. The lane also knows which
 /// of the core's writes a sync makes durable.
 ///
@@ -215,7 +145,6 @@ public:
         if (call_.what == disk_call::open) open_wanted_ = false;
         if (call_.what == disk_call::sync) begin_sync();
         if (call_.what == disk_call::maintain) staged_.maintained = true;
-        if (call_.what == disk_call::read) call_.read = reads_.take();
         return call_.what != disk_call::none;
     }
 
@@ -300,8 +229,7 @@ public:
     }
     /// When a call that was put off, or must wait, is due; instant::max() if there is none.
     instant deadline() const {
-        bool const waits = call_.what == disk_call::none && reads_.due() != instant::min();
-        return waits ? reads_.due() : pause_.until;
+        return call_.what == disk_call::none ? reads_.deadline() : pause_.until;
     }
     /// Has the call under way found a shortage before?
     bool is_short() const { return pause_.length != duration{}; }
@@ -312,12 +240,13 @@ public:
         assert(call_.what != disk_call::none);
         pause_ = {};
         if (call_.what == disk_call::close) closed_ = true;
-        if (call_.what == disk_call::read && !call_.read.is_for_machine())
-            reads_.ended(count_bytes(call_.runs), call_.since, now);
+        if (call_.what == disk_call::read)
+            reads_.on_read(count_bytes(call_.runs), call_.since, now);
         if (call_.what == disk_call::sync && !call_.bad) {
             last_sync_ = now - call_.since;
             store_.end_sync();
             auto const done = std::exchange(syncing_, {});
+            reads_.on_synced(done.entries, done.bytes, last_sync_);
             call_.upto = done.upto;
             call_.bound = done.binding;
         }
@@ -333,14 +262,21 @@ private:
         call_.bad = guarded("the log store", [&] { return succeeded = call(), failure{}; });
         return succeeded;
     }
+    /// Chooses the next call. A read is moved from the queue to `call_`.
     disk_call next(bool failed, instant now) {
         if (closing_) return disk_call::close;
         if (failed) return disk_call::none;
         if (open_wanted_) return disk_call::open;
         bool const is_due = is_maintenance_due();
         if (is_due && !staged_.maintained) return disk_call::maintain;
-        if (store_.staged() && !reads_.is_owed()) return disk_call::sync;
-        if (reads_.is_due(now)) return disk_call::read;
+        bool const is_staged = store_.staged();
+        if (auto read = reads_.take(now, is_staged || mark_wanted_)) {
+            call_.read = std::move(*read);
+            // Without syncs, maintenance takes turns with the reads.
+            if (!is_staged) staged_.maintained = false;
+            return disk_call::read;
+        }
+        if (is_staged) return disk_call::sync;
         if (is_due) return disk_call::maintain;
         return mark_wanted_ ? disk_call::sync : disk_call::none;
     }
@@ -352,7 +288,6 @@ private:
         syncing_ = std::exchange(staged_, {});
         unmarked_ = store_.staged();
         mark_wanted_ = false;
-        reads_.share(syncing_.bytes);
         store_.begin_sync();
     }
 

@@ -1,7 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
+#include <array>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <initializer_list>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/log_stores/memory.hpp>
@@ -33,7 +36,112 @@ std::string call(lane_type& lane, instant begin = {}, instant end = {}) {
     return to_string(lane.end(end).what);
 }
 
+using std::chrono::milliseconds;
+
+driver::read_job const for_machine{{}, {1}, 1024, 1U << 20U};
+driver::read_job const for_follower{core::load_request{}, {1}, 1, 1U << 20U};
+driver::read_job const for_watcher{{}, {1}, 1, 1U << 20U, 7};
+
+/// A disk at which a write is always staged, and whose readers always ask for more.
+struct busy_disk {
+    duration sync_takes;
+    duration read_takes;
+    std::size_t write_bytes = 10;
+    lane_type lane{{}};
+    instant now{};
+    std::uint64_t last = 0;
+    duration syncing{};
+    duration longest_wait{};            ///< of a sync
+    std::array<duration, 3> reading{};  ///< for the state machine, followers and watchers
+    driver::read_job machine_read{};
+
+    void write(std::size_t bytes) {
+        std::vector<std::byte> const command(bytes);
+        bytes_view const one[] = {command};
+        lane.append(driver::seal_run({{1}, {++last}}, entry_kind::command, one));
+    }
+    /// Each read returns the first entry, of 10,000 bytes.
+    void run(std::initializer_list<driver::read_job> readers) {
+        lane.store().pieces = 0;
+        write(10'000);
+        call(lane);
+        for (auto const& r : readers) lane.want(r);
+        write(write_bytes);
+        auto synced_at = now;
+        for (int i = 0; i < 600; ++i) {
+            BOOST_REQUIRE(lane.begin(false, now));
+            lane.run();
+            bool const syncs = !lane.store().staged();
+            if (syncs) longest_wait = std::max(longest_wait, now - synced_at);
+            now += syncs ? sync_takes : read_takes;
+            auto const read = lane.end(now).read;
+            if (syncs) {
+                syncing += sync_takes;
+                synced_at = now;
+                write(write_bytes);
+                continue;
+            }
+            if (read.is_for_machine()) machine_read = read;
+            reading[read.is_for_machine() ? 0 : read.load ? 1 : 2] += read_takes;
+            lane.want(read.is_for_machine() ? for_machine : read.load ? for_follower : for_watcher);
+        }
+    }
+    auto percent(duration part) const { return 100 * part / now.time_since_epoch(); }
+};
+
 }  // namespace
+
+// (rule: disk-is-shared)
+BOOST_AUTO_TEST_CASE(steady_writes_starve_no_reader_and_readers_starve_no_write) {
+    for (int const sync_ms : {1, 5, 80})
+        for (int const read_ms : {1, 5, 500}) {
+            BOOST_TEST_INFO_SCOPE("syncs of " << sync_ms << " ms, reads of " << read_ms << " ms");
+            busy_disk d{.sync_takes = milliseconds{sync_ms}, .read_takes = milliseconds{read_ms}};
+            d.run({for_machine, for_follower, for_watcher});
+            BOOST_TEST(d.reading[0] / d.read_takes >= d.syncing / d.sync_takes);
+            BOOST_TEST(d.percent(d.reading[1]) >= 7);
+            BOOST_TEST(d.percent(d.reading[2]) >= 7);
+            BOOST_TEST(d.percent(d.syncing) >= (read_ms <= sync_ms ? 35 : 0));
+            BOOST_TEST(d.syncing / d.sync_takes >= 25);
+            BOOST_TEST((d.longest_wait <= 3 * d.read_takes + d.sync_takes / 4));
+        }
+}
+
+BOOST_AUTO_TEST_CASE(readers_get_twice_the_bytes_that_are_written) {
+    for (auto const& reader : {for_follower, for_watcher}) {
+        busy_disk d{
+            .sync_takes = milliseconds{10}, .read_takes = milliseconds{1}, .write_bytes = 30'000};
+        d.run({reader});
+        auto const reads = (d.reading[1] + d.reading[2]) / d.read_takes;
+        BOOST_TEST(reads >= 6 * (d.syncing / d.sync_takes - 1));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_read_for_the_state_machine_grows_while_it_is_shorter_than_a_sync) {
+    busy_disk slow_syncs{.sync_takes = milliseconds{50}, .read_takes = milliseconds{1}};
+    slow_syncs.run({for_machine});
+    BOOST_TEST(slow_syncs.machine_read.entries_max == 128U << 10U);
+    BOOST_TEST(slow_syncs.machine_read.bytes_max == 32U << 20U);
+    busy_disk slow_reads{.sync_takes = milliseconds{1}, .read_takes = milliseconds{50}};
+    slow_reads.run({for_machine});
+    BOOST_TEST(slow_reads.machine_read.entries_max == for_machine.entries_max);
+}
+
+BOOST_AUTO_TEST_CASE(steady_reads_starve_neither_maintenance_nor_the_durable_mark) {
+    lane_type lane{{}};
+    lane.store().save_ballot({});
+    BOOST_TEST(call(lane) == "maintain");
+    BOOST_TEST(call(lane) == "sync");
+    lane.want(for_follower);
+    std::string calls;
+    for (int i = 0; i < 8; ++i) {
+        if (i == 6) lane.want_mark();
+        auto const made = call(lane);
+        if (made == "read") lane.want(for_follower);
+        calls += made + " ";
+    }
+    BOOST_TEST(calls == "maintain read maintain read maintain read sync read ");
+}
 
 BOOST_AUTO_TEST_CASE(a_busy_store_is_maintained_once_between_two_syncs_and_an_idle_one_goes_on) {
     lane_type lane{{}};
@@ -45,16 +153,15 @@ BOOST_AUTO_TEST_CASE(a_busy_store_is_maintained_once_between_two_syncs_and_an_id
     BOOST_TEST(sync() == "sync");
     BOOST_TEST(sync() == "maintain");
     lane.want({{}, {1}, 1, 1});
+    BOOST_TEST(call(lane) == "read");
     BOOST_TEST(call(lane) == "sync");
     BOOST_TEST(call(lane) == "maintain");
-    BOOST_TEST(call(lane) == "read");
     BOOST_TEST(call(lane) == "maintain");
     BOOST_TEST(call(lane) == "none");
 }
 
 // Otherwise a follower that was away would take the disk from the clients.
 BOOST_AUTO_TEST_CASE(reads_for_a_follower_take_a_tenth_of_a_disk_that_others_use) {
-    using std::chrono::milliseconds;
     lane_type lane{{}};
     lane.store().pieces = 0;
     auto const at = [](int ms) { return instant{milliseconds{ms}}; };
@@ -75,7 +182,7 @@ BOOST_AUTO_TEST_CASE(reads_for_a_follower_take_a_tenth_of_a_disk_that_others_use
     BOOST_REQUIRE(lane.begin(false, at(32)));
     lane.run();
     BOOST_TEST(lane.end(at(33)).read.bytes_max == 256U << 10U);
-    write(3, 1000);  // so fast that the follower would never catch up
+    write(3, 300);  // so fast that two followers would never catch up
     BOOST_TEST(call(lane, at(33), at(34)) == "sync");
     BOOST_TEST(call(lane, at(34), at(36)) == "read");
     write(4, 100);
@@ -89,7 +196,6 @@ BOOST_AUTO_TEST_CASE(reads_for_a_follower_take_a_tenth_of_a_disk_that_others_use
 }
 
 BOOST_AUTO_TEST_CASE(a_sync_is_submitted_unless_the_last_one_was_slow) {
-    using std::chrono::milliseconds;
     lane_type lane{{}};
     lane.store().pieces = 0;
     auto const offers = [&](milliseconds takes) {
