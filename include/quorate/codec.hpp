@@ -20,8 +20,8 @@
 /// snapshots.
 ///
 /// Supported: bool, integers, enums with a fixed underlying type, float, double, std::string,
-/// vector, array, optional, variant, pair, tuple, map, set, the library's ids, aggregates of these,
-/// and types that have the hook
+/// vector, array, optional, variant, pair, tuple, map, set, std::chrono durations and time points,
+/// the library's ids, aggregates of these, and types that have the hook
 ///
 ///     void encode(quorate::writer&) const;
 ///     static std::optional<T> decode(quorate::reader&);  // total: nothing for bytes that are no T
@@ -120,8 +120,8 @@ std::optional<T> decode_value(bytes_view bytes) {
 
 /// A hash of the structure of T, that is of kinds and nesting; the same for every compiler. Nodes
 /// compare it in the handshake, so that no node gets commands that it would read otherwise. Two
-/// types with one fingerprint have one encoding, but for hooks without a `name`: what they do is
-/// not seen here.
+/// types with one fingerprint have one encoding, but for hooks without a static `name`: what they
+/// do is not seen here.
 template <class T>
 constexpr std::uint64_t fingerprint() {
     static_assert(check_codec<T>());

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <boost/test/unit_test.hpp>
+#include <chrono>
 #include <cmath>
 #include <cstddef>
 #include <cstdint>
@@ -340,6 +341,75 @@ BOOST_AUTO_TEST_CASE(a_machine_saves_and_loads_in_one_line) {
     BOOST_TEST((in.done() && number == 1 && l == line{"n", 2} && p == percent{3}));
     in(number);
     BOOST_TEST(!in.ok());
+}
+
+namespace {
+
+struct reminder {
+    std::chrono::sys_time<std::chrono::milliseconds> at;
+    std::vector<std::chrono::hours> repeats;
+    std::chrono::duration<double> tolerance{};
+    bool operator==(reminder const&) const = default;
+};
+struct game_clock {
+    static constexpr std::string_view name = "game";
+};
+struct unnamed_clock {};
+
+struct person {
+    std::string name;
+    void encode(writer& out) const { out(name); }
+    static std::optional<person> decode(reader& in) { return person{std::string{in.text()}}; }
+};
+struct unnamed_hook {
+    void encode(writer& out) const { out.u8(0); }
+    static std::optional<unnamed_hook> decode(reader&) { return unnamed_hook{}; }
+};
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(durations_and_time_points_are_encoded_as_their_counts) {
+    using namespace std::chrono_literals;
+    reminder const sent{std::chrono::sys_seconds{-5s}, {24h, std::chrono::hours::max()}, 0.5s};
+    BOOST_TEST((decode_value<reminder>(encode_value(sent)) == sent));
+    BOOST_TEST((encode_value(sent.at) == encode_value(std::int64_t{-5000})));
+
+    using narrow = std::chrono::duration<std::int16_t>;
+    BOOST_TEST((encode_value(narrow{-2}) == encode_value(-2s)));
+    BOOST_TEST((decode_value<narrow>(encode_value(-32768s)) == narrow::min()));
+    BOOST_TEST(!decode_value<narrow>(encode_value(32768s)));
+    BOOST_TEST(!decode_value<std::chrono::duration<std::uint32_t>>(encode_value(-1s)));
+    static_assert(codecs::least_size<reminder>() == 8 + 4 + 8);
+    static_assert(!codable<std::chrono::duration<long double>>);
+}
+
+BOOST_AUTO_TEST_CASE(the_fingerprint_distinguishes_units_and_clocks) {
+    namespace chrono = std::chrono;
+    std::vector const all{
+        fingerprint<std::int64_t>(),
+        fingerprint<chrono::seconds>(),
+        fingerprint<chrono::minutes>(),
+        fingerprint<chrono::milliseconds>(),
+        fingerprint<chrono::duration<double>>(),
+        fingerprint<chrono::duration<std::uint64_t>>(),
+        fingerprint<chrono::duration<std::int64_t, std::ratio<(1LL << 32) + 1>>>(),
+        fingerprint<chrono::sys_seconds>(),
+        fingerprint<chrono::sys_days>(),
+        fingerprint<chrono::local_seconds>(),
+        fingerprint<chrono::file_time<chrono::seconds>>(),
+        fingerprint<chrono::time_point<chrono::steady_clock, chrono::seconds>>(),
+        fingerprint<chrono::time_point<game_clock, chrono::seconds>>(),
+        fingerprint<chrono::time_point<unnamed_clock, chrono::seconds>>()};
+    BOOST_TEST(std::set(all.begin(), all.end()).size() == all.size());
+    // The width that a standard library chooses for the count does not matter.
+    using narrow_hours = chrono::duration<std::int32_t, std::ratio<3600>>;
+    BOOST_TEST(fingerprint<narrow_hours>() == fingerprint<chrono::hours>());
+}
+
+BOOST_AUTO_TEST_CASE(a_type_with_the_hook_may_have_a_field_called_name) {
+    BOOST_TEST(fingerprint<person>() == fingerprint<unnamed_hook>());
+    BOOST_TEST(fingerprint<percent>() != fingerprint<unnamed_hook>());
+    BOOST_TEST(decode_value<person>(encode_value(person{"Ada"})).value().name == "Ada");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

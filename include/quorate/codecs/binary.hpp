@@ -105,6 +105,9 @@ void write(writer& out, T const& value) {
             std::visit([&](auto const& v) { codecs::write(out, v); }, value);
     } else if constexpr (is == kind::product)
         with_parts(value, [&](auto const&... part) { (codecs::write(out, part), ...); });
+    else if constexpr (is == kind::duration)
+        write_scalar<encoded_count<typename T::rep>>(out, value.count());
+    else if constexpr (is == kind::time_point) codecs::write(out, value.time_since_epoch());
     else value.encode(out);
 }
 
@@ -186,6 +189,17 @@ void read_enum(reader& in, T& value) {
         if (in.ok() && !is_known(value)) in.fail();
 }
 
+/// The reader fails if the count does not fit into the duration's own type.
+template <class Duration>
+Duration read_duration(reader& in) {
+    using rep = typename Duration::rep;
+    auto const count = read_scalar<encoded_count<rep>>(in);
+    Duration const value{static_cast<rep>(count)};
+    if constexpr (sizeof(rep) < sizeof count)
+        if (value.count() != count) in.fail();
+    return value;
+}
+
 template <class T>
 void read(reader& in, T& value) {
     constexpr kind is = shape<T>::is;
@@ -203,6 +217,8 @@ void read(reader& in, T& value) {
     } else if constexpr (is == kind::variant) read_alternative(in, in.u8(), value);
     else if constexpr (is == kind::product)
         with_parts(value, [&](auto&... part) { (codecs::read(in, part), ...); });
+    else if constexpr (is == kind::duration) value = read_duration<T>(in);
+    else if constexpr (is == kind::time_point) value = T{read_duration<typename T::duration>(in)};
     else if (auto decoded = T::decode(in)) value = *std::move(decoded);
     else in.fail();
 }

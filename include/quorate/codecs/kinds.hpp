@@ -5,6 +5,7 @@
 
 #include <array>
 #include <boost/pfr/core.hpp>
+#include <chrono>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
@@ -43,7 +44,9 @@ enum class kind : std::uint8_t {
     product = 10,  // pair, tuple, aggregate: the parts one after the other
     map = 11,
     set = 12,
-    hook = 13,  // the type says its own bytes
+    hook = 13,        // the type says its own bytes
+    duration = 14,    // part: the count as it is encoded
+    time_point = 15,  // part: the duration since the clock's epoch
 };
 
 template <class... T>
@@ -139,6 +142,20 @@ template <class Tag>
 struct shape<strong_number<Tag>> : shape_of<kind::product, 0, std::uint64_t> {};
 template <class Tag>
 struct shape<strong_uuid<Tag>> : shape_of<kind::product, 0, std::uint64_t, std::uint64_t> {};
+
+/// The type in which the count of a duration is encoded. Every integer takes 64 bits, because
+/// standard libraries choose different widths for types such as std::chrono::hours.
+template <class Rep>
+using encoded_count =
+    std::conditional_t<std::is_floating_point_v<Rep>, Rep,
+                       std::conditional_t<std::is_signed_v<Rep>, std::int64_t, std::uint64_t>>;
+
+template <class Rep, class Period>
+    requires codable_integer<Rep> || codable_floating<Rep>
+struct shape<std::chrono::duration<Rep, Period>> : shape_of<kind::duration, 0, encoded_count<Rep>> {
+};
+template <class Clock, class Duration>
+struct shape<std::chrono::time_point<Clock, Duration>> : shape_of<kind::time_point, 0, Duration> {};
 
 template <class T, class Indices>
 struct fields_of;

@@ -44,7 +44,8 @@ constexpr std::size_t least_size() {
         return (std::size_t{0} + ... + least_size<P>());
     };
     auto const least = []<class... P>(type_list<P...>) { return std::min({least_size<P>()...}); };
-    if constexpr (s::is == kind::product) return sum(typename s::parts{});
+    if constexpr (s::is == kind::product || s::is == kind::duration || s::is == kind::time_point)
+        return sum(typename s::parts{});
     else if constexpr (s::is == kind::array) return s::extent * sum(typename s::parts{});
     else if constexpr (s::is == kind::variant) return 1 + least(typename s::parts{});
     else if constexpr (s::is == kind::hook) return 0;
