@@ -195,7 +195,8 @@ public:
     /// browser, at another node (doc/applications.md). It waits until this node has applied that
     /// much, which may take long on a node that is cut off: cancel it. Further errors:
     /// wrong_cluster (the position is of another cluster, such as the one before a restore: read
-    /// without one), and position_unknown (no leader has that entry).
+    /// without one), position_unknown (no leader has that entry), and no_leader (this node was
+    /// removed).
     template <class Query, class Token = default_token>
     auto async_read(Query query, at_least state, Token&& token = default_token()) {
         return read_if(std::move(query), {state.seen, {}}, std::forward<Token>(token));
@@ -211,13 +212,28 @@ public:
     /// after a restart and at another node. A default-made position is that before the first entry.
     ///
     /// Completes on the first entry behind `after`. Signature: void(error_code, changes<Machine>).
-    /// Errors: log_cut (the log does not go back to there, or is that of another cluster: begin
-    /// with the state, which `async_read` gives with its log_position), queue_full (256 wait),
-    /// not_running, cancelled. Cancellation (all types): ends the wait with `cancelled`.
+    /// Errors: log_cut (the log does not go back to there, no leader has that position, or it is of
+    /// another cluster: begin with the state, which `async_read` gives with its log_position),
+    /// no_leader (this node was removed), queue_full (256 wait), not_running, cancelled. At a node
+    /// that is cut off it goes on waiting. Cancellation (all types): ends the wait with
+    /// `cancelled`.
     template <class Token = default_token>
     auto async_changes(log_position const& after, Token&& token = default_token()) {
         return driver::initiate<Token, void(error_code, changes<Machine>)>(
             driver::initiate_changes<engine_type, Machine>{engine_}, token, after);
+    }
+    /// The same, for a caller that must tell "nothing new" from "cut off".
+    ///
+    /// Completes on the first command after `after`, or without a command once `limit.wait` has
+    /// passed and the leader has confirmed that there is none. That result is linearizable: every
+    /// write that was acknowledged anywhere before the wait ended is at or before `after`. Further
+    /// errors: no_leader and leadership_lost, as for `async_read`, as soon as this node knows no
+    /// leader or gets no answer from it (after `node_options::leader_wait`).
+    template <class Token = default_token>
+    auto async_changes(log_position const& after, confirm_after limit,
+                       Token&& token = default_token()) {
+        return driver::initiate<Token, void(error_code, changes<Machine>)>(
+            driver::initiate_changes<engine_type, Machine>{engine_}, token, after, limit.wait);
     }
 
     /// What the callers of this node have seen: their writes, and the state that their reads had.

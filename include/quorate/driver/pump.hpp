@@ -121,6 +121,7 @@ public:
             ask_index(waiters_.writes.place_by(waiters_.reads.next_token()));
         if (g.has_conditions)
             waiters_.take_conditional(g, network_.cluster(), options_.core.election_timeout);
+        waiters_.fail_if_removed(*raft_);
         seek_leader(g);
         auto& writes = waiters_.writes;
         if (is_leader() && lane_.is_behind(options_.proposals_max, options_.proposal_bytes_max)) {
@@ -172,6 +173,7 @@ public:
         if (!raft_ || failure_) return;
         waiters_.expire(now());
         if (auto const token = waiters_.reads.doubt()) ask_index(token);
+        if (auto const token = waiters_.watchers_question(now())) ask_index(token);
         // A read for a follower that waits for its time does not mean that the node is idle.
         if constexpr (store_type::blocking)
             if (now() < lane_.deadline()) lane_.want_mark();
@@ -232,7 +234,9 @@ public:
     }
 
     void watch(requests::changes&& r) {
-        waiters_.watchers.add(std::move(r));
+        waiters_.watchers.add(std::move(r), *raft_,
+                              {options_.core.election_timeout, options_.leader_wait});
+        waiters_.fail_if_removed(*raft_);
         tell_watchers();
     }
     /// The machine has come further, or began anew behind a snapshot.
@@ -350,6 +354,7 @@ private:
         auto& loads = effects_.loads;
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
                     loads.end());
+        waiters_.fail_if_removed(*raft_);
         for (auto const& r : effects_.reads) waiters_.released(r, machine_.turn().seen);
         if (effects_.fetch) news_.fetch = effects_.fetch;
         if (effects_.office_changed) {

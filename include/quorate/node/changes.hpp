@@ -4,6 +4,7 @@
 #define QUORATE_NODE_CHANGES_HPP
 
 #include <cstdint>
+#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <vector>
 
@@ -15,6 +16,13 @@ struct change {
     entry_place at;
     std::uint32_t level = 0;  ///< of the cluster then: what state_machine's use_level is told
     Command what;
+};
+
+/// `async_changes(after, confirm_after{5s}, token)`: if no command arrives within `wait`, the node
+/// asks the leader whether that is really so. Zero asks at once, and `duration::max()` never; the
+/// call still fails when the node loses its leader.
+struct confirm_after {
+    duration wait;
 };
 
 /// What `node::async_changes` gives: commands, and not what they did. Who keeps a copy of the state

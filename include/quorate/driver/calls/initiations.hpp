@@ -10,6 +10,7 @@
 #include <concepts>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/driver/calls/encoding_buffer.hpp>
 #include <quorate/driver/calls/operation.hpp>
@@ -271,11 +272,13 @@ struct initiate_changes : initiation<Engine> {
     using initiation<Engine>::engine;
 
     template <class Handler>
-    void operator()(Handler&& handler, log_position const& after) const {
+    void operator()(Handler&& handler, log_position const& after,
+                    std::optional<duration> wait = {}) const {
         using operation_type =
             handler_operation<std::decay_t<Handler>, typename Engine::executor_type,
                               changes_map<Machine>, error_code, applied_entries>;
         requests::changes request{after};
+        request.confirm_after = wait;
         request.id = connect_cancellation<&Engine::cancel_request>(handler, engine);
         request.op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
         engine->ask(std::move(request));

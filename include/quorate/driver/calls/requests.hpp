@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>
@@ -109,6 +110,7 @@ struct changes {
     log_position after;
     changes_operation op{};
     std::uint64_t id = 0;
+    std::optional<duration> confirm_after{};
 };
 /// Until when no other node is in office than this one, in this term.
 struct sole_office {

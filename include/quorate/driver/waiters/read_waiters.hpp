@@ -194,6 +194,11 @@ public:
             complete(read.op, why, nullptr);
             --size_;
         }
+        fail_positions(why);
+    }
+    bool awaits_positions() const { return !positions_.empty(); }
+    /// Fails the reads that wait for a position.
+    void fail_positions(error_code const& why) {
         cancelled_ = 0;
         for (position& p : std::exchange(positions_, {})) {
             if (!p.read.op) continue;

@@ -36,6 +36,7 @@ public:
     void begin_batch(instant now) {
         writes.begin_batch(now);
         reads.begin_batch(now);
+        watchers.begin_batch(now);
     }
 
     /// What has gathered may wait for a leader until then.
@@ -59,7 +60,26 @@ public:
         writes.expire(now);
         reads.expire();
     }
-    instant deadline() const { return std::min(writes.deadline(), reads.deadline()); }
+    instant deadline() const {
+        return std::min({writes.deadline(), reads.deadline(), watchers.deadline()});
+    }
+    /// The token to ask the core with for the watchers; 0 if none of them has a question now.
+    std::uint64_t watchers_question(instant now) {
+        if (now < watchers.deadline()) return 0;
+        auto const token = reads.next_token();
+        watchers.question(token);
+        return token;
+    }
+    /// A removed node receives no more entries, so its watchers and reads by position would wait
+    /// forever, or take old data for current (rule: nothing-new-is-confirmed).
+    template <class Raft>
+    void fail_if_removed(Raft const& raft) {
+        if ((watchers.empty() && !reads.awaits_positions()) || !raft.is_removed()) return;
+        auto const why =
+            as_error_code(errc::no_leader, "this node was removed from its cluster: ask a member");
+        watchers.end_all(why);
+        reads.fail_positions(why);
+    }
 
     /// Takes the reads that need not ask the leader.
     void take_conditional(gathered& g, cluster_id own, duration doubt_after) {
@@ -77,6 +97,7 @@ public:
     void released(core::read_released const& r, seen_index& seen) {
         writes.placed(r, seen);
         writes.budget().note_end(r.error, reads.released(r));
+        watchers.released(r);
     }
 
     /// Cancels an operation wherever it is: among what has gathered, in a log, at the leader, or
@@ -110,6 +131,7 @@ public:
         if (now.leader != office_.leader || now.term != office_.term) {
             writes.lose_leader();
             reads.lose_leader(raft.commit());
+            if (!now.leader) watchers.lose_leader();
         }
         office_ = now;
     }

@@ -45,6 +45,10 @@ public:
         return true;
     }
 
+protected:
+    std::vector<Call>& all() { return all_; }
+    std::vector<Call> const& all() const { return all_; }
+
 private:
     std::vector<Call> all_;
 };

@@ -3,7 +3,11 @@
 #ifndef QUORATE_DRIVER_WAITERS_WATCHERS_HPP
 #define QUORATE_DRIVER_WAITERS_WATCHERS_HPP
 
+#include <algorithm>
+#include <chrono>
 #include <cstdint>
+#include <optional>
+#include <quorate/core/effects.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/entry_batch.hpp>
@@ -13,6 +17,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/membership/era.hpp>
+#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 
@@ -23,14 +28,70 @@ struct watcher {
     std::uint64_t id = 0;
     log_position after;
     std::uint64_t number = 0;
+    log_index asked_after{};  ///< the caller's index; `after` may have moved on since
+    /// Only with `confirm_after`: from this time on, the leader's answer may complete the call.
+    std::optional<instant> confirm_at{};
+    instant ask_at{};                        ///< when the leader is asked for its read index next
+    std::uint64_t token = 0;                 ///< of the question in flight; 0 if there is none
+    bool asked_to_confirm = false;           ///< that question was asked at `confirm_at` or later
+    std::optional<log_index> confirmed{};    ///< the answer to such a question
+    std::optional<instant> failing_since{};  ///< no question has been answered since then
+};
+
+/// The node's options that say when watchers ask the leader.
+struct watch_times {
+    duration doubt_after{};  ///< a position that has not arrived by then may not exist
+    duration leader_wait{};  ///< how long a call that needs a leader waits for one
 };
 
 /// The callers that wait for what is applied behind a position. None of them holds the log back,
 /// and each gets a bounded part of it at a time (rule: watchers-hold-nothing).
+///
+/// A watcher asks the leader for a read index for two reasons: to learn whether its position exists
+/// at all, and to confirm that nothing follows it (rule: nothing-new-is-confirmed).
 class watchers : public waiting_calls<watcher, applied_entries, 256> {
 public:
-    void add(requests::changes&& r) {
-        waiting_calls::add({std::move(r.op), r.id, r.after, ++last_number_});
+    void begin_batch(instant now) { now_ = now; }
+
+    template <class Raft>
+    void add(requests::changes&& r, Raft const& raft, watch_times times) {
+        times_ = times;
+        watcher w{std::move(r.op), r.id, r.after, ++last_number_, r.after.at};
+        w.ask_at = raft.commit() < w.after.at ? in(times_.doubt_after) : instant::max();
+        if (r.confirm_after) {
+            w.confirm_at = in(*r.confirm_after);
+            w.ask_at = raft.leader() ? std::min(w.ask_at, *w.confirm_at) : now_;
+        }
+        waiting_calls::add(std::move(w));
+    }
+
+    /// When `question` is due; instant::max() if never.
+    instant deadline() const {
+        auto first = instant::max();
+        for (watcher const& w : all())
+            if (w.token == 0) first = std::min(first, w.ask_at);
+        return first;
+    }
+    /// All watchers that are due share the read index that the core is asked for with this token.
+    void question(std::uint64_t token) {
+        for (watcher& w : all()) {
+            if (w.token != 0 || now_ < w.ask_at) continue;
+            w.token = token;
+            w.asked_to_confirm = w.confirm_at && *w.confirm_at <= now_;
+        }
+    }
+    /// The core's answer to a question, which may be that of other callers.
+    void released(core::read_released const& r) {
+        remove_if([&](watcher& w) {
+            if (w.token == 0 || w.token != r.token) return false;
+            w.token = 0;
+            return r.error == errc::ok ? on_index(w, r.index) : on_refusal(w, r.error);
+        });
+    }
+    /// No leader is known any more. Calls that need one find that out by asking now.
+    void lose_leader() {
+        for (watcher& w : all())
+            if (w.confirm_at) w.ask_at = now_;
     }
 
     /// Completes those for whom there is something, or who lack too much of the log. What is not in
@@ -42,15 +103,19 @@ public:
             bool const begins = w.after == log_position{};
             if ((!begins && w.after.cluster != own) || w.after.at < raft.base().index)
                 return end(w, errc::log_cut);
-            if (w.number == reading_ || applied <= w.after.at) return false;
-            auto const first = next(w.after.at);
-            entry_runs runs;
-            if (disk.store().load(first, entries_max, bytes_max, runs) != 0)
-                return give(w, raft, own, applied, std::move(runs));
-            // One after the other: those who have left must not fill the queue of the disk.
-            if (reading_ != 0) return false;
-            reading_ = w.number;
-            disk.want({std::nullopt, first, entries_max, bytes_max, w.number});
+            while (w.number != reading_ && w.after.at < applied) {
+                auto const first = next(w.after.at);
+                entry_runs runs;
+                if (disk.store().load(first, entries_max, bytes_max, runs) != 0) {
+                    if (give(w, raft, own, applied, runs)) return true;
+                    if (w.after.at < first) break;  // it has not skipped anything
+                    continue;
+                }
+                // One after the other: those who have left must not fill the queue of the disk.
+                if (reading_ != 0) break;
+                reading_ = w.number;
+                disk.want({std::nullopt, first, entries_max, bytes_max, w.number});
+            }
             return false;
         });
     }
@@ -67,25 +132,65 @@ public:
 private:
     static constexpr std::uint32_t entries_max = 8192;
     static constexpr std::uint64_t bytes_max = 1U << 20U;
+    static constexpr duration retry_pause = std::chrono::milliseconds{10};
+
+    instant in(duration d) const {
+        return now_ + std::clamp(d, duration{}, instant::max() - std::max(now_, instant{}));
+    }
+
+    /// Every entry that any node had applied before the question is at or below `index`. True if
+    /// the call is complete.
+    bool on_index(watcher& w, log_index index) const {
+        if (index < w.asked_after) return end(w, errc::log_cut);
+        w.failing_since.reset();
+        w.ask_at = w.confirm_at.value_or(instant::max());
+        if (!w.asked_to_confirm) return false;
+        w.confirmed = index;
+        // The leader may be lost before it commits that index, so the question is repeated.
+        w.ask_at = in(times_.doubt_after);
+        return give_nothing(w);
+    }
+    /// No leader has answered. True if the call is complete.
+    bool on_refusal(watcher& w, errc why) const {
+        w.ask_at = in(w.confirm_at ? retry_pause : times_.doubt_after);
+        if (!w.confirm_at) return false;
+        if (!w.failing_since) w.failing_since = now_;
+        return times_.leader_wait <= now_ - *w.failing_since && end(w, why);
+    }
+    /// Completes the call without a command if the leader has confirmed that there is none.
+    static bool give_nothing(watcher& w) {
+        if (!w.confirmed || w.after.at < *w.confirmed) return false;
+        complete(w.op, error_code{}, applied_entries{w.after, {}, {}});
+        return true;
+    }
 
     /// While the disk read, a new leader may have cut off what was read. So only entries whose term
-    /// the core knows at their index count (rule: apply-what-the-log-holds). False if none does.
+    /// the core knows at their index count (rule: apply-what-the-log-holds). False if none does,
+    /// or if the watcher only skips entries that are no commands, and goes on waiting.
     template <class Raft>
     static bool give(watcher& w, Raft const& raft, cluster_id const& own, log_index applied,
                      entry_runs const& runs) {
         applied_entries given;
         auto at = w.after.at;
+        bool has_command = false;
         for (auto const& run : runs) {
             std::uint32_t same = 0;
             for_each_entry(run, [&](entry_view const& e) {
                 bool const counts = e.header.index == next(at) && e.header.index <= applied &&
                                     raft.term_at(e.header.index) == e.header.term;
-                if (counts) at = e.header.index, ++same;
+                if (!counts) return;
+                at = e.header.index;
+                ++same;
+                has_command = has_command || e.header.kind == entry_kind::command;
             });
             if (same != 0) given.runs.push_back(sub_run(run, 0, same));
         }
         // The log may have been cut since, and then the next look says so.
         if (at == w.after.at || w.after.at < raft.base().index) return false;
+        if (w.confirm_at && !has_command) {
+            w.after = {own, at};
+            return give_nothing(w);
+        }
         for (auto const& c : raft.base_at(w.after.at).configurations)
             given.era = membership::era_of(c.payload.view());
         given.upto = {own, at};
@@ -93,6 +198,8 @@ private:
         return true;
     }
 
+    instant now_{};
+    watch_times times_;
     std::uint64_t last_number_ = 0;
     std::uint64_t reading_ = 0;  ///< for this one the disk was asked
 };

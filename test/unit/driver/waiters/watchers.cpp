@@ -22,6 +22,8 @@ namespace {
 /// What watchers ask of a core: its log, whose entries from `changed_at` on are of another term.
 struct log_like {
     log_index changed_at{100};
+    static log_index commit() { return {}; }
+    static member_id leader() { return {}; }
     static log_id base() { return {}; }
     static log_base base_at(log_index at) { return {{{1}, at}, {}}; }
     std::optional<term> term_at(log_index i) const { return term{i < changed_at ? 1U : 2U}; }
@@ -38,7 +40,7 @@ std::optional<std::uint64_t> told(log_like const& log, std::uint64_t applied) {
     driver::requests::changes wants{{{1, 1}, {0}}};
     wants.op = driver::make_operation<error_code, driver::applied_entries>(handler,
                                                                            context.get_executor());
-    all.add(std::move(wants));
+    all.add(std::move(wants), log, {});
     std::vector<bytes_view> const payloads(5);
     all.on_read(1, log, {1, 1}, {applied},
                 {driver::seal_run({{1}, {1}}, entry_kind::command, payloads)});
