@@ -17,6 +17,7 @@ struct changed_keys {
     std::set<std::string> names;
     bool all = false;
 
+    bool empty() const { return !all && names.empty(); }
     void add(log_command const& c) {
         std::visit([this](auto const& one) { take(one); }, c);
     }
@@ -29,6 +30,10 @@ private:
         else if constexpr (std::is_same_v<Command, delete_all>) all = true;
     }
     void take(set_for const& c) { take(c.what); }
+    /// GETEX without options only reads.
+    void take(limit_life const& c) {
+        if (c.life.kind != lifetime_kind::unchanged) names.insert(c.key);
+    }
     void take(set_many const& c) {
         for (auto const& one : c.values) names.insert(one.first);
     }
@@ -41,6 +46,7 @@ private:
             if (auto const* const o = std::get_if<operation>(&step)) take(*o);
     }
     void take(numbered const& n) {
+        if (n.digest == 0) return;  // the number is given up, and `what` is only a placeholder
         std::visit([this](auto const& one) { take(one); }, n.what);
     }
 };

@@ -3,12 +3,17 @@
 #ifndef QUORATE_EXAMPLE_KV_CLIENT_STREAM_HPP
 #define QUORATE_EXAMPLE_KV_CLIENT_STREAM_HPP
 
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <poll.h>
+#include <sys/socket.h>
 #include <array>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_session.hpp>
@@ -22,6 +27,13 @@
 namespace kv {
 
 using quorate::transports::tls_session;
+
+/// What the system knows of the client's end of a connection.
+enum class client_end : std::uint8_t {
+    open,
+    closed,  ///< it sends nothing more; TCP does not say whether it still receives
+    broken,
+};
 
 /// The bytes of a client's connection, through TLS or without. One read and one write at a time.
 class client_stream {
@@ -44,6 +56,32 @@ public:
     /// The client needs no certificate, or has shown one that is good with these authorities.
     bool would_pass(quorate::transports::tls_identity const& now) const {
         return !tls_ || !tls_->recheck(now);
+    }
+
+    /// Looks without reading, so it works while earlier input is still unread.
+    client_end other_end() {
+#ifdef POLLRDHUP
+        constexpr short hung_up = POLLRDHUP | POLLHUP;
+#else
+        constexpr short hung_up = POLLHUP;
+#endif
+        ::pollfd state{socket_.native_handle(), hung_up, 0};
+        if (::poll(&state, 1, 0) != 1) return client_end::open;
+        if ((state.revents & POLLERR) != 0) return client_end::broken;
+        return (state.revents & hung_up) != 0 ? client_end::closed : client_end::open;
+    }
+    /// Sends a keepalive probe each second. Once the client's system has forgotten a connection
+    /// that was closed entirely (Linux: after a minute), the connection becomes `broken`.
+    void probe_other_end() {
+        auto const set = [this](int level, int option, int value) {
+            ::setsockopt(socket_.native_handle(), level, option, &value, sizeof(value));
+        };
+#ifdef TCP_KEEPIDLE
+        set(IPPROTO_TCP, TCP_KEEPIDLE, 1);
+        set(IPPROTO_TCP, TCP_KEEPINTVL, 1);
+        set(IPPROTO_TCP, TCP_KEEPCNT, 60);
+#endif
+        set(SOL_SOCKET, SO_KEEPALIVE, 1);
     }
 
     /// Calls done(error_code, size). `open` says what came.

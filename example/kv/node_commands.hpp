@@ -3,6 +3,7 @@
 #ifndef QUORATE_EXAMPLE_KV_NODE_COMMANDS_HPP
 #define QUORATE_EXAMPLE_KV_NODE_COMMANDS_HPP
 
+#include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <cstddef>
@@ -13,10 +14,10 @@
 #include <utility>
 #include <variant>
 #include "backend.hpp"
-#include "change_feed.hpp"
 #include "cluster_commands.hpp"
 #include "commands.hpp"
 #include "info.hpp"
+#include "pending_commands.hpp"
 #include "resp.hpp"
 
 /// What a client asks of the node itself: how it is, to save its state, who the members are. Such a
@@ -27,11 +28,11 @@ inline constexpr std::chrono::milliseconds info_patience{200};
 
 /// Saves the state of this node. The reply comes when that is done, or when it is asked for. Other
 /// clients wait for neither.
-template <class Done>
-void run_save(backend& b, bool waits, Done done) {
-    b.node.async_take_snapshot([waits, done](error_code ec, quorate::snapshot_report const&) {
-        if (waits) done(ec ? error_reply("ERR " + ec.message()) : simple_reply("OK"));
-    });
+inline void run_save(backend& b, bool waits, pending_commands::receiver const& done) {
+    auto saved = [done](error_code ec, quorate::snapshot_report const&) {
+        done(ec ? error_reply("ERR " + ec.message()) : simple_reply("OK"));
+    };
+    b.node.async_take_snapshot(boost::asio::bind_cancellation_slot(done.slot(), std::move(saved)));
     if (!waits) done(simple_reply("Background saving started"));
 }
 
@@ -90,17 +91,17 @@ void run_info(backend& b, request&& r, Done done) {
 }
 
 /// Runs such a command, and calls done(reply), perhaps at once.
-template <class Done>
-void run_node_command(backend& b, node_command command, request&& r, Done done) {
+inline void run_node_command(backend& b, node_command command, request&& r,
+                             pending_commands::receiver done) {
     std::string out;
     switch (command) {
         case node_command::info: return run_info(b, std::move(r), std::move(done));
         case node_command::last_save: reply::integer(out, b.saved_at); return done(std::move(out));
-        case node_command::save: return run_save(b, true, std::move(done));
-        case node_command::save_behind: return run_save(b, false, std::move(done));
+        case node_command::save: return run_save(b, true, done);
+        case node_command::save_behind: return run_save(b, false, done);
         case node_command::backup: return b.backups.take(r, std::move(done));
         case node_command::metrics: reply::bulk(out, b.metrics()); return done(std::move(out));
-        case node_command::changes: return run_changes(b, r, std::move(done));
+        case node_command::changes: return;  // ordered in its pipeline, so session.hpp runs it
         case node_command::shutdown: return run_shutdown(b, r, std::move(done));
         case node_command::members: break;
     }

@@ -245,6 +245,7 @@ private:
             if (ec) return;
             for_each_session([&](session& s) {
                 s.end_if_stranger(stranger_time());
+                s.end_if_disconnected();
                 s.end_if_idle(std::chrono::seconds{options_.client_timeout});
             });
             sweeper_.look();

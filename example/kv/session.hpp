@@ -8,17 +8,20 @@
 #include <chrono>
 #include <cstddef>
 #include <memory>
+#include <optional>
 #include <quorate/transports/tls_credentials.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
 #include "backend.hpp"
+#include "change_feed.hpp"
 #include "client_stream.hpp"
 #include "conversation.hpp"
 #include "listener.hpp"
 #include "node_commands.hpp"
 #include "operation_runner.hpp"
+#include "pending_commands.hpp"
 #include "pipeline.hpp"
 #include "resp.hpp"
 
@@ -87,6 +90,22 @@ public:
         if (is_idle || (held != 0 && patience <= steady::now() - moved_on_at_)) leave();
     }
 
+    /// Frees what a client holds that has disconnected while its requests wait. Nothing may be
+    /// reading from the socket then, so this is called periodically.
+    ///
+    /// A client that has closed only its sending side still gets every reply. It looks the same as
+    /// one that has exited, so CHANGES blocks for it only one second more.
+    void end_if_disconnected() {
+        if (is_.gone || is_.reading || replies_.empty()) return;
+        auto const state = stream_.other_end();
+        if (state == client_end::broken) return leave();
+        if (!hung_up_at_ && (state == client_end::closed || is_.ended)) {
+            hung_up_at_ = steady::now();
+            stream_.probe_other_end();
+        }
+        if (auto const feed = feed_.lock(); feed && !may_block()) feed->stop_blocking();
+    }
+
     // --- what its operations ask
 
     /// Does all that can be done now. Called after every event.
@@ -100,6 +119,7 @@ public:
         if (is_.gone) return;  // a request has ended the connection
         memory_.hold(held());
         operations_.start();
+        if (next_changes_ && request_bytes_ == 0) start_changes();
         write();
         memory_.hold(held());
         if (starved && is_.ended) is_.finishing = true;
@@ -168,7 +188,8 @@ private:
     }
 
     bool has_room() const {
-        return !is_.finishing && !is_.logging_in && replies_.size() < limits_.replies_max &&
+        return !is_.finishing && !is_.logging_in && !is_.watching &&
+               replies_.size() < limits_.replies_max &&
                request_bytes_ < limits_.request_bytes_max &&
                replies_.bytes() + output_.size() < limits_.output_bytes_max;
     }
@@ -232,6 +253,7 @@ private:
         operations_.push(make_slot(t, bytes + w.more_bytes), std::move(w));
     }
     void begin(ticket t, std::size_t, node_request&& r) {
+        if (r.what == node_command::changes) return begin_changes(t, r.words);
         // A client could else ask for a large state at once, and read nothing.
         auto const bytes = r.what == node_command::backup ? backup_desk::bytes_max : 0;
         if (bytes != 0) memory_.hold(held());
@@ -239,11 +261,36 @@ private:
             return replies_.fulfil(t, error_reply("TRYAGAIN other clients need the memory now"));
         request_bytes_ += bytes;
         run_node_command(backend_, r.what, std::move(r.words),
-                         [self = shared_from_this(), t, bytes](std::string reply) {
+                         commands_.add([self = shared_from_this(), t, bytes](std::string reply) {
                              self->request_bytes_ -= bytes;
                              self->replies_.fulfil(t, std::move(reply));
                              self->advance_later();
-                         });
+                         }));
+    }
+    /// CHANGES concerns all keys. It starts when the operations before it have ended, so it sees
+    /// their writes, and no later request is taken until it is answered.
+    void begin_changes(ticket t, request const& words) {
+        auto const parsed = parse_changes(words, conversation_.client().version);
+        if (!parsed) return replies_.fulfil(t, error_reply(changes_usage));
+        is_.watching = true;
+        next_changes_.emplace(t, *parsed);
+    }
+    void start_changes() {
+        auto const t = next_changes_->first;
+        auto done = [self = shared_from_this(), t](std::string reply) {
+            self->is_.watching = false;
+            self->replies_.fulfil(t, std::move(reply));
+            self->advance_later();
+        };
+        auto const feed =
+            std::make_shared<change_feed>(backend_, next_changes_->second, std::move(done));
+        next_changes_.reset();
+        feed_ = feed;
+        if (!may_block()) feed->stop_blocking();
+        feed->start();
+    }
+    bool may_block() const {
+        return !hung_up_at_ || steady::now() < *hung_up_at_ + std::chrono::seconds{1};
     }
     /// What the client may do next depends on it, so nothing more is taken before it ends.
     void begin(ticket t, std::size_t, login&& l) {
@@ -294,6 +341,8 @@ private:
         stream_.close_now();
         if (auto const waits = login_.lock()) waits->is_gone = true;
         if (is_.waiting) backend_.memory->wake();
+        if (auto const feed = feed_.lock()) feed->abandon();
+        commands_.abandon();
     }
 
     void close() {
@@ -309,7 +358,11 @@ private:
     reply_queue replies_;
     operation_runner<session> operations_{*this, backend_, limits_.output_bytes_max};
     std::weak_ptr<login_queue::attempt> login_;
-    std::size_t request_bytes_ = 0;  // of what waits or runs
+    pending_commands commands_;
+    std::optional<std::pair<ticket, changes_request>> next_changes_;  // not started yet
+    std::weak_ptr<change_feed> feed_;
+    std::optional<steady::time_point> hung_up_at_;  // when the end of its input was noticed
+    std::size_t request_bytes_ = 0;                 // of what waits or runs
     reply_text output_;
     steady::time_point began_at_ = steady::now();
     steady::time_point used_at_ = steady::now();      // bytes came or went
@@ -320,6 +373,7 @@ private:
         bool ended = false;      // nothing more comes; what has come is still taken
         bool finishing = false;  // take nothing more; close when all is answered
         bool logging_in = false;
+        bool watching = false;   // a CHANGES is not answered yet
         bool advancing = false;  // a call of advance() is posted
         bool closed = false;
         bool waiting = false;  // for memory that others hold

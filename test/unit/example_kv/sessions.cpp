@@ -40,6 +40,27 @@ BOOST_AUTO_TEST_CASE(a_numbered_write_counts_once) {
     BOOST_TEST(run({"get", "n"}) == "$1\r\n2\r\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_kept_reply_follows_the_protocol_of_the_connection_that_asks) {
+    console run;
+    auto const s = session_of(run);
+    std::string const tricky = "_\r\n$-1\r\n%1";
+    run({"HELLO", "3"});
+    run({"MULTI"});
+    run({"ECHO", tricky});
+    run({"GETDEL", "missing"});
+    run({"CONFIG", "GET", "none"});
+    auto const begin = "*3\r\n$10\r\n" + tricky + "\r\n";
+    BOOST_TEST(run({"ONCE", s, "1", "EXEC"}) == begin + "_\r\n%0\r\n");
+    run({"HELLO", "2"});
+    BOOST_TEST(run({"ONCE", s, "1"}) == begin + "$-1\r\n*0\r\n");
+    run({"WATCH", "k"});
+    run({"SET", "k", "v"});
+    run({"MULTI"});
+    BOOST_TEST(run({"ONCE", s, "2", "EXEC"}) == "*-1\r\n");
+    run({"HELLO", "3"});
+    BOOST_TEST(run({"ONCE", s, "2"}) == "_\r\n");
+}
+
 BOOST_AUTO_TEST_CASE(a_transaction_counts_once) {
     console run;
     auto const s = session_of(run);
