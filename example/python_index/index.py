@@ -13,6 +13,8 @@ import sys
 import time
 
 import redis
+from redis.backoff import NoBackoff
+from redis.retry import Retry
 
 
 class Index:
@@ -74,12 +76,16 @@ def main() -> None:
     ports = sys.argv[1].split(",")
     index = Index(pathlib.Path(sys.argv[2]))
     word = sys.argv[3] if len(sys.argv) > 3 else ""
-    servers = [redis.Redis(port=int(p), socket_timeout=5, decode_responses=True) for p in ports]
+    # With its own retries, redis-py would wait for a hung server ten times.
+    servers = [redis.Redis(port=int(p), socket_timeout=5, retry=Retry(NoBackoff(), 0),
+                           decode_responses=True) for p in ports]
     told = ""
     while True:
         try:
             is_behind = index.follow(servers[0], 0 if word else 2000)
             told = ""
+        except (redis.AuthenticationError, redis.exceptions.NoPermissionError) as error:
+            sys.exit(f"index.py: {type(error).__name__}: {error}")
         except redis.RedisError as error:  # another one has the same changes
             if str(error) != told:
                 told = str(error)

@@ -181,12 +181,14 @@ func main() {
 }  // namespace
 
 BOOST_FIXTURE_TEST_CASE(redis_py, client_test) {
-    // Debian's redis-py is for Debian's Python, which need not be the first one in PATH.
-    std::string const question = "import redis; print(redis.__version__)";
-    bool const is_first = !run({"python3", "-c", question}).empty();
-    std::string const python = is_first ? "python3" : "/usr/bin/python3";
-    if (!installed({python, "-c", question})) return;
-    BOOST_TEST(run({python, "-c", python_session, port()}) == "good\n");
+    // The current release, which test/run installs, and Debian's, which is for Debian's Python.
+    for (auto const& [path, python] :
+         {std::pair{"PYTHONPATH=" QUORATE_TEST_DIR "/../build/redis-py", "python3"},
+          std::pair{"PYTHONPATH=", "/usr/bin/python3"}}) {
+        if (!installed({path, python, "-c", "import redis; print(redis.__version__)"})) continue;
+        run({path, python, "-c", "import redis; redis.Redis(port=" + port() + ").flushall()"});
+        BOOST_TEST(run({path, python, "-c", python_session, port()}) == "good\n");
+    }
 }
 
 BOOST_FIXTURE_TEST_CASE(node_redis, client_test) {

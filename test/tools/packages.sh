@@ -8,6 +8,7 @@
 #   demo    what example/demo needs besides
 #   all     what test/run --all needs besides
 #   lint    the linters of new files
+#   python  what the tests of the Python examples need; without it they are skipped
 #   clients Redis clients of others, and
 #   go      one more; without them their tests are skipped
 #   stores  what optional log stores need; without it they are not tested
@@ -29,7 +30,8 @@ packages_of_group() {
             iproute2
         ;;
     lint) echo clang-tidy-16 shellcheck python3-pip ;;
-    clients) echo libhiredis-dev python3-redis ;;
+    python) echo python3 python3-pip python3-redis ;;
+    clients) echo libhiredis-dev ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     stores) echo librocksdb-dev ;;
     peers) echo libraft-dev libuv1-dev ;;
@@ -98,6 +100,13 @@ prometheus_unpack() {
     to="$(dirname "$packages_beside")/prometheus"
     if command -v promtool >/dev/null || [ -x "$to/usr/bin/promtool" ]; then return 0; fi
     package_unpack prometheus "$to" || { apt-get -qq update && package_unpack prometheus "$to"; }
+}
+
+# Debian's redis-py is old, and the current release has other defaults. The tests run with both.
+redis_py_install() {
+    local to
+    to="$(dirname "$packages_beside")/redis-py"
+    [ -d "$to/redis" ] || python3 -m pip install --quiet --target "$to" redis
 }
 
 # packages_removed_for NAME...: what apt-get would remove to install them
