@@ -75,7 +75,7 @@ inline std::string members_text(membership_report const& r, quorate::node_status
                  ",lag=" + (knows ? std::to_string(lag) : "?") +
                  ",snapshot=" + sent_to(m.what.who.id, status) + ",other_store=" +
                  quorate::to_text(m.other_store.value_or(quorate::incarnation{})) +
-                 (m.repairs ? ",repairs=yes" : ""));
+                 (m.repairs ? ",repairs=yes" : "") + (m.refuses ? ",refuses=yes" : ""));
     }
     return out;
 }
@@ -165,10 +165,14 @@ inline std::string plan_reply(membership_report const& now, edit_of_members cons
     auto text = quorate::membership::describe(std::get<0>(plan), now.configuration, zones);
     if (!edit.note().empty()) text += edit.note() + "\n";
     if (auto const risk = risk_of(now, plan).text; !risk.empty()) text += "WARNING: " + risk + "\n";
-    for (auto const& m : now.members)
+    for (auto const& m : now.members) {
+        if (m.refuses)
+            text += "WARNING: node " + std::to_string(m.what.who.id.value) +
+                    " refuses entries, so it helps to commit nothing: stop no other one\n";
         if (m.repairs)
             text += "WARNING: node " + std::to_string(m.what.who.id.value) +
                     " repairs its log, and has no vote until that is whole: stop no other one\n";
+    }
     std::string out;
     reply::bulk(out, text);
     return out;

@@ -40,7 +40,8 @@ inline boost::json::object members_json(std::string_view text) {
                            {"lag", number_or_null(part(line, "lag"))},
                            {"snapshot_percent", number_or_null(sent == "waits" ? "0" : sent)},
                            {"other_store", text_or_null(part(line, "other_store"))},
-                           {"repairs", part(line, "repairs") == "yes"}});
+                           {"repairs", part(line, "repairs") == "yes"},
+                           {"refuses", part(line, "refuses") == "yes"}});
     });
     return {{"system", field("system")},
             {"index", number_or_null(field("index"))},

@@ -71,7 +71,9 @@ inline std::string state_of(std::string_view member, bool leads, std::string_vie
                std::string{part(member, "address")};
     if (leads) return "leads";
     return answer_of(member, asked) +
-           (part(member, "repairs") == "yes" ? ", REPAIRS ITS LOG: no vote until it is whole" : "");
+           (part(member, "repairs") == "yes" ? ", REPAIRS ITS LOG: no vote until it is whole"
+                                             : "") +
+           (part(member, "refuses") == "yes" ? ", REFUSES ENTRIES: see doc/repair.md" : "");
 }
 
 inline std::string members_table(std::string_view text) {

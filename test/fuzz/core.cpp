@@ -242,6 +242,7 @@ private:
         auto const commit = core_->commit();
         if (input([&](effects& out) {
                 core_->receive(m, {terms, found}, now_, out);
+                note_new_session(m);
                 check_cuts(m, out);
             }))
             check_followed(m, commit);
@@ -284,14 +285,26 @@ private:
         if (auto const* a = std::get_if<messages::append_reply>(&m.body);
             a && told.is_of(m.from, a->session) && a->follower_term <= m.term &&
             !told.begins_repair(m.from, a->repairs) && a->accepted &&
-            a->matched <= core_->last_index())
+            a->matched <= core_->last_index()) {
             told.acked(m.from, a->matched);
+            if (!a->repairs) told.ends_repair(m.from);
+        }
         if (auto const* h = std::get_if<messages::heartbeat_reply>(&m.body);
             h && told.is_of(m.from, h->session) && h->follower_term <= m.term &&
             h->round <= sent_round_) {
             told.begins_repair(m.from, h->repairs);
             told.confirmed(m.from, h->round);
         }
+    }
+
+    /// A leader may answer the refusals of a member that repairs its log with another session.
+    void note_new_session(message const& m) {
+        auto const* a = std::get_if<messages::append_reply>(&m.body);
+        auto const* l = std::get_if<core::leader>(&core_->state().office);
+        auto const at = core_->state().voters.position(m.from);
+        if (a && !a->accepted && a->repairs && l && at &&
+            !laws_.told.is_of(m.from, l->peers[*at].session))
+            laws_.told.restarts_repair(m.from, a->repairs);
     }
 
     /// Nothing is cut but what the message contradicts (Z15).

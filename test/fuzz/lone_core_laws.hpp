@@ -45,13 +45,17 @@ public:
     /// A member says that this run of it repairs its log; none: it does not say so. True if that is
     /// new: it holds nothing from now on, and has another session.
     bool begins_repair(quorate::member_id who, quorate::start_number run) {
-        if (run <= repairs_[who]) return false;
+        if (!run || run == repairs_[who]) return false;
+        restarts_repair(who, run);
+        return true;
+    }
+    void restarts_repair(quorate::member_id who, quorate::start_number run) {
         repairs_[who] = run;
         sessions_[who] = ++newest_session_;
         matched_.erase(who);
         rounds_.erase(who);
-        return true;
     }
+    void ends_repair(quorate::member_id who) { repairs_.erase(who); }
     /// The leader has sent another log than before.
     void contradiction() { contradicted_ = true; }
     void forget() { *this = {}; }

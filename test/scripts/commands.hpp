@@ -39,6 +39,11 @@ public:
 private:
     core_world<Terms> world_;
     std::map<std::string, packet> kept_;
+    struct disk_copy {
+        image disk;
+        quorate::start_number start;
+    };
+    std::map<quorate::node_id, disk_copy> copies_;
 
     using handler = void (commands::*)(words&);
     struct entry {
@@ -77,6 +82,8 @@ private:
             entry{"restart", &commands::restart},
             entry{"lose", &commands::lose},
             entry{"spoil", &commands::spoil},
+            entry{"copy", &commands::copy_disk},
+            entry{"restore", &commands::restore_disk},
             entry{"wipe", &commands::wipe},
             entry{"deliver", &commands::deliver},
             entry{"drop", &commands::drop},
@@ -330,6 +337,20 @@ private:
         lose(w);
         auto& n = next_node(copy);
         n.durable.joined = n.written.joined = quorate::in_repair;
+    }
+    /// copy 2: keeps what the disk of a node holds, and its start number.
+    void copy_disk(words& w) {
+        auto const& n = next_node(w);
+        copies_.insert_or_assign(n.self.id, disk_copy{n.durable, n.start});
+    }
+    /// restore 2: a node that is down gets that copy back.
+    void restore_disk(words& w) {
+        auto& n = next_node(w);
+        auto const at = copies_.find(n.self.id);
+        if (n.core || at == copies_.end())
+            throw error{"node " + n.name() + " is up, or has no copy"};
+        n.durable = n.written = at->second.disk;
+        n.start = at->second.start;
     }
     void wipe(words& w) { world_.wipe(next_node(w)); }
 

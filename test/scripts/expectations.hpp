@@ -37,6 +37,12 @@ void expect_fact(core_world<Terms>& world, scripted_node<Terms>& n, std::string 
     if (fact == "follows") return same_name("follows", core.leader());
     if (fact == "repairs") return demand(core.is_repairing(), n.name() + " repairs nothing");
     if (fact == "whole") return demand(!core.is_repairing(), n.name() + " repairs its log");
+    if (fact == "finds") {
+        auto const seen = core.progress_of(world.at({w.number()}).self);
+        demand(seen.has_value(), n.name() + " does not lead that node");
+        auto const* is = seen->refuses ? "refusing" : seen->repairs ? "repairing" : "healthy";
+        return demand(w.next() == is, n.name() + " finds it " + is);
+    }
     if (fact == "removed") return demand(core.is_removed(), n.name() + " does not know that");
     if (fact == "term") return same_number("term", core.current_term().value);
     if (fact == "commit") return same_number("commit", core.commit().value);

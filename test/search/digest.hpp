@@ -440,6 +440,7 @@ private:
             add(flag && !without_.beats);
         for (auto n : {p.number, p.probe_from, p.round, p.asked}) add(n);
         add(p.told_commit);
+        add(std::uint64_t{p.refusals});
         if (p.mode == quorate::core::peer_mode::snapshot) {
             add(p.receives.at);
             add(p.receives.done);

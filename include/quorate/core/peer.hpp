@@ -96,6 +96,8 @@ struct peer {
     bool arrived = false;    ///< it has said that it may campaign; stays true in a session
     bool declines = false;   ///< it would not take an office that is offered to it
     bool repairs = false;    ///< it gets back what its disk has lost (repair.hpp)
+    /// Refusals that led nowhere since `match` last rose; at most refusals_max.
+    std::uint8_t refusals = 0;
     /// Of the newest run of it that said so; none if none did.
     messages::repair_goal repair;
     log_index applied;  ///< how far its machine had come when it answered last
@@ -117,6 +119,9 @@ struct peer {
     instant left_until = instant::min();  ///< it is offered no snapshot before: see leave_slowest
     duration left_for{};                  ///< how long that pause is; the next one is twice as long
 
+    /// A lost or late message explains fewer refusals in a row.
+    static constexpr std::uint8_t refusals_max = 3;
+
     friend bool operator==(peer const&, peer const&) = default;
 
     /// A member of which nothing is known yet. It is followed from entry `from` on, in a new
@@ -133,6 +138,8 @@ struct peer {
         if (!active && !was_active) return reachability::no;
         return heard ? reachability::yes : reachability::unknown;
     }
+    /// Does it refuse entries again and again, without progress?
+    bool refuses() const { return refusals == refusals_max; }
     /// Looks again for the last entry that both logs hold, from the one before `from` on. What is
     /// on its way does not count any more, except acknowledgements.
     void start_probe(log_index from) {

@@ -399,6 +399,7 @@ public:
         reachability reachable{};  ///< `yes`: it answered within the last two election timeouts
         bool left_alone = false;   ///< it gets no snapshot for a while (leave_slowest)
         bool repairs = false;      ///< its disk has lost entries: no vote until it has them back
+        bool refuses = false;      ///< it refuses entries again and again, without progress
     };
     /// What this leader knows of a member; nothing if this node does not lead or `who` is no
     /// member.
@@ -408,7 +409,7 @@ public:
         if (!l || !at) return std::nullopt;
         auto const& p = l->peers[*at];
         return progress{p.match, who == s_.self ? reachability::yes : p.reachable(),
-                        s_.now < p.left_until, p.repairs};
+                        s_.now < p.left_until, p.repairs, p.refuses()};
     }
     /// When `tick` must be called, unless another input comes first.
     instant deadline() const {

@@ -28,15 +28,21 @@ void end_repair(state<Rules>& s, messages::repair_goal const& goal, log_index la
     ask_write(s, out, writes::save_joined{last});
 }
 
-/// A member says that this run of it repairs its log; none: it does not say so. The leader then
-/// forgets what that member held, and tells it how far it has to come. False if it has done so
-/// already.
+/// Forgets what a member held, and tells this run of it how far its repair has to come.
 template <class Rules>
-bool begin_repair(state<Rules>& s, leader& l, peer& p, start_number run) {
-    if (run <= p.repair.of) return false;
+void restart_repair(state<Rules>& s, leader& l, peer& p, start_number run) {
     p = new_peer(s, l);
     p.heard = p.repairs = true;
     p.repair = {run, s.log.last_index()};
+}
+
+/// A member says, in its current session, that this run of it repairs its log; none: it does not
+/// say so. False unless that is news. The run need not be a later one: an older copy of a directory
+/// repeats a start number, and would never get a goal.
+template <class Rules>
+bool begin_repair(state<Rules>& s, leader& l, peer& p, start_number run) {
+    if (!run || (p.repairs && run == p.repair.of)) return false;
+    restart_repair(s, l, p, run);
     return true;
 }
 

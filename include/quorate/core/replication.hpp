@@ -170,8 +170,6 @@ void on_heartbeat_timer(state<Rules>& s, leader& l, effects& out) {
 /// (rule: snapshot-where-the-log-ends; Z20, Z21).
 template <class Rules>
 void on_rejected(state<Rules>& s, peer& p, messages::append_reply const& answer) {
-    // The refused request was sent before this probe, so its refusal says nothing about it (Z22).
-    if (answer.number < p.probe_from) return;
     // The hint says where to look and never what is held there: counted as held, it could commit an
     // entry that the peer does not have (rule: match-rises-by-acks; Z18).
     auto const agreed = s.log.last_at_most(answer.hint);
@@ -180,6 +178,24 @@ void on_rejected(state<Rules>& s, peer& p, messages::append_reply const& answer)
     bool const asked_all = base && p.mode == peer_mode::probe && p.next == next(base);
     if (!agreed || asked_all) return p.start_snapshot();
     p.start_probe(std::min(next(agreed->index), p.next));
+}
+
+/// Handles a refusal. If several in a row have neither narrowed the search nor led to a higher
+/// match, only the heartbeat timer asks again. Otherwise both nodes would exchange the same
+/// messages as fast as they can (rule: refusal-needs-progress).
+template <class Rules>
+void on_refusal(state<Rules>& s, leader& l, peer& p, messages::append_reply const& answer) {
+    // The refused request was sent before this probe, so its refusal says nothing about it (Z22).
+    if (answer.number < p.probe_from) return;
+    bool const was_probe = p.mode == peer_mode::probe;
+    auto const asked = p.next;
+    on_rejected(s, p, answer);
+    if (was_probe && (p.mode == peer_mode::snapshot || p.next < asked)) return;
+    if (!p.refuses()) ++p.refusals;
+    if (!p.refuses()) return;
+    // It lacks what it has acknowledged during its repair, so it has lost entries once more.
+    if (was_probe && answer.repairs) restart_repair(s, l, p, answer.repairs);
+    p.paused = true;
 }
 
 /// A peer holds the leader's log up to `answer.matched`, durably.
@@ -193,6 +209,7 @@ void on_accepted(state<Rules>& s, leader& l, peer& p, messages::append_reply con
         p.receives.at = std::max(p.receives.at, answer.matched);
         p.receives.moved = s.now;
     }
+    if (p.match < answer.matched || answer.matched == s.log.last_index()) p.refusals = 0;
     p.match = std::max(p.match, answer.matched);
     if (p.receives.at && s.snapshot.at.index <= p.match) p.receives = {};
     p.inflight.release(p.match);
@@ -226,7 +243,7 @@ void on(state<Rules>& s, message const& m, messages::append_reply const& answer,
     if (!p || begin_repair(s, *l, *p, answer.repairs)) return;
     p->answered = true;
     if (answer.accepted) on_accepted(s, *l, *p, answer, out);
-    else if (p->mode != peer_mode::snapshot) on_rejected(s, *p, answer);
+    else if (p->mode != peer_mode::snapshot) on_refusal(s, *l, *p, answer);
 }
 
 template <class Rules>

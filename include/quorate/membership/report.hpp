@@ -76,6 +76,9 @@ struct member_report {
     /// between followers, keeps the figure of its last use. Empty for the reporting node, without a
     /// connection, and where the transport does not measure (TCP and TLS do on Linux only).
     std::optional<duration> round_trip{};
+    /// It answers, but refuses entries again and again without progress: its directory may be an
+    /// older copy (doc/repair.md). Only the leader knows this.
+    bool refuses = false;
 };
 
 /// The membership, as this node knows it.

@@ -125,8 +125,11 @@ public:
         if (done == job::discard || done == job::load) has_leftovers_ = done == job::load;
         auto bad = std::exchange(failed_, {});
         if (!is_wanted()) return {};
-        if (done == job::write && bad.code == errc::store_corrupt) {
-            // A chunk was damaged on its way. The draft takes the right one.
+        if (done == job::write && bad.code == errc::store_corrupt &&
+            now_->damaged != now_->draft.chunks()) {
+            // A chunk was damaged on its way. The draft takes the right one. A second damaged copy
+            // ends the transfer, and the core asks again later (rule: refusal-needs-progress).
+            now_->damaged = now_->draft.chunks();
             now_->arrived.clear();
             now_->window.refuse(now_->draft.chunks());
         } else if (bad) {
@@ -162,7 +165,8 @@ private:
         std::vector<chunk> arrived{};
         std::vector<chunk> writing{};
         typename store_type::draft draft{};
-        std::uint64_t received = 0;  ///< bytes
+        std::uint64_t received = 0;              ///< bytes
+        std::optional<std::uint32_t> damaged{};  ///< the last chunk that arrived damaged
         bool is_head_asked = false;
         bool is_open = false;
         bool is_whole = false;  ///< it was in the store before

@@ -124,7 +124,7 @@ public:
             bool const repairs = seen ? seen->repairs : m.who == raft.self() && raft.is_repairing();
             r.members.push_back({m, r.configuration.is_voter(m.who), reachable,
                                  seen ? seen->match : log_index{}, other, repairs, reachable, other,
-                                 network_.round_trip(m.who)});
+                                 network_.round_trip(m.who), seen && seen->refuses});
             r.level_possible = levels::common(r.level_possible, level_of(m.who).value_or(r.level));
         });
         return r;

@@ -176,6 +176,20 @@ BOOST_FIXTURE_TEST_CASE(a_chunk_that_was_damaged_on_its_way_comes_again, transfe
     BOOST_TEST(receiver.done() == 8U);
 }
 
+// (rule: refusal-needs-progress)
+BOOST_FIXTURE_TEST_CASE(a_chunk_that_is_damaged_twice_ends_the_transfer, transfer_scene) {
+    take(answer(10));
+    work();
+    auto damaged = answer(0);
+    std::get<messages::chunk_reply>(damaged.message.body).checksum ^= 1U;
+    take(damaged);
+    BOOST_TEST((work() == numbers{0, 1, 2, 3}));
+    take(damaged);
+    BOOST_TEST((do_jobs().code == errc::store_corrupt));
+    BOOST_TEST((work() == numbers{}));
+    BOOST_TEST(!receiver.wanted());
+}
+
 // Otherwise the core would see no progress while it loads.
 BOOST_FIXTURE_TEST_CASE(each_transfer_counts_from_zero, transfer_scene) {
     auto const receive = [&] {
