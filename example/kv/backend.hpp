@@ -33,6 +33,14 @@ inline std::string percent(quorate::sent_snapshot const& s) {
     return s.waits ? "waits" : percent(s.done, s.of);
 }
 
+/// Why reads would fail or wait long at a running member; empty if they would not.
+inline std::string why_not_ready(quorate::node_status const& status) {
+    if (status.stalled.disk) return "its disk stands still";
+    if (status.stalled.machine) return "its machine stands still";
+    if (!status.leader) return "no leader is known";
+    return status.behind ? "it is far behind in applying the log" : "";
+}
+
 /// What all sessions share: the node, and how its state and its errors are told to a client.
 struct backend {
     kv_node& node;
@@ -89,11 +97,7 @@ struct backend {
     std::string why_unfit() const {
         if (!stopped.empty()) return stopped;
         if (removed()) return removal;
-        auto const status = node.status();
-        // Until it gets on, no read ends here.
-        if (status.stalled.disk) return "its disk stands still";
-        if (status.stalled.machine) return "its machine stands still";
-        return status.leader ? "" : "no leader is known";
+        return why_not_ready(node.status());
     }
     /// Clients that are connected: each session holds a share of the memory.
     std::uint64_t connected() const { return static_cast<std::uint64_t>(memory.use_count() - 1); }

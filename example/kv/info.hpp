@@ -195,6 +195,7 @@ inline void put_raft(info_text& out, backend const& b, std::string_view round_tr
                         : status.stalled.machine ? "machine"
                                                  : "nothing");
     out.text("repairs", status.repairs ? "yes" : "no");  // then it has no vote (doc/repair.md)
+    out.text("behind", status.behind ? "yes" : "no");
     if (status.certificate.expires != 0) {
         out.number("certificate_expires", status.certificate.expires);
         out.text("certificate_warning", status.certificate.warning);

@@ -82,6 +82,7 @@ inline std::string top_notes(moment const& now) {
         auto const name = "node " + s.field("id") + ": ";
         if (auto const work = s.field("stalled"); work != "nothing")
             out += name + "its " + work + " stands still\n";
+        if (s.field("behind") == "yes") out += name + "it is far behind in applying the log\n";
         for (auto const* const trouble : {"snapshot_error", "certificate_warning"})
             if (auto const text = s.field(trouble); !text.empty()) out += name + text + "\n";
         if (now.numbers.at(s.field("id")).value("quorate_repairs") != 0)

@@ -73,6 +73,7 @@ public:
         status_.pending_reads = pump.pending_reads();
         status_.removed = raft.is_removed();
         status_.repairs = raft.is_repairing();
+        status_.behind = pump.measure_lag();
         auto const began = raft.office_began();
         status_.office_began = began <= pump.applied() ? began : log_index{};
     }

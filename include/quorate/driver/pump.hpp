@@ -10,6 +10,7 @@
 #include <quorate/codecs/match.hpp>
 #include <quorate/core/effects.hpp>
 #include <quorate/core/raft.hpp>
+#include <quorate/driver/apply_lag.hpp>
 #include <quorate/driver/contradiction_text.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/inbox.hpp>
@@ -56,7 +57,8 @@ public:
           options_{options},
           lane_{options.store},
           machine_{lane_, options.core.inflight_bytes_max, machine.is_durable},
-          waiters_{machine, options.proposals_max, options.proposal_bytes_max, options.reads_max} {}
+          waiters_{machine, options.proposals_max, options.proposal_bytes_max, options.reads_max},
+          lag_{core::stall_timeouts * options.core.election_timeout} {}
 
     /// `payload_bytes`: of the snapshot from which the machine was loaded; 0 if it was not.
     void start(core::start_state<quorum> from, std::uint64_t seed, std::uint64_t payload_bytes) {
@@ -83,6 +85,12 @@ public:
     std::uint32_t level_most() const { return waiters_.writes.level_most(); }
     std::uint32_t level_at_first() const { return waiters_.writes.level_at_first(); }
     log_index applied() const { return machine_.applied(); }
+    /// See node_status::behind. Called at the end of each batch.
+    bool measure_lag() {
+        if (auto const began = raft_->office_began(); began && began <= raft_->commit())
+            lag_.on_leader_commit(raft_->commit());
+        return lag_.update(applied(), raft_->commit(), now());
+    }
     std::size_t pending_reads() { return waiters_.reads.size(); }
     instant deadline() const {
         return std::min({raft_->deadline(), waiters_.deadline(), lane_.deadline()});
@@ -161,6 +169,7 @@ public:
         effects_.clear();
         raft_->receive(p.message, received_, now(), effects_);
         obey(p.entries);
+        note_leader_commit(p.message);
     }
 
     void on_lost(node_id id) {
@@ -302,6 +311,14 @@ private:
     void ask_index(std::uint64_t token) {
         step([&](auto& raft, auto& effects) { raft.read(token, now(), effects); });
     }
+    /// Heartbeats do not count: they name no more than this node has acknowledged.
+    void note_leader_commit(message const& m) {
+        if (m.term != raft_->current_term()) return;
+        if (auto const* a = std::get_if<messages::append>(&m.body))
+            lag_.on_leader_commit(a->commit);
+        else if (auto const* offer = std::get_if<messages::snapshot_offer>(&m.body))
+            lag_.on_leader_commit(offer->commit);
+    }
     bool is_leader() const { return raft_->current_role() == role::leader; }
 
     /// If no leader can be asked, what has gathered waits as long as it may; what may not wait
@@ -433,6 +450,7 @@ private:
     store_lane<store_type> lane_;
     machine_lane<store_type> machine_;
     waiters waiters_;
+    apply_lag lag_;
     std::optional<raft_type> raft_;
     core::effects effects_;  ///< of the last input; scratch, as are the next two
     core::received_entries<quorum> received_;

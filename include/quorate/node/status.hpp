@@ -104,6 +104,10 @@ struct node_status {
     std::vector<membership::member> members;  ///< of that configuration, with their addresses
     /// While this node leads: the first entry of its term, once it is applied here; none otherwise.
     log_index office_began;
+    /// This node is far behind in applying what is committed, so reads wait long here. True from
+    /// the start until the node has caught up, and whenever a committed entry has waited for three
+    /// election timeouts. Entries count that the leader has reported and this node still lacks.
+    bool behind = false;
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

@@ -64,6 +64,24 @@ BOOST_AUTO_TEST_CASE(a_member_that_repairs_its_log_is_named) {
     BOOST_TEST(text.find("WARNING: node 2 repairs its log") != text.npos, text);
 }
 
+BOOST_AUTO_TEST_CASE(a_member_that_refuses_entries_is_named) {
+    auto r = report();
+    auto const named = [&] {
+        auto const text = kv::cluster::members_text(r, status());
+        return kv_ctl::members_table(text).find("answers, REFUSES ENTRIES") != text.npos;
+    };
+    BOOST_TEST(!named());
+    r.members[1].refuses = true;
+    BOOST_TEST(named());
+}
+
+BOOST_AUTO_TEST_CASE(a_server_that_is_far_behind_is_not_ready) {
+    auto s = status();
+    BOOST_TEST(kv::why_not_ready(s) == "");
+    s.behind = true;
+    BOOST_TEST(kv::why_not_ready(s) == "it is far behind in applying the log");
+}
+
 BOOST_AUTO_TEST_CASE(members_lag_behind_the_last_entry_of_the_leader) {
     auto r = report();
     auto const text = kv::cluster::members_text(r, status());
