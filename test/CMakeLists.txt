@@ -241,6 +241,17 @@ if(TARGET process)
         "QUORATE_PRELOADED=\"$<TARGET_FILE:preloaded>\"")
 endif()
 
+# Power cuts and stalled disks, on loop devices. It needs root, and skips itself without.
+if(kv AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND QUORATE_SANITIZE STREQUAL "")
+    add_library(faulty_system MODULE devices/faulty_system.cpp)
+    target_compile_features(faulty_system PRIVATE cxx_std_20)
+    target_include_directories(faulty_system PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
+    target_link_libraries(faulty_system PRIVATE ${CMAKE_DL_LIBS})
+    add_test(NAME devices COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/devices/run"
+        "${kv}" "$<TARGET_FILE:faulty_system>")
+    set_tests_properties(devices PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77 LABELS devices)
+endif()
+
 # These check the pictures of doc/quorums.md, and what the documents show of the examples.
 if(TARGET quorum_lab)
     add_test(NAME quorum_lab

@@ -53,7 +53,7 @@ struct rocks_silence : rocksdb::Logger {
 /// by several threads: a state is loaded while another one is at work.
 class rocks_place {
 public:
-    explicit rocks_place(std::string directory) : directory_{std::move(directory)} {
+    explicit rocks_place(std::string const& directory) : directory_{files::resolve(directory)} {
         check(files_.make_directory(directory_));
         check(files_.lock(directory_ + "/lock", lock_));  // before anything is removed
         last_ = current_ = read_newest();
@@ -162,8 +162,8 @@ private:
 /// are big-endian, so the database sorts by them.
 class rocks_values {
 public:
-    explicit rocks_values(std::string directory)
-        : place_{std::make_shared<rocks_place>(std::move(directory))} {
+    explicit rocks_values(std::string const& directory)
+        : place_{std::make_shared<rocks_place>(directory)} {
         auto const current = place_->current();
         if (current == 0) return;
         database_ = std::make_shared<database>(place_, current);

@@ -165,16 +165,25 @@ concept log_maintainer = requires(S& s) {
     { s.maintain() } -> std::same_as<failure>;         // disk; a failure is final, as of sync
 };
 
+/// How a sync reached the disk.
+enum class sync_path : std::uint8_t {
+    cache,    ///< by a blocking write and sync, because it was not suited to a direct write
+    direct,   ///< by a direct write
+    refused,  ///< by a blocking write and sync, because the system refuses direct writes
+};
+
 /// What a store may have besides: a sync that begins on the strand, and for which no thread waits.
 /// That saves the way to the disk's executor and back. The store names itself as `submitter`, so
-/// that a class which is derived from it and changes `sync` is not passed by.
+/// that a class which is derived from it and changes `sync` is not passed by. If it has
+/// `last_sync_path()`, the node calls that on the strand after a sync, and tells its observer.
 template <class S>
 concept log_submitter = std::same_as<typename S::submitter, S> && requires(S& s, int signal) {
     // False: this store submits nothing, and needs no signal.
     { s.submits() } -> std::same_as<bool>;
     // Strand, behind begin_sync: hands what was taken to the device. False if `sync` must do it.
     // `signal` is an eventfd, to which the system adds one when the device has answered; negative:
-    // there is none. `sync` or `close` may follow at any time, and wait for that answer first.
+    // there is none. It is the same eventfd until `close`. `sync` or `close` may follow at any
+    // time, and wait for that answer first.
     { s.submit_sync(signal) } -> std::same_as<bool>;
     // Waits for that answer, so the node calls it behind the signal. True: all is as after a `sync`
     // that has succeeded. False: nothing is promised, and `sync` must follow

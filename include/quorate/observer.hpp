@@ -98,6 +98,11 @@ struct disk_used {
     std::string_view call;
     duration took{};
 };
+/// A sync has ended that was a direct write, or would have been one if the system allowed it
+/// (doc/options.md). The entries are durable in both cases.
+struct direct_write_ended {
+    bool was_refused = false;  ///< the batch was written through the cache and synced instead
+};
 /// The disk or the machine of this node stands still, or gets on again.
 struct work_stalled {
     stalled_work now;

@@ -4,7 +4,6 @@
 #define QUORATE_TEST_BENCH_COSTS_HPP
 
 #include <dlfcn.h>
-#include <linux/aio_abi.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
@@ -22,6 +21,7 @@
 #include <new>
 #include <span>
 #include <string>
+#include <support/uring_tap.hpp>
 #include "measure.hpp"
 
 /// What the nodes take of the machine. One file of a program may include this: it stands before
@@ -154,13 +154,15 @@ long syscall(long number, ...) noexcept {
     long a[6];
     for (long& each : a) each = va_arg(given, long);
     va_end(given);
-    if (number == SYS_io_submit || number == SYS_io_getevents) quorate_bench::count_call();
-    if (number == SYS_io_submit) {
-        auto const bytes = (*reinterpret_cast<::iocb**>(a[2]))->aio_nbytes;
+    if (number == SYS_io_uring_enter) quorate_bench::count_call();
+    if (number == SYS_io_uring_enter && a[1] != 0) {
         quorate_bench::counted->syncs.fetch_add(1, std::memory_order_relaxed);
-        quorate_bench::counted->written.fetch_add(bytes, std::memory_order_relaxed);
+        if (auto const* const request = uring_tap::request_of(a[0]))
+            quorate_bench::counted->written.fetch_add(request->len, std::memory_order_relaxed);
     }
-    return call(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+    long const result = call(number, a[0], a[1], a[2], a[3], a[4], a[5]);
+    if (number == SYS_io_uring_setup) uring_tap::note_ring(result);
+    return result;
 }
 /// Where Asio takes its memory.
 void* aligned_alloc(size_t alignment, size_t size) noexcept {

@@ -10,7 +10,7 @@
 #include <chrono>
 #include <cstddef>
 #include <future>
-#include <quorate/log_stores/linux_aio.hpp>
+#include <quorate/log_stores/linux_uring.hpp>
 #include <string>
 #include <thread>
 #include <vector>
@@ -45,7 +45,7 @@ inline point sync(std::string const& directory, std::size_t bytes,
 inline std::vector<point> direct_write(std::string const& directory, std::size_t bytes,
                                        std::chrono::milliseconds how_long) {
     skeleton::file const log{directory};
-    quorate::log_stores::posix::aio_queue queue;
+    quorate::log_stores::posix::uring_queue queue;
     alignas(4096) static std::array<std::byte, 4096> page{};
     std::uint64_t at = 0;
     auto const write = [&] {

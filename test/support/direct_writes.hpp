@@ -7,32 +7,29 @@
 #include <support/temporary_directory.hpp>
 
 #ifdef __linux__
-#include <fcntl.h>
 #include <sys/syscall.h>
-#include <sys/uio.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 #include <array>
+#include <cstdint>
 #endif
 
 namespace wal_test {
 
-/// A precondition of a test: the system has asynchronous I/O, and the file system of temporary
-/// files overwrites a block without waiting. It asks the system, and not the code under test.
+/// A precondition of a test: the system has the io_uring of Linux 5.12, and temporary files are on
+/// ext4, XFS or Btrfs. It asks the system, and not the code under test.
 inline boost::test_tools::assertion_result has_direct_writes(boost::unit_test::test_unit_id) {
 #ifdef __linux__
-    unsigned long context = 0;
-    if (::syscall(SYS_io_setup, 1L, &context) != 0) return false;
-    ::syscall(SYS_io_destroy, context);
+    std::array<std::uint32_t, 30> parameters{};
+    auto const ring = ::syscall(SYS_io_uring_setup, 32L, parameters.data());
+    if (ring < 0) return false;
+    ::close(static_cast<int>(ring));
+    bool const has_native_workers = (parameters[5] & 1U << 9U) != 0;
     temporary_directory const directory;
-    int const file = ::open((directory.path() + "/f").c_str(), O_RDWR | O_CREAT | O_DIRECT, 0600);
-    alignas(4096) static std::array<char, 4096> block{};
-    ::iovec const all{block.data(), block.size()};
-    bool taken = false;
-    for (int i = 0; i < 5 && !taken; ++i)
-        taken = ::pwritev2(file, &all, 1, 0, RWF_DSYNC) == 4096 &&
-                ::pwritev2(file, &all, 1, 0, RWF_NOWAIT) == 4096;
-    ::close(file);
-    return taken;
+    struct ::statfs found {};
+    if (!has_native_workers || ::statfs(directory.path().c_str(), &found) != 0) return false;
+    auto const type = static_cast<std::uint32_t>(found.f_type);
+    return type == 0xEF53 || type == 0x58465342 || type == 0x9123683E;
 #else
     return false;
 #endif

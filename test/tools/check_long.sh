@@ -47,6 +47,11 @@ if cmake --build build/demo --target quorum_lab; then
 else
     count 1 "quorum_lab: build"
 fi
+packages_install devices || say "going on without them"
+power_cuts() { # 77: it has skipped itself, and said why
+    test/devices/run build/demo/bin/kv build/gcc/test/libfaulty_system.so --long || [ $? = 77 ]
+}
+check "devices: power cuts on ext4, XFS and Btrfs, and under gVisor" power_cuts
 check "bench: it is built" cmake --build build/gcc --target bench
 check "exhaustive: the larger scopes" \
     env QUORATE_LONG=1 build/gcc/bin/exhaustive --report_level=short

@@ -12,6 +12,7 @@
 #   clients Redis clients of others, and
 #   go      one more; without them their tests are skipped
 #   stores  what optional log stores need; without it they are not tested
+#   devices gVisor and more file systems, for power cuts; without them these cases are skipped
 #   peers   what the benchmark compares with; without it that line is missing
 #   service systemd, which judges the unit of the key-value server; without it nobody does
 #   book    what doc/build needs
@@ -34,6 +35,7 @@ packages_of_group() {
     clients) echo libhiredis-dev ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     stores) echo librocksdb-dev ;;
+    devices) echo runsc xfsprogs btrfs-progs ;;
     peers) echo libraft-dev libuv1-dev ;;
     service) echo systemd ;;
     book) echo python3-sphinx python3-myst-parser furo ;;

@@ -121,7 +121,8 @@ inline failure check_empty(std::string const& directory, bool& exists) {
     auto bad = log_stores::system_files{}.list(directory, names);
     exists = !bad;
     std::error_code ignored;
-    if (std::filesystem::is_symlink(directory, ignored))  // it was resolved as far as it leads
+    if (std::filesystem::is_symlink(to_path(directory),
+                                    ignored))  // it was resolved as far as it leads
         return {errc::option_invalid, codecs::concat({"restore: ", directory,
                                                       " is a link to what is not there: make that "
                                                       "directory first"})};
@@ -156,7 +157,7 @@ inline failure move_up(std::string const& from, std::string const& to) {
 /// the volume of a container, nor where this user may write nothing beside it.
 inline bool is_exchangeable(std::string const& directory) {
     std::error_code ignored;
-    return std::filesystem::remove(directory, ignored) &&
+    return std::filesystem::remove(to_path(directory), ignored) &&
            !log_stores::system_files{}.make_directory(directory);
 }
 
@@ -176,7 +177,7 @@ failure fill_directory(restored_node const& r, Source& from, node_options<Polici
     bool exists = false;
     if (auto f = check_empty(directory, exists)) return f;  // another restore may have ended
     std::error_code ignored;
-    std::filesystem::remove_all(unfinished, ignored);
+    std::filesystem::remove_all(to_path(unfinished), ignored);
     o.store.directory = unfinished;
     o.snapshots.directory = unfinished + "/snapshots";
     // The log then is one file, which gets its name at once.
@@ -185,7 +186,7 @@ failure fill_directory(restored_node const& r, Source& from, node_options<Polici
     auto f = files.make_directory(unfinished);
     if (!f) f = write_restored<Policies>(r, from, o, progress);
     if (!f) f = move_up(unfinished, directory);
-    std::filesystem::remove_all(unfinished, ignored);
+    std::filesystem::remove_all(to_path(unfinished), ignored);
     static_cast<void>(files.remove(directory + "/lock"));
     return f;
 }
@@ -197,8 +198,7 @@ failure make_directory(restored_node const& r, Source& from, node_options<Polici
     log_stores::system_files files;
     auto const directory = o.store.directory;
     auto const unfinished = directory + ".restoring";
-    if (auto f = files.make_directory(std::filesystem::path{directory}.parent_path().string()))
-        return f;
+    if (auto f = files.make_directory(from_path(to_path(directory).parent_path()))) return f;
     // Another restore would remove what this one writes, and this one would not notice.
     log_stores::system_files::file lock;
     if (auto f = files.lock(unfinished + ".lock", lock)) {
@@ -207,14 +207,14 @@ failure make_directory(restored_node const& r, Source& from, node_options<Polici
         return f;
     }
     std::error_code ignored;
-    std::filesystem::remove_all(unfinished, ignored);
+    std::filesystem::remove_all(to_path(unfinished), ignored);
     o.store.directory = unfinished;
     o.snapshots.directory = unfinished + "/snapshots";
     auto f = files.make_directory(unfinished);
     if (!f) f = write_restored<Policies>(r, from, o, progress);
     if (!f) f = files.rename(unfinished, directory);
     if (!f) f = sync_directory_of(directory);
-    else std::filesystem::remove_all(unfinished, ignored);
+    else std::filesystem::remove_all(to_path(unfinished), ignored);
     static_cast<void>(files.remove(unfinished + ".lock"));
     return f;
 }
@@ -227,9 +227,9 @@ inline failure check_room(std::filesystem::path directory, std::uint64_t bytes) 
         directory = directory.parent_path();
     auto const room = std::filesystem::space(directory, ec);
     if (ec || bytes <= room.available) return {};
-    return {errc::store_full,
-            codecs::concat({"restore: ", directory.string(), " has ", std::uint64_t{room.available},
-                            " bytes left, and the state has ", bytes})};
+    return {errc::store_full, codecs::concat({"restore: ", from_path(directory), " has ",
+                                              std::uint64_t{room.available},
+                                              " bytes left, and the state has ", bytes})};
 }
 
 /// See below. `from` is open, and `name` is for the texts of failures.
@@ -241,13 +241,13 @@ std::pair<restored, failure> restore_from(Source& from, std::string const& name,
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
     std::error_code ignored;
     auto directory = std::filesystem::weakly_canonical(
-        std::filesystem::absolute(options.store.directory, ignored), ignored);
+        std::filesystem::absolute(to_path(options.store.directory), ignored), ignored);
     if (!directory.has_filename()) directory = directory.parent_path();
     if (options.store.directory.empty() || directory.empty() ||
         !options.snapshots.directory.empty())
         return refuse({errc::option_invalid,
                        "restore: name the directory of the log, and none for the snapshots"});
-    options.store.directory = directory.string();
+    options.store.directory = from_path(directory);
     bool exists = false;
     if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));
     if (auto f = from.open()) return refuse(std::move(f));
@@ -286,8 +286,7 @@ template <class Machine, class Policies>
 std::pair<restored, failure> restore(std::string const& path, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
                                      work_progress& progress) {
-    std::error_code ignored;
-    file from{{}, std::filesystem::weakly_canonical(path, ignored).string()};
+    file from{{}, log_stores::system_files::resolve(path)};
     return restore_from<Machine>(from, path, std::move(options), alone, address, progress);
 }
 

@@ -230,6 +230,7 @@ private:
         if (was_short && !a.bad) tell("the shortage has passed, and the log goes on");
         if constexpr (events::heard_by<observer_type, events::disk_used>)
             says_.tell(events::disk_used{to_string(a.what), options_.clock.now() - a.since});
+        if (a.what == disk_call::sync && !a.bad) report_direct_write(disk().store());
         if (a.bound) advance(event::bound);
         switch (a.what) {
             case disk_call::open: return on_opened(std::move(a));
@@ -239,6 +240,12 @@ private:
             case disk_call::close: return advance(event::closed);
             case disk_call::none: return;
         }
+    }
+    void report_direct_write(auto const& store) {
+        if constexpr (events::heard_by<observer_type, events::direct_write_ended> &&
+                      requires { store.last_sync_path(); })
+            if (auto const path = store.last_sync_path(); path != log_stores::sync_path::cache)
+                says_.tell(events::direct_write_ended{path == log_stores::sync_path::refused});
     }
 
     bool runs() const { return life_.state() == run_state::running; }

@@ -231,14 +231,13 @@ bool running_engine<Policies>::submit_sync() {
         return false;
     } else {
         auto& disk = conductor_.disk();
-        if (!disk.store().submits() || !disk.may_submit()) return false;
+        if (!conductor_.is_open() || !disk.store().submits() || !disk.may_submit()) return false;
         // Without an executor for the disk, a job of the node's own waits for the answer. Such a
         // context can count on it that `poll` leaves no sync under way.
         if (!options_.disk) return static_cast<void>(disk.submit(-1)), false;
         int const signal = signal_.open(link_.strand());
         if (signal < 0 || !disk.submit(signal)) return false;
         signal_.async_wait([self = pointer{this}](bool has_come) {
-            if (!has_come) self->signal_.close();  // or the next wait would take this signal
             if (!has_come || !self->conductor_.disk().confirm()) return self->start_job(lane::disk);
             self->run_batch([&] { self->conductor_.end(lane::disk); });
         });

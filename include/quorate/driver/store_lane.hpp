@@ -149,8 +149,7 @@ public:
     }
 
     /// Whether the call that `begin` took is a sync that should be offered to `submit`. A slow disk
-    /// gains nothing by that. And to submit, the file system may wait for its journal, which on
-    /// such a disk would hold up the strand.
+    /// gains nothing by that.
     bool may_submit() const {
         return call_.what == disk_call::sync && !is_short() && last_sync_ < quick_sync;
     }

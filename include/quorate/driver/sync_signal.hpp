@@ -36,6 +36,7 @@ public:
     /// Gives the descriptor, and makes it first if there is none. Negative if the system refuses.
     int open(Strand const& strand) {
         if (event_) return event_->native_handle();
+        if (has_failed_) return -1;
         int const made = ::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
         if (made < 0) return made;
         boost::system::error_code refused;
@@ -54,6 +55,7 @@ public:
                                 [this, handler = std::move(handler)](
                                     boost::system::error_code const& ec, std::size_t) mutable {
                                     is_awaited_ = false;
+                                    if (ec) give_up();
                                     handler(!ec);
                                 });
     }
@@ -61,9 +63,17 @@ public:
     void close() { event_.reset(); }
 
 private:
+    /// The next wait would take the signal of this sync, and the store keeps the first eventfd that
+    /// it was given. So no more syncs are submitted.
+    void give_up() {
+        close();
+        has_failed_ = true;
+    }
+
     std::optional<boost::asio::posix::basic_stream_descriptor<Strand>> event_;
     std::uint64_t count_ = 0;
     bool is_awaited_ = false;
+    bool has_failed_ = false;
 };
 
 /// The signal of a node with this store.

@@ -22,6 +22,8 @@ namespace quorate::inline v1::log_stores {
 template <class Files>
 struct no_direct_batch {
     explicit no_direct_batch(Files const&) {}
+    static void keep_locked(typename Files::file const&) {}
+    static bool is_refused() { return false; }
     static failure finish(segment_writer<Files>&) { return {}; }
     static void prepare(segment_writer<Files>&) {}
     static void close() {}
@@ -40,6 +42,13 @@ template <class Files>
 class direct_batch {
 public:
     explicit direct_batch(Files const& files) : files_{files}, device_{files} {}
+
+    /// The lock of the directory, which must outlast every write (rule: lock-outlasts-writes).
+    void keep_locked(typename Files::file const& lock) {
+        if constexpr (requires { device_.keep_locked(lock); }) device_.keep_locked(lock);
+    }
+    /// Whether the system has refused the last attempt.
+    bool is_refused() const { return refusals_ != 0; }
 
     /// Whether `hold` may be called. If not, the next `prepare` tries to make it so.
     bool ask() {

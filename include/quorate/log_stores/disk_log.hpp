@@ -66,9 +66,14 @@ public:
     /// Waits for that write. True if the records are durable.
     bool confirm() {
         if constexpr (direct_files<Files>)
-            if (direct_.confirm(writer_)) return note_synced(false), true;
+            if (direct_.confirm(writer_)) {
+                note_synced(false);
+                last_sync_ = sync_path::direct;
+                return true;
+            }
         return false;
     }
+    sync_path last_sync_path() const { return last_sync_; }
     failure read(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max, entry_runs& out);
     /// While nobody writes, the segments go that are left over from a longer log, and those that
     /// were set aside for a repair which is over.
@@ -77,6 +82,7 @@ public:
         return !failed_ && (spare_.is_unsettled() || (durable_.is_last && has_rest));
     }
     failure maintain() {
+        if (!failed_) failed_ = directory_.check_unmoved(writer_.file());
         if (failed_) return failed_;
         if (spare_.is_unsettled()) failed_ = spare_.settle();
         else if (is_aside_over()) directory_.remove_aside();
@@ -152,6 +158,7 @@ private:
     durable_mark durable_;
     std::uint32_t seed_ = 0;
     std::size_t noted_ = 0;  // records of the sync under way that are written or in the builder
+    sync_path last_sync_ = sync_path::cache;
     failure failed_;
 };
 
@@ -160,6 +167,7 @@ template <class Files>
                                                      recovered_log& out) {
     std::vector<segment_name> all;
     if (auto f = directory_.enter(request.mode, all)) return f;
+    direct_.keep_locked(directory_.lock());
     if (auto f = spare_.open(directory_.has_spare())) return f;
     stream_.set_segments(effective_segments(all));
     found_stream found;
@@ -287,10 +295,13 @@ failure disk_log<Files>::rewrite(log_image& old, work_progress* progress) {
 
 template <class Files>
 failure disk_log<Files>::sync(std::span<staged_record const> records) {
+    last_sync_ = sync_path::cache;
     if (failed_ || (records.empty() && durable_.is_last)) return failed_;
     if (confirm()) return {};
+    if (!records.empty() && direct_.is_refused()) last_sync_ = sync_path::refused;
     auto const begin = end_.at;
-    auto f = direct_.finish(writer_);
+    auto f = directory_.check_unmoved(writer_.file());
+    if (!f) f = direct_.finish(writer_);
     if (!f) f = write_batches(records);
     if (f.code == errc::store_shortage) return f;
     failed_ = f ? std::move(f) : writer_.sync();
@@ -309,6 +320,12 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
 template <class Files>
 bool disk_log<Files>::submit(std::span<staged_record const> records, int signal) {
     if (failed_ || !direct_.ask() || records.empty()) return false;
+    // A new base depends on a snapshot in this directory, and only `sync` may wait to check that
+    // the directory has not moved (rule: directory-is-fixed).
+    auto const is_base = [](staged_record const& r) {
+        return std::holds_alternative<compaction>(r) || std::holds_alternative<log_reset>(r);
+    };
+    if (resolving_files<Files> && std::ranges::any_of(records, is_base)) return false;
     begin_batches(true);
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });

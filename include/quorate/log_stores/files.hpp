@@ -85,7 +85,8 @@ concept files = std::copyable<F> && file_directory<F> && file_bytes<F>;
 /// What a file policy may have besides: *direct writes*, which go to the device past the system's
 /// cache, and are durable when they end. `F::direct_writer` has one under way at a time. It names
 /// `F` as its `files`, so that a class which is derived from `F` and changes `write` or `sync` is
-/// not passed by. Its destructor does what `close` does.
+/// not passed by. Its destructor does what `close` does. If it has `keep_locked(lock)`, it is given
+/// the directory's lock before `prepare`, and that file stays open until `close`.
 template <class F>
 concept direct_files =
     std::same_as<typename F::direct_writer::files, F> &&
@@ -107,6 +108,33 @@ concept direct_files =
         // Blocks until no write is under way. `prepare` may follow.
         { w.close() } -> std::same_as<void>;
     };
+
+/// What a file policy may have besides: a way to keep a store with its directory
+/// (rule: directory-is-fixed). The policy names itself as `resolver`, so that a derived class that
+/// gives paths another meaning is not affected.
+///
+/// `resolve` returns a path to the same place that depends neither on the working directory nor on
+/// links. `has_moved` returns true if the path of an open file now leads to no file, or to another.
+template <class F>
+concept resolving_files = std::same_as<typename F::resolver, F> &&
+                          requires(std::string const& path, typename F::file const& file) {
+                              { F::resolve(path) } -> std::same_as<std::string>;
+                              { F::has_moved(file) } -> std::same_as<bool>;
+                          };
+
+/// The path under which a store uses the directory that it was given.
+template <class F>
+std::string resolved(std::string path) {
+    if constexpr (resolving_files<F>) return F::resolve(path);
+    else return path;
+}
+
+/// The failure of a store whose files are no longer at their paths.
+inline failure moved_directory(std::string const& directory) {
+    return {errc::store_io, directory +
+                                ": the log was moved or removed while the node ran; start the "
+                                "node again with the directory that has the log now"};
+}
 
 /// Says in our words what a file policy lacks; `wal` calls it.
 template <class F>

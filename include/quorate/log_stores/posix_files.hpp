@@ -5,6 +5,8 @@
 
 #include <dirent.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <sys/uio.h>
@@ -15,11 +17,13 @@
 #include <charconv>
 #include <cstddef>
 #include <cstdint>
+#include <cstdlib>
 #include <cstring>
+#include <memory>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
-#include <quorate/log_stores/linux_aio.hpp>
+#include <quorate/log_stores/linux_uring.hpp>
 #include <quorate/log_stores/posix_calls.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <span>
@@ -28,6 +32,10 @@
 #include <system_error>
 #include <utility>
 #include <vector>
+
+#ifdef __linux__
+#include <sys/vfs.h>
+#endif
 
 namespace quorate::inline v1::log_stores {
 
@@ -42,11 +50,11 @@ public:
         file(int descriptor, std::string path) : descriptor_{descriptor}, path_{std::move(path)} {}
         file(file&& other) noexcept
             : descriptor_{std::exchange(other.descriptor_, -1)},
-              is_direct_{other.is_direct_},
+              direct_descriptor_{std::exchange(other.direct_descriptor_, -1)},
               path_{std::move(other.path_)} {}
         file& operator=(file&& other) noexcept {
             std::swap(descriptor_, other.descriptor_);
-            std::swap(is_direct_, other.is_direct_);
+            std::swap(direct_descriptor_, other.direct_descriptor_);
             std::swap(path_, other.path_);
             return *this;
         }
@@ -54,6 +62,7 @@ public:
         // lost.
         ~file() {
             if (descriptor_ >= 0) ::close(descriptor_);
+            if (direct_descriptor_ >= 0) ::close(direct_descriptor_);
         }
         int descriptor() const { return descriptor_; }
         std::string const& path() const { return path_; }
@@ -63,12 +72,20 @@ public:
         friend posix_files;
 
         int descriptor_ = -1;
-        mutable bool is_direct_ = false;  ///< the descriptor has O_DIRECT now
+        int direct_descriptor_ =
+            -1;  ///< the same file with O_DIRECT and O_DSYNC, once it is needed
         std::string path_;
     };
 #ifdef __linux__
     class direct_writer;
 #endif
+    using resolver = posix_files;
+
+    /// Returns the absolute path without symbolic links. The last parts need not exist. Returns
+    /// `path` itself if this process may not search all directories above it.
+    static std::string resolve(std::string const& path);
+    /// Returns true if the path of the open file now leads to no file, or to another one.
+    static bool has_moved(file const& f);
 
     failure make_directory(std::string const& path);
     failure list(std::string const& path, std::vector<std::string>& names);
@@ -97,12 +114,19 @@ private:
         return result;
     }
     static failure open_regular(std::string const& path, int flags, char const* what, file& out);
-    static std::string holder(int descriptor);
-    static bool set_direct(file const& f, bool is_direct);
+    static std::string parent_of(std::string const& path);
+    static bool is_same_file(struct ::stat const& a, struct ::stat const& b) {
+        return a.st_dev == b.st_dev && a.st_ino == b.st_ino;
+    }
+    static failure create_directories(std::string const& path);
+    static failure sync_parents(std::string path);
+    static int holder(int descriptor);
+    static bool has_ended(int pid) { return pid != 0 && ::kill(pid, 0) != 0 && errno == ESRCH; }
+    static int take_lock(int descriptor);
 };
 
 #ifdef __linux__
-/// Direct writes (files.hpp) with O_DIRECT and RWF_DSYNC.
+/// Direct writes (files.hpp) with O_DIRECT and O_DSYNC, through io_uring.
 class posix_files::direct_writer {
 public:
     using files = posix_files;
@@ -110,40 +134,61 @@ public:
     explicit direct_writer(posix_files const&) {}
     static std::size_t block_bytes() { return page_bytes(); }
 
-    /// The system refuses to write past a page that it has in its cache, so the file leaves that.
+    void keep_locked(file const& lock) { lock_ = lock.descriptor(); }
+    /// The file leaves the cache here at once, so that each write need not evict its own pages.
     bool prepare(file& f) {
-        return queue_.open() && set_direct(f, true) &&
+        return (f.direct_descriptor_ >= 0 || open_direct(f)) && queue_.open(lock_) &&
                ::posix_fadvise(f.descriptor(), 0, 0, POSIX_FADV_DONTNEED) == 0;
     }
     bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
-        return queue_.submit(f.descriptor(), offset, blocks, signal);
+        return queue_.submit(f.direct_descriptor_, offset, blocks, signal);
     }
     failure collect(file& f, std::size_t& written) {
         auto const result = queue_.collect();
         written = result < 0 ? 0 : static_cast<std::size_t>(result);
-        // These say that the write cannot be done this way. Any other error may be the device's.
-        for (int const no : {EAGAIN, EINVAL, EOPNOTSUPP, ENOMEM, EINTR})
-            if (result == -no) return {};
-        return result < 0 ? refused(f.path(), "write", static_cast<int>(-result)) : failure{};
+        // Any other error may concern only this way of writing. The same bytes are then written
+        // again and synced, which fails if the disk is at fault (rule: confirmed-or-synced).
+        return result == -EIO ? refused(f.path(), "write", EIO) : failure{};
     }
-    void close() { queue_.close(); }
+    void close() {
+        queue_.close();
+        lock_ = -1;
+    }
 
 private:
-    posix::aio_queue queue_;
+    /// Other file systems, FUSE for one, may complete a direct write without syncing it.
+    static bool syncs_direct_writes(int descriptor) {
+        constexpr std::uint32_t ext4 = 0xEF53;
+        constexpr std::uint32_t xfs = 0x58465342;
+        constexpr std::uint32_t btrfs = 0x9123683E;
+        struct ::statfs found {};
+        if (::fstatfs(descriptor, &found) != 0) return false;
+        auto const type = static_cast<std::uint32_t>(found.f_type);
+        return type == ext4 || type == xfs || type == btrfs;
+    }
+    /// Opens the second descriptor, if the system proves that writes to it are durable
+    /// (rule: durability-is-proven). O_DSYNC cannot be added to a descriptor that is open.
+    bool open_direct(file& f) {
+        if (!syncs_direct_writes(f.descriptor()) || !queue_.open(lock_)) return false;
+        file direct;
+        struct ::stat first {};
+        struct ::stat second {};
+        if (open_regular(f.path(), O_WRONLY | O_DIRECT | O_DSYNC, "open", direct) ||
+            ::fstat(f.descriptor(), &first) != 0 || ::fstat(direct.descriptor(), &second) != 0 ||
+            !is_same_file(first, second))
+            return false;
+        // With O_NONBLOCK, io_uring would fail a write for which the file system has to wait.
+        if (::fcntl(direct.descriptor(), F_SETFL, O_DIRECT) != 0 ||
+            !queue_.reads_flags(direct.descriptor()))
+            return false;
+        std::swap(f.direct_descriptor_, direct.descriptor_);
+        return true;
+    }
+
+    posix::uring_queue queue_;
+    int lock_ = -1;
 };
 #endif
-
-/// One descriptor serves both kinds of writes. A second one could be refused in a shortage.
-inline bool posix_files::set_direct([[maybe_unused]] file const& f,
-                                    [[maybe_unused]] bool is_direct) {
-#ifdef __linux__
-    if (f.is_direct_ == is_direct) return true;
-    if (::fcntl(f.descriptor(), F_SETFL, O_NONBLOCK | (is_direct ? O_DIRECT : 0)) != 0)
-        return false;
-    f.is_direct_ = is_direct;
-#endif
-    return true;
-}
 
 inline failure posix_files::refused(std::string const& path, char const* what, int error) {
     auto const full = error == ENOSPC || error == EDQUOT;
@@ -160,19 +205,71 @@ inline failure posix_files::not_opened(std::string const& path, char const* what
     return f;
 }
 
+inline std::string posix_files::parent_of(std::string const& path) {
+    auto const last = path.find_last_not_of('/');
+    auto const slash = last == std::string::npos ? 0 : path.rfind('/', last);
+    if (slash == std::string::npos) return ".";
+    return slash == 0 ? "/" : path.substr(0, slash);
+}
+
+inline std::string posix_files::resolve(std::string const& path) {
+    if (path.empty()) return path;
+    auto const free = [](char* text) { std::free(text); };
+    if (std::unique_ptr<char, decltype(free)> const found{::realpath(path.c_str(), nullptr)})
+        return ::access(found.get(), F_OK) == 0 ? found.get() : path;
+    bool const is_missing = errno == ENOENT;
+    auto const parent = parent_of(path);
+    if (!is_missing || parent == path) return path;
+    auto const above = resolve(parent);
+    if (!above.starts_with('/')) return path;
+    auto const trimmed = path.substr(0, path.find_last_not_of('/') + 1);
+    return codecs::concat({above, above == "/" ? "" : "/", trimmed.substr(trimmed.rfind('/') + 1)});
+}
+
+inline bool posix_files::has_moved(file const& f) {
+    struct ::stat opened {};
+    struct ::stat named {};
+    if (::fstat(f.descriptor(), &opened) != 0) return false;
+    if (::stat(f.path().c_str(), &named) != 0) return errno == ENOENT || errno == ENOTDIR;
+    return !is_same_file(opened, named);
+}
+
+/// The parents are synced even if the directory exists. Whoever made it, an operator or a start
+/// that was killed, may not have synced its name (rule: found-is-not-durable).
 inline failure posix_files::make_directory(std::string const& path) {
+    if (auto f = create_directories(path)) return f;
+    return sync_parents(resolve(path));
+}
+
+inline failure posix_files::create_directories(std::string const& path) {
     struct ::stat s {};
     if (::stat(path.c_str(), &s) == 0)
         return S_ISDIR(s.st_mode) ? failure{} : refused(path, "use as a directory", ENOTDIR);
-    auto const trimmed = path.substr(0, path.find_last_not_of('/') + 1);
-    auto const slash = trimmed.rfind('/');
-    auto const parent = slash == std::string::npos ? std::string{"."}
-                        : slash == 0               ? "/"
-                                                   : trimmed.substr(0, slash);
-    if (auto f = make_directory(parent)) return f;
-    if (::mkdir(trimmed.c_str(), 0700) != 0 && errno != EEXIST)
+    auto const parent = parent_of(path);
+    if (parent == path) return refused(path, "use as a directory", errno);
+    if (auto f = create_directories(parent)) return f;
+    if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST)
         return refused(path, "make the directory", errno);
-    return sync_directory(parent);
+    return posix_files{}.sync_directory(parent);
+}
+
+/// Goes up to the top of the file system, or to a directory that this process cannot sync: it has
+/// made no name there.
+inline failure posix_files::sync_parents(std::string path) {
+    struct ::stat below {};
+    if (::stat(path.c_str(), &below) != 0) return refused(path, "use as a directory", errno);
+    while (parent_of(path) != path) {
+        path = parent_of(path);
+        struct ::stat s {};
+        if (::stat(path.c_str(), &s) != 0 || s.st_dev != below.st_dev) break;
+        file const above{
+            retried([&] { return ::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC); }), {}};
+        if (above.descriptor() < 0 && (errno == EACCES || errno == EPERM)) break;
+        if (above.descriptor() < 0) return not_opened(path, "open the directory", errno);
+        if (posix::sync_all(above.descriptor()) != 0)
+            return errno == EIO ? refused(path, "sync the directory", EIO) : failure{};
+    }
+    return {};
 }
 
 inline failure posix_files::list(std::string const& path, std::vector<std::string>& names) {
@@ -235,15 +332,29 @@ inline failure posix_files::open_regular(std::string const& path, int flags, cha
     return {};
 }
 
-/// The process named in a lock file, if it names one.
-inline std::string posix_files::holder(int descriptor) {
+/// The process named in a lock file; 0 if it names none.
+inline int posix_files::holder(int descriptor) {
     std::array<char, 16> text{};
     auto const size = ::pread(descriptor, text.data(), text.size(), 0);
     int pid = 0;
-    if (size <= 0 || std::from_chars(text.data(), text.data() + size, pid).ec != std::errc{} ||
-        pid <= 0)
-        return {};
-    return codecs::concat({"process ", pid});
+    if (size > 0) std::from_chars(text.data(), text.data() + size, pid);
+    return (std::max)(pid, 0);
+}
+
+/// Returns 0 or an errno. The lock of a process that was killed lasts until its last write has
+/// ended and the kernel has freed its ring (rule: lock-outlasts-writes), so this waits for it. A
+/// holder that seems to run gets a short wait, too: it may be a zombie, or in another container.
+inline int posix_files::take_lock(int descriptor) {
+    constexpr int pause_ms = 5;
+    constexpr int running_holder_ms = 250;
+    constexpr int ended_holder_ms = 5000;
+    for (int waited_ms = 0;; waited_ms += pause_ms) {
+        if (retried([&] { return ::flock(descriptor, LOCK_EX | LOCK_NB); }) == 0) return 0;
+        if (errno != EWOULDBLOCK) return errno;
+        if (waited_ms >= (has_ended(holder(descriptor)) ? ended_holder_ms : running_holder_ms))
+            return EWOULDBLOCK;
+        ::poll(nullptr, 0, pause_ms);
+    }
 }
 
 inline failure posix_files::lock(std::string const& path, file& out) {
@@ -251,11 +362,15 @@ inline failure posix_files::lock(std::string const& path, file& out) {
     if (auto bad = open_regular(path, O_RDWR | O_CREAT, "open the lock file", f)) return bad;
     // flock belongs to this open file. So a second store in the same process is refused, too, and a
     // kill releases the lock.
-    if (retried([&] { return ::flock(f.descriptor(), LOCK_EX | LOCK_NB); }) != 0) {
-        if (errno != EWOULDBLOCK) return refused(path, "lock", errno);
-        auto const who = holder(f.descriptor());
-        return {errc::store_locked,
-                codecs::concat({path, ": held by ", who.empty() ? "another process" : who})};
+    if (int const error = take_lock(f.descriptor())) {
+        if (error != EWOULDBLOCK) return refused(path, "lock", error);
+        auto const pid = holder(f.descriptor());
+        if (pid == 0) return {errc::store_locked, path + ": held by another process"};
+        auto const* const hint = has_ended(pid)
+                                     ? ", which is in another container, or has ended with a write "
+                                       "that the disk has not finished; try again later"
+                                     : "";
+        return {errc::store_locked, codecs::concat({path, ": held by process ", pid, hint})};
     }
     // Who held the file may have removed it since this call opened it. Another process would then
     // make a new one, and lock that.
@@ -277,7 +392,6 @@ inline failure posix_files::open(std::string const& path, file_mode mode, file& 
 
 inline failure posix_files::write(file& f, std::uint64_t offset,
                                   std::span<bytes_view const> parts) {
-    if (!set_direct(f, false)) return refused(f.path(), "write", errno);
     std::array<::iovec, 64> gathered{};
     std::size_t skip = 0;  // bytes of parts.front() that are written already
     while (!parts.empty()) {
@@ -311,7 +425,6 @@ inline failure posix_files::write(file& f, std::uint64_t offset,
 inline failure posix_files::read(file const& f, std::uint64_t offset, std::span<std::byte> into,
                                  std::size_t& got) {
     got = 0;
-    if (!set_direct(f, false)) return refused(f.path(), "read", errno);
     while (got < into.size()) {
         auto const n = retried([&] {
             return ::pread(f.descriptor(), into.data() + got,

@@ -3,6 +3,7 @@
 #ifndef QUORATE_LOG_STORES_POSIX_PIPE_HPP
 #define QUORATE_LOG_STORES_POSIX_PIPE_HPP
 
+#include <sys/stat.h>
 #include <unistd.h>
 #include <algorithm>
 #include <cerrno>
@@ -58,8 +59,12 @@ public:
     /// Makes the bytes durable if they are in a file. A pipe has nothing to sync.
     failure sync() {
         if (posix::sync_all(descriptor_) == 0) return {};
-        if (errno == EINVAL || errno == ENOTSUP || errno == EROFS) return {};
-        return refused("sync", errno);
+        int const error = errno;
+        // For a file, EROFS means that the file system has given up after an error of the disk.
+        struct ::stat s {};
+        bool const is_file = ::fstat(descriptor_, &s) != 0 || S_ISREG(s.st_mode);
+        if (!is_file && (error == EINVAL || error == ENOTSUP || error == EROFS)) return {};
+        return refused("sync", error);
     }
 
 private:

@@ -51,14 +51,20 @@ public:
     static constexpr bool blocking = true;
 
     struct options {
-        std::string directory;  ///< must be named; made if it is missing and a store may be made
+        std::string directory;                        ///< as in wal::options
         std::uint64_t memory_bytes_max = 64U << 20U;  ///< as in wal::options
         /// For buffers, compression and the like. RocksDB keeps all its files open, unless
         /// `max_open_files` bounds them.
         ::rocksdb::Options database{};
     };
 
-    explicit rocksdb(options o) : options_{std::move(o)}, tail_{options_.memory_bytes_max} {}
+    explicit rocksdb(options o) : options_{std::move(o)}, tail_{options_.memory_bytes_max} {
+        auto& database = options_.database;
+        for (auto* const path : {&options_.directory, &database.wal_dir, &database.db_log_dir})
+            *path = posix_files::resolve(*path);
+        for (auto* const places : {&database.db_paths, &database.cf_paths})
+            for (auto& place : *places) place.path = posix_files::resolve(place.path);
+    }
 
     void save_ballot(ballot b) { put(staged_, "ballot", b); }
     void save_joined(log_index i) { put(staged_, "joined", i); }
@@ -204,6 +210,10 @@ private:
         // After a kill the disk may lack what RocksDB finds in its log. So Open must write that to
         // tables, which it syncs, and not go on with the log (rule: found-is-not-durable; Z63).
         how.avoid_flush_during_recovery = false;
+        // These two would open a database without writes that were synced, or with gaps.
+        how.best_efforts_recovery = false;
+        if (how.wal_recovery_mode == ::rocksdb::WALRecoveryMode::kSkipAnyCorruptedRecords)
+            how.wal_recovery_mode = ::rocksdb::WALRecoveryMode::kPointInTimeRecovery;
         return check(open_database(how, path, database_), "open the database");
     }
     /// Whose store is it? An empty one was just made, or a crash came before it had an identity.
@@ -274,6 +284,8 @@ private:
         return refused(errc::store_corrupt, {key, " is damaged"});
     }
     failure write(::rocksdb::WriteBatch& batch) {
+        // RocksDB would make its next files in another directory (rule: directory-is-fixed).
+        if (posix_files::has_moved(lock_)) return moved_directory(options_.directory);
         ::rocksdb::WriteOptions how;
         how.sync = true;
         return check(database_->Write(how, &batch), "write");

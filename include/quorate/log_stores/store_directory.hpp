@@ -43,8 +43,17 @@ public:
     }
     /// Was there a spare when the directory was entered?
     bool has_spare() const { return std::ranges::find(names_, spare_name) != names_.end(); }
+    typename Files::file const& lock() const { return lock_; }
     /// Unlocks the directory.
     void leave() { lock_ = {}; }
+
+    /// Fails if the segment that is being written is no longer in the directory of this path. New
+    /// files would go to another directory than the old ones (rule: directory-is-fixed).
+    failure check_unmoved(typename Files::file const& segment) const {
+        if constexpr (resolving_files<Files>)
+            if (Files::has_moved(segment)) return moved_directory(path_);
+        return {};
+    }
 
     std::string unfinished_path(segment_name const& n) const { return path_of(n) + ".tmp"; }
     std::string path_of(segment_name const& n) const {

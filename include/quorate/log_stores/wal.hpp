@@ -43,11 +43,11 @@ public:
     using submitter = wal;
 
     explicit wal(options o)
-        : directory_{o.directory},
+        : directory_{resolved<Files>(std::move(o.directory))},
           segment_bytes_{o.segment_bytes},
           writes_directly_{o.direct_writes},
           tail_{o.memory_bytes_max},
-          disk_{o.files, std::move(o.directory), o.segment_bytes} {}
+          disk_{o.files, directory_, o.segment_bytes} {}
     // The destructor writes nothing. A record that was staged but not synced is lost, as in a
     // crash; writing it now could make an old vote durable after a newer one.
     wal(wal const&) = delete;
@@ -97,6 +97,7 @@ public:
         return writes_directly_ && disk_.submit(taken_, signal);
     }
     bool confirm_sync() { return disk_.confirm(); }
+    sync_path last_sync_path() const { return disk_.last_sync_path(); }
     void end_sync() {
         taken_.clear();
         tail_.synced();

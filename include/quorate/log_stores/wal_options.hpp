@@ -18,7 +18,9 @@ struct wal_limits {
 /// What a `wal` is made with.
 template <class Files>
 struct wal_options {
-    std::string directory;  ///< must be named; made if it is missing and a store may be made
+    /// Must be named; made if it is missing and a store may be made. A relative path and symbolic
+    /// links are resolved once, when the node or the store is constructed.
+    std::string directory;
     /// A file of the log has about so many bytes, within wal_limits. Larger: fewer files;
     /// smaller: space is freed in finer steps.
     std::uint64_t segment_bytes = 16U << 20U;
@@ -26,9 +28,9 @@ struct wal_options {
     /// first, and read from the disk when they are needed.
     std::uint64_t memory_bytes_max = 64U << 20U;
     Files files{};
-    /// Where the system can (Linux), a batch goes from the node's thread to the device, past the
-    /// cache. If the node has an executor for the disk, no thread waits for it. False: each batch
-    /// is written through the cache and synced, which takes longer.
+    /// Where the system can (doc/options.md), a batch goes to the device through io_uring, past the
+    /// cache. If the node has an executor for the disk, none of its threads waits for it. False:
+    /// each batch is written through the cache and synced.
     bool direct_writes = true;
 };
 

@@ -39,13 +39,18 @@ public:
         file() = default;
         file(::HANDLE handle, std::string path) : handle_{handle}, path_{std::move(path)} {}
         file(file&& other) noexcept
-            : handle_{std::exchange(other.handle_, nullptr)}, path_{std::move(other.path_)} {}
+            : handle_{std::exchange(other.handle_, nullptr)},
+              is_locked_{std::exchange(other.is_locked_, false)},
+              path_{std::move(other.path_)} {}
         file& operator=(file&& other) noexcept {
             std::swap(handle_, other.handle_);
+            std::swap(is_locked_, other.is_locked_);
             std::swap(path_, other.path_);
             return *this;
         }
         ~file() {
+            // A lock that is not released can outlast its handle for a while.
+            if (auto at = place(locked_byte); is_locked_) ::UnlockFileEx(handle_, 0, 1, 0, &at);
             if (handle_) ::CloseHandle(handle_);
         }
         ::HANDLE handle() const { return handle_; }
@@ -53,9 +58,19 @@ public:
         void renamed(std::string to) { path_ = std::move(to); }
 
     private:
+        friend windows_files;
+
         ::HANDLE handle_ = nullptr;  ///< null: it is not open
+        bool is_locked_ = false;
         std::string path_;
     };
+    using resolver = windows_files;
+
+    /// Returns the absolute path without links and junctions. The last parts need not exist.
+    /// Returns `path` itself if it is not valid.
+    static std::string resolve(std::string const& path);
+    /// Windows does not move a directory in which a file is open.
+    static bool has_moved(file const&) { return false; }
 
     failure make_directory(std::string const& path);
     failure list(std::string const& path, std::vector<std::string>& names);
@@ -70,6 +85,7 @@ public:
     failure size(file const& f, std::uint64_t& out);
 
 private:
+    static constexpr std::uint64_t locked_byte = std::uint64_t{1} << 62U;
     // How the names end of files that are gone, and of those that are until a crash undoes it.
     static constexpr std::wstring_view removed_suffix = L".quorate-removed";
     static constexpr std::wstring_view replaced_suffix = L".quorate-replaced";
@@ -77,6 +93,7 @@ private:
     static failure not_opened(std::string const& path, char const* what, ::DWORD error);
     static std::wstring to_system(std::string const& path);
     static std::string to_utf8(std::wstring_view name);
+    static std::string to_plain(std::wstring const& full);
     static ::HANDLE create(std::string const& path, ::DWORD access, ::DWORD how, ::DWORD flags);
     static ::DWORD create_private_directory(std::string const& path);
     static ::HANDLE create_to_rename(std::string const& path);
@@ -166,6 +183,36 @@ inline ::DWORD windows_files::create_private_directory(std::string const& path) 
     return error;
 }
 
+inline std::string windows_files::resolve(std::string const& path) {
+    auto existing = to_system(path);
+    if (existing.empty()) return path;
+    std::wstring missing;
+    for (;;) {
+        file const found{create(to_utf8(existing), FILE_READ_ATTRIBUTES, OPEN_EXISTING, 0), {}};
+        if (found.handle()) {
+            std::wstring name(::GetFinalPathNameByHandleW(found.handle(), nullptr, 0, 0), L'\0');
+            auto const size = static_cast<::DWORD>(name.size());
+            name.resize((std::min)(
+                size, ::GetFinalPathNameByHandleW(found.handle(), name.data(), size, 0)));
+            if (name.empty()) break;
+            if (name.ends_with(L'\\') && !missing.empty()) name.pop_back();
+            return to_plain(name + missing);
+        }
+        auto const slash = existing.rfind(L'\\');
+        if (slash == std::wstring::npos || slash < 4) break;  // only the prefix is left
+        if (slash + 1 < existing.size()) missing.insert(0, existing.substr(slash));
+        existing.resize(slash);
+    }
+    return to_plain(to_system(path));
+}
+
+/// The reverse of `to_system`. Only in this form may '/' separate the parts that are added later.
+inline std::string windows_files::to_plain(std::wstring const& full) {
+    if (full.starts_with(LR"(\\?\UNC\)")) return '\\' + to_utf8(full.substr(7));
+    bool const has_drive = full.starts_with(LR"(\\?\)") && full.size() > 5 && full[5] == L':';
+    return to_utf8(has_drive ? full.substr(4) : full);
+}
+
 inline failure windows_files::make_directory(std::string const& path) {
     auto const name = to_system(path);
     if (name.empty()) return windows_error(path, "use as a directory", ::GetLastError());
@@ -193,7 +240,7 @@ inline failure windows_files::list(std::string const& path, std::vector<std::str
     names.clear();
     auto directory = to_system(path);
     if (directory.empty()) return windows_error(path, "read the directory", ::GetLastError());
-    directory += L'\\';
+    if (!directory.ends_with(L'\\')) directory += L'\\';  // two would be refused
     std::vector<std::wstring> replaced;
     ::WIN32_FIND_DATAW found{};
     auto* const search = ::FindFirstFileW((directory + L'*').c_str(), &found);
@@ -223,7 +270,11 @@ inline failure windows_files::list(std::string const& path, std::vector<std::str
 /// `rename` has written its new name through to the disk. This empties the cache of the disk, too,
 /// and writes what `open` and `remove` have changed.
 inline failure windows_files::sync_directory(std::string const& path) {
-    file const directory{create(path, GENERIC_WRITE, OPEN_EXISTING, 0), path};
+    auto* handle = create(path, GENERIC_WRITE, OPEN_EXISTING, 0);
+    // At the top of a drive, users may only add directories. That right is enough to flush.
+    if (!handle && ::GetLastError() == ERROR_ACCESS_DENIED)
+        handle = create(path, FILE_APPEND_DATA | SYNCHRONIZE, OPEN_EXISTING, 0);
+    file const directory{handle, path};
     if (!directory.handle()) return not_opened(path, "open the directory", ::GetLastError());
     if (::FlushFileBuffers(directory.handle()) || is_unknown(::GetLastError())) return {};
     return windows_error(path, "sync the directory", ::GetLastError());
@@ -368,7 +419,7 @@ inline failure windows_files::lock(std::string const& path, file& out) {
     if (auto bad = open_regular(path, access, OPEN_ALWAYS, "open the lock file", f)) return bad;
     // Nobody else can read bytes that are locked. So the lock is on one far behind the pid. It
     // belongs to this open file: a second store in the same process is refused, too.
-    auto far_behind = place(std::uint64_t{1} << 62U);
+    auto far_behind = place(locked_byte);
     auto const flags = LOCKFILE_EXCLUSIVE_LOCK | LOCKFILE_FAIL_IMMEDIATELY;
     if (!::LockFileEx(f.handle(), flags, 0, 1, 0, &far_behind)) {
         if (auto const error = ::GetLastError(); error != ERROR_LOCK_VIOLATION)
@@ -377,6 +428,7 @@ inline failure windows_files::lock(std::string const& path, file& out) {
         return {errc::store_locked,
                 codecs::concat({path, ": held by ", who.empty() ? "another process" : who})};
     }
+    f.is_locked_ = true;
     // Who held the file may have removed it since this call opened it. Another process would then
     // make a new one, and lock that.
     if (has_lost_name(f)) return lock(path, out);

@@ -52,6 +52,8 @@ public:
         time_histogram applied;
         counter notices;
         counter rejected;
+        counter direct_writes_done;
+        counter direct_writes_refused;
     };
 
     /// Counts nothing.
@@ -84,6 +86,10 @@ public:
     void on(events::disk_used const& e) {
         for (std::size_t i = 0; numbers_ && i < disk_calls.size(); ++i)
             if (disk_calls[i] == e.call) numbers_->disk_use[i].add(e.took);
+    }
+    void on(events::direct_write_ended const& e) {
+        if (!numbers_) return;
+        (e.was_refused ? numbers_->direct_writes_refused : numbers_->direct_writes_done).add();
     }
     void on(events::work_stalled const& e) {
         // The event tells of both, and one of them may stand still as before.
@@ -205,6 +211,10 @@ inline void put_work_counts(exposition& out, metrics::numbers const& n) {
     out.begin("histogram", "quorate_disk_call_seconds", "How long calls of the log store took.");
     for (std::size_t i = 0; i < n.disk_use.size(); ++i)
         out.sample(n.disk_use[i], {{"call", metrics::disk_calls[i]}});
+    out.begin("counter", "quorate_direct_writes_total",
+              "Syncs that were direct writes, or that the system refused as such.");
+    out.sample(n.direct_writes_done.value(), {{"result", "done"}});
+    out.sample(n.direct_writes_refused.value(), {{"result", "refused"}});
     out.begin("histogram", "quorate_apply_seconds", "How long it took to apply a batch.");
     out.sample(n.applied);
     out.begin("histogram", "quorate_snapshot_seconds", "How long it took to make a snapshot.");

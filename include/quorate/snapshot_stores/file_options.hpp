@@ -11,7 +11,9 @@ namespace quorate::inline v1::snapshot_stores {
 /// What `files` and `files_or_memory` are made with.
 template <class Files>
 struct file_options {
-    std::string directory;  ///< must be named; made if it is missing
+    /// Must be named; made if it is missing. A relative path and symbolic links are resolved once,
+    /// when the node or the store is constructed.
+    std::string directory;
     Files files{};
 };
 

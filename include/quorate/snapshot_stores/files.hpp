@@ -41,7 +41,9 @@ public:
 
     using options = file_options<Files>;
 
-    explicit files(options o) : files_{std::move(o.files)}, directory_{std::move(o.directory)} {}
+    explicit files(options o)
+        : files_{std::move(o.files)},
+          directory_{log_stores::resolved<Files>(std::move(o.directory))} {}
 
     std::pair<found_snapshots, failure> open() {
         found_snapshots found;

@@ -49,6 +49,7 @@ std::vector<std::string> observer_suite(O o) {
     tell("peer_lost", events::peer_lost{{2}});
     tell("peer_refused", events::peer_refused{{}, full});
     tell("disk_used", events::disk_used{"sync", duration{}});
+    tell("direct_write_ended", events::direct_write_ended{true});
     snapshot_report const report{{{7}, {9}}, 100, duration{}};
     tell("snapshot_made", events::snapshot_made{report});
     tell("snapshot_installed", events::snapshot_installed{{{7}, {9}}, {2}});

@@ -16,6 +16,7 @@
 #include <support/log_facts.hpp>
 #include <support/store_calls.hpp>
 #include <support/temporary_directory.hpp>
+#include <support/two_places.hpp>
 #include <utility>
 
 BOOST_AUTO_TEST_SUITE(log_stores_rocksdb)
@@ -215,6 +216,20 @@ BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_is_named) {
     s.close();
     auto const f = w.store().open({open_mode::create_if_missing, {2}, {5, 5}}).second;
     BOOST_TEST(says(f, errc::store_foreign, path + ": the store of node 1, not of node 2"));
+}
+
+// rule: directory-is-fixed
+BOOST_AUTO_TEST_CASE(it_stays_with_its_directory) {
+    for (auto const how : two_places::ways) {
+        two_places const places{how};
+        rocksdb_log s{{.directory = places.name()}};
+        places.redirect();
+        BOOST_REQUIRE(!s.open(make_it).second);
+        BOOST_TEST(std::filesystem::is_empty(places.second()));
+        std::filesystem::rename(places.first(), places.first() + ".old");
+        s.save_joined({1});
+        BOOST_TEST(says(wal_test::sync(s), errc::store_io, "the log was moved or removed"));
+    }
 }
 
 BOOST_AUTO_TEST_CASE(a_database_of_something_else_stays_as_it_is) {

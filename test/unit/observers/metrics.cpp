@@ -147,6 +147,8 @@ BOOST_AUTO_TEST_CASE(it_counts_the_work_of_the_node) {
         o.on(events::disk_used{"close", 1s});
         o.on(events::disk_used{"a call of a later version", 1s});
         o.on(events::applied{{7}, 5ms});
+        for (bool const was_refused : {false, true, false})
+            o.on(events::direct_write_ended{was_refused});
         o.on(events::snapshot_made{snapshot_report{{{1}, {7}}, 100, 4s}});
         o.on(events::snapshot_made{snapshot_report{{{1}, {9}}, 200, 4s}});
         o.on(events::states_differ{{7}, "the state of node 3 differs"});
@@ -161,6 +163,10 @@ quorate_disk_call_seconds_sum{call="sync"} 0.002
 quorate_disk_call_seconds_sum{call="read"} 0
 quorate_disk_call_seconds_sum{call="maintain"} 0
 quorate_disk_call_seconds_sum{call="close"} 1
+)");
+    BOOST_TEST(samples(text, "quorate_direct_writes_total") ==
+               R"(quorate_direct_writes_total{result="done"} 2
+quorate_direct_writes_total{result="refused"} 1
 )");
     BOOST_TEST(samples(text, "quorate_apply_seconds_sum") == "quorate_apply_seconds_sum 0.005\n");
     BOOST_TEST(samples(text, "quorate_snapshot_seconds_count") ==

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/log_stores/linux_aio.hpp>
+#include <quorate/log_stores/linux_uring.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/log_facts.hpp>
@@ -12,23 +13,72 @@
 #include <support/temporary_directory.hpp>
 
 #ifdef __linux__
+#include <fcntl.h>
 #include <sys/eventfd.h>
+#include <sys/file.h>
+#include <sys/wait.h>
+#include <unistd.h>
+#include <array>
+#include <cerrno>
+#include <csignal>
 
 BOOST_TEST_DECORATOR(*boost::unit_test::precondition(wal_test::has_direct_writes))
-BOOST_AUTO_TEST_SUITE(log_stores_linux_aio)
+BOOST_AUTO_TEST_SUITE(log_stores_linux_uring)
 
 using namespace quorate;
 using real_log = log_stores::wal<log_stores::posix_files>;
 
-BOOST_AUTO_TEST_CASE(a_queue_refuses_what_it_cannot_begin) {
-    log_stores::posix::aio_queue queue;
-    std::byte const one[1]{};
-    BOOST_TEST(!queue.submit(1, 0, one, -1));  // it is not open
+BOOST_AUTO_TEST_CASE(a_queue_has_one_write_in_flight_and_reports_its_error) {
+    log_stores::posix::uring_queue queue;
+    std::array<std::byte, 1> const one{};
+    BOOST_TEST(!queue.submit(-1, 0, one, -1));  // it is not open
     BOOST_REQUIRE(queue.open());
+    BOOST_TEST(!queue.reads_flags(-1));
+    BOOST_TEST(queue.submit(-1, 0, one, -1));
     BOOST_TEST(!queue.submit(-1, 0, one, -1));
+    BOOST_TEST(queue.collect() == -EBADF);
+    BOOST_TEST(queue.collect() == -EINVAL);  // and it does not wait
 }
 
-// Reads bring the end of the log into the cache, where the system refuses the next direct write.
+// rule: lock-outlasts-writes
+BOOST_AUTO_TEST_CASE(an_open_queue_keeps_the_lock) {
+    wal_test::temporary_directory const directory;
+    auto const path = directory.path() + "/lock";
+    log_stores::posix_files::file lock;
+    BOOST_REQUIRE(!log_stores::posix_files{}.lock(path, lock));
+    log_stores::posix::uring_queue queue;
+    BOOST_REQUIRE(queue.open(lock.descriptor()));
+    lock = {};
+    log_stores::posix_files::file const other{::open(path.c_str(), O_RDONLY | O_CLOEXEC), path};
+    BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
+    queue.close();
+    BOOST_TEST(!log_stores::posix_files{}.lock(path, lock));
+}
+
+// The kernel frees the ring, and with it the lock, only after the process has ended.
+BOOST_AUTO_TEST_CASE(a_log_opens_right_after_its_process_was_killed) {
+    wal_test::temporary_directory const directory;
+    auto const child = ::fork();
+    if (child == 0) {
+        real_log log{{.directory = directory.path()}};
+        if (log.open(wal_test::make_it).second) ::_exit(1);
+        for (std::uint64_t i = 1; i <= 100; ++i) {
+            log.append(testing::make_run(1, i, 1, 100));
+            log.begin_sync();
+            if (log.submit_sync(-1)) ::raise(SIGKILL);
+            if (log.sync()) break;
+            log.end_sync();
+        }
+        ::_exit(1);
+    }
+    int status = 0;
+    BOOST_REQUIRE(::waitpid(child, &status, 0) == child);
+    BOOST_REQUIRE(WIFSIGNALED(status));
+    auto const bad = real_log{{.directory = directory.path()}}.open(wal_test::open_it).second;
+    BOOST_TEST(!bad, bad.text);
+}
+
+// Reads bring the end of the log into the cache, and the next direct write must not leave it stale.
 BOOST_AUTO_TEST_CASE(a_real_log_keeps_what_was_written_directly_between_reads_and_marks) {
     wal_test::temporary_directory const directory;
     real_log::options const options{.directory = directory.path(), .segment_bytes = 256U << 10U};
