@@ -71,7 +71,8 @@ struct backend {
                    "say kv_ctl upgrade";
         bool const permanent = ec == quorate::errc::command_too_large;
         bool const is_stopped = ec == quorate::errc::not_running && !stopped.empty();
-        return (permanent ? "ERR " : "TRYAGAIN ") + (is_stopped ? stopped : ec.message());
+        return (permanent ? "ERR " : "TRYAGAIN ") +
+               (is_stopped ? stopped : quorate::message_of(ec));
     }
     /// Whether the request was not executed because no node led, which an election changes, or
     /// because this one is starting. To a node that was removed an election changes nothing.
@@ -83,8 +84,9 @@ struct backend {
     /// The error of a write, which may also have an unknown outcome. A client that must know the
     /// outcome has to read after UNKNOWN.
     std::string write_error(boost::system::error_code const& ec) const {
-        return quorate::outcome_of(ec) == quorate::outcome::unknown ? "UNKNOWN " + ec.message()
-                                                                    : rejected(ec);
+        return quorate::outcome_of(ec) == quorate::outcome::unknown
+                   ? "UNKNOWN " + quorate::message_of(ec)
+                   : rejected(ec);
     }
 
     /// Whether this node knows that its cluster goes on without it.

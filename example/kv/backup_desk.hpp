@@ -96,7 +96,7 @@ private:
             node_, [this, callers = std::exchange(waiting_, {})](boost::system::error_code ec,
                                                                  node_type::backup from) {
                 is_making_ = false;
-                if (ec) refuse(callers, "TRYAGAIN no backup now: " + ec.message());
+                if (ec) refuse(callers, "TRYAGAIN no backup now: " + quorate::message_of(ec));
                 else give(keep(std::move(from)), callers);
                 begin();
             });

@@ -112,7 +112,7 @@ inline std::string change_error(error_code const& ec, std::string const& text,
                                 quorate::node_status const& status,
                                 std::string const& newcomer = "it") {
     using quorate::errc;
-    auto const what = text.empty() ? ec.message() : text;
+    auto const what = text.empty() ? quorate::message_of(ec) : text;
     if (ec == errc::not_leader || ec == errc::no_leader) return not_leader(status);
     if (ec == errc::leader_not_ready || ec == errc::transfer_in_progress ||
         ec == errc::not_running || ec == errc::no_configuration)
@@ -141,7 +141,7 @@ inline std::string transfer_error(error_code const& ec, quorate::node_id to, boo
                        ec == errc::cancelled || (ec == errc::not_running && running);
     if (!begun) return change_error(ec, "", status);
     auto const who = to ? "node " + std::to_string(to.value) : "another node";
-    return "UNKNOWN whether " + who + " takes over: " + ec.message() +
+    return "UNKNOWN whether " + who + " takes over: " + quorate::message_of(ec) +
            "; CLUSTER.MEMBERS shows who leads";
 }
 

@@ -30,7 +30,7 @@ inline constexpr std::chrono::milliseconds info_patience{200};
 /// clients wait for neither.
 inline void run_save(backend& b, bool waits, pending_commands::receiver const& done) {
     auto saved = [done](error_code ec, quorate::snapshot_report const&) {
-        done(ec ? error_reply("ERR " + ec.message()) : simple_reply("OK"));
+        done(ec ? error_reply("ERR " + quorate::message_of(ec)) : simple_reply("OK"));
     };
     b.node.async_take_snapshot(boost::asio::bind_cancellation_slot(done.slot(), std::move(saved)));
     if (!waits) done(simple_reply("Background saving started"));

@@ -263,7 +263,7 @@ private:
         auto done = [this](error_code ec, quorate::start_report report) {
             if (stopping_) return;
             if (ec) {
-                auto const text = report.text.empty() ? ec.message() : report.text;
+                auto const text = report.text.empty() ? quorate::message_of(ec) : report.text;
                 bool const is_new = ec == quorate::errc::store_not_found;
                 fail(is_new ? text + "; to start a new one, give --bootstrap or --join" : text);
                 return stop();

@@ -63,7 +63,7 @@ asio::awaitable<void> count(server_node& node, std::vector<quorate::first_member
     for (;;) {
         co_await node.async_wait(quorate::until::leader_known);
         auto const [error, now] = co_await node.async_propose(1);
-        if (error) std::cout << error.message() << std::endl;
+        if (error) std::cout << quorate::message_of(error) << std::endl;
         else std::cout << "counted " << now << std::endl;
         pause.expires_after(1s);
         co_await pause.async_wait(asio::use_awaitable);

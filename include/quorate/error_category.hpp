@@ -3,11 +3,13 @@
 #ifndef QUORATE_ERROR_CATEGORY_HPP
 #define QUORATE_ERROR_CATEGORY_HPP
 
+#include <boost/config.hpp>
 #include <boost/system/errc.hpp>
 #include <boost/system/error_code.hpp>
 #include <boost/system/error_condition.hpp>
 #include <quorate/errc.hpp>
 #include <string>
+#include <string_view>
 
 namespace quorate::inline v1 {
 
@@ -91,8 +93,10 @@ enum class outcome : std::uint8_t {
     unknown,   ///< appended or sent: it takes effect once, or never
 };
 
-/// The category of errc. Thread-safe; valid as long as the program runs.
-inline boost::system::error_category const& error_category() {
+/// The category of errc. Thread-safe; valid as long as the program runs. std::error_code compares
+/// categories by their address, so every error has this one, and shared libraries share it even
+/// with -fvisibility=hidden.
+BOOST_SYMBOL_VISIBLE inline boost::system::error_category const& error_category() {
     // The only class with a vtable in quorate: Boost.System asks for one, and only messages and
     // comparisons of conditions go through it.
     class category final : public boost::system::error_category {
@@ -120,6 +124,17 @@ inline boost::system::error_category const& error_category() {
 }
 
 inline error_code make_error_code(errc e) { return {static_cast<int>(e), error_category()}; }
+
+/// The line that names what went wrong this time and what to do, if the error has one; otherwise
+/// `ec.message()`. `ec.what()` and the exceptions of tokens that throw include that line, too. A
+/// conversion to std::error_code drops it. Thread-safe.
+inline std::string message_of(error_code const& ec) {
+    // See driver/waiters/told_error.hpp.
+    std::string_view const quoted = ec.location().file_name();
+    if (ec.category() != error_category() || quoted.size() < 2 || quoted.front() != '"')
+        return ec.message();
+    return std::string{quoted.substr(1, quoted.size() - 2)};
+}
 
 /// Says how a write ended, by its error_code. A write that ended with anything but success and
 /// `outcome_unknown` was certainly not appended (rule: three-outcomes).

@@ -81,7 +81,8 @@ BOOST_AUTO_TEST_CASE(an_exception_says_what_is_wrong) {
     auto unlawful =
         c[1].async_bootstrap({{{2}, "node-2"}}, quorate::majority::of(2), asio::use_future);
     c.settle();
-    BOOST_TEST(complaint(std::move(unlawful)).find("this node, 1, is not in the list") == 11U);
+    BOOST_TEST(complaint(std::move(unlawful)).find("this node, 1, is not in the list") !=
+               std::string::npos);
     BOOST_REQUIRE(c.bootstrap());
     c.disk(1).sync_fails = {quorate::errc::store_full, "the log: no space left"};
     auto lost = c[1].async_propose(5, asio::use_future);
@@ -91,7 +92,9 @@ BOOST_AUTO_TEST_CASE(an_exception_says_what_is_wrong) {
     auto read = c[1].async_read([](counter const&) {}, asio::use_future);
     auto wait = c[1].async_wait(quorate::until::leading, asio::use_future);
     c.settle();
-    std::string const why = "the node has stopped by itself: the log: no space left [quorate:8]";
+    std::string const why =
+        "the node is not running [quorate:8 at "
+        "\"the node has stopped by itself: the log: no space left\":1]";
     BOOST_TEST(complaint(std::move(write)) == why);
     BOOST_TEST(complaint(std::move(read)) == why);
     BOOST_TEST(complaint(std::move(wait)) == why);
@@ -137,7 +140,7 @@ BOOST_AUTO_TEST_CASE(a_query_that_throws_fails_alone) {
     c[1].async_read([](counter const&) -> int { throw std::runtime_error{"no"}; }, read.handler());
     BOOST_REQUIRE(c.until([&] { return read.calls == 1; }));
     BOOST_TEST(read.ec == errc::machine_failed);
-    BOOST_TEST(read.ec.message() == "the query threw an exception: no");
+    BOOST_TEST(quorate::message_of(read.ec) == "the query threw an exception: no");
     BOOST_TEST(c[1].status().is_leader());
 }
 

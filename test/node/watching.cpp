@@ -186,7 +186,7 @@ BOOST_AUTO_TEST_CASE(watchers_and_reads_by_position_fail_at_a_removed_node) {
     w.reconnect(gone);
     BOOST_REQUIRE(w.until([&] { return w[gone].status().removed; }));
     BOOST_TEST(waiting.ec == errc::no_leader);
-    BOOST_TEST(waiting.ec.message().find("removed") != std::string::npos);
+    BOOST_TEST(quorate::message_of(waiting.ec).find("removed") != std::string::npos);
     BOOST_TEST(waiting_read.ec == errc::no_leader);
     w[gone].async_changes({}, late.handler());
     w[gone].async_read(look, quorate::at_least{w.cursor}, late_read.handler());

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Fails when a binary holds a vtable of a quorate type other than the error categories, which
+"""Fails when a binary holds a vtable of a quorate type other than the error category, which
 Boost.System requires."""
 import re
 import subprocess
@@ -20,7 +20,7 @@ def main():
     # A vtable of an Asio or std template over our types starts with their name, not with ours.
     ours = set(re.findall(r"vtable for (quorate::\S.*)", symbols))
     always = "quorate::v1::error_category()::category"
-    wrong = ours - {always, "quorate::v1::driver::told_category"}
+    wrong = ours - {always}
     for name in sorted(wrong):
         print(f"{sys.argv[1]}: vtable for {name}")
     if always not in ours:

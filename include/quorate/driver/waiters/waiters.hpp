@@ -141,7 +141,7 @@ public:
     template <class Endpoint>
     void end_all(error_code const& why, std::optional<member_id> self, Endpoint& endpoint) {
         auto const unknown =
-            as_error_code(errc::outcome_unknown, "the outcome is not known: " + why.message());
+            as_error_code(errc::outcome_unknown, "the outcome is not known: " + message_of(why));
         if (self) {
             writes.refuse_arrivals(*self, errc::not_running, endpoint);
             writes.lose_office(*self, endpoint, unknown);

@@ -5,6 +5,7 @@
 #include <boost/test/unit_test.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <string>
+#include <system_error>
 
 BOOST_AUTO_TEST_SUITE(driver_waiters_told_error)
 
@@ -16,13 +17,22 @@ BOOST_AUTO_TEST_CASE(it_is_the_same_error_with_a_sentence) {
     BOOST_TEST((told != errc::address_invalid));
     BOOST_TEST((told == boost::system::errc::address_in_use));
     BOOST_TEST(hash_value(told) == hash_value(make_error_code(errc::address_in_use)));
-    BOOST_TEST(told.message() == "port 7001 is taken");
-    auto const number = std::to_string(static_cast<int>(errc::address_in_use));
-    BOOST_TEST(boost::system::system_error{told}.what() ==
-               "port 7001 is taken [quorate:" + number + "]");
+    BOOST_TEST(message_of(told) == "port 7001 is taken");
+    std::string const thrown = boost::system::system_error{told}.what();
+    BOOST_TEST(thrown.find("port 7001 is taken") != std::string::npos, thrown);
     BOOST_TEST(!driver::as_error_code(errc::ok, "all is well"));
     auto const unsaid = driver::as_error_code(errc::not_leader, "");
-    BOOST_TEST(unsaid.message() == to_string(errc::not_leader));
+    BOOST_TEST(message_of(unsaid) == to_string(errc::not_leader));
+}
+
+BOOST_AUTO_TEST_CASE(equal_errors_are_equal_as_std_error_code) {
+    std::error_code const plain = make_error_code(errc::store_locked);
+    std::error_code const one = driver::as_error_code(errc::store_locked, "process 1 holds it");
+    std::error_code const two = driver::as_error_code(errc::store_locked, "process 2 holds it");
+    BOOST_TEST(one == plain);
+    BOOST_TEST(one == two);
+    BOOST_TEST(std::hash<std::error_code>{}(one) == std::hash<std::error_code>{}(plain));
+    BOOST_TEST(one != std::error_code{make_error_code(errc::store_full)});
 }
 
 // A program that tries for ever must not fill the memory.
@@ -30,11 +40,11 @@ BOOST_AUTO_TEST_CASE(the_sentences_are_bounded_and_those_that_are_kept_stay) {
     auto const first = driver::as_error_code(errc::store_io, "sentence 0");
     for (int i = 1; i < 2000; ++i)
         driver::as_error_code(errc::store_io, "sentence " + std::to_string(i));
-    BOOST_TEST(first.message() == "sentence 0");
-    BOOST_TEST(driver::as_error_code(errc::store_io, "sentence 0").message() == "sentence 0");
+    BOOST_TEST(message_of(first) == "sentence 0");
+    BOOST_TEST(message_of(driver::as_error_code(errc::store_io, "sentence 0")) == "sentence 0");
     auto const late = driver::as_error_code(errc::store_io, "sentence 1999");
     BOOST_TEST((late == errc::store_io));
-    BOOST_TEST(late.message() == to_string(errc::store_io));
+    BOOST_TEST(message_of(late) == to_string(errc::store_io));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
