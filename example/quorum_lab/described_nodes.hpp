@@ -102,7 +102,8 @@ private:
             // A name is what a system takes as one.
             quorate::threshold_tree alone;
             if (quorate::threshold_tree::parse("{" + std::string{name} + "}", names_, alone))
-                return kv::in_quotes(name) + " is no name of a node, such as 1, a or eu-west1";
+                return kv::in_quotes(name) +
+                       " is no name of a node: " + std::string{node_names::rule};
             auto& node = add(alone.members().front());
             if (!zone.empty() && !node.zone.empty() && node.zone != zone)
                 return node.name + " is in two zones: leave it in one";

@@ -46,7 +46,9 @@ A SYSTEM is text, with a name for tables if you like, "zones=2 of (2 of (a,b,c),
   3 of (a:2, b, c, d)                          a counts twice
   any of ({a,b}, {b,c}, {a,c})                 explicit sets
   commit 3 of (a,b,c,d) elect 2 of (a,b,c,d)   two rules
-Any name is a node, the same one in every SYSTEM of a line.
+A node is named by letters, digits, '_', '-' and '.', as in 1, db1.example.com or 10.0.0.1. A colon
+begins a weight, so other addresses need brackets: [::1], [10.0.0.1:7479]. A name is the same node
+in every SYSTEM of a line.
 
 Options stand anywhere.
   --terms sequential|distinct   how the cluster numbers terms; default sequential
@@ -92,6 +94,12 @@ std::optional<lab::design> read(std::string_view text, lab::node_names& names, s
             << names.text(error.shown.nodes(), error.shown.second())
             << " elects, and they share no node: a new leader would miss what was committed\n";
     else std::cerr << quorate::to_text(error, system) << '\n';
+    bool const is_near_name = error.fault == quorate::tree_fault::expected_part ||
+                              error.fault == quorate::tree_fault::expected_name ||
+                              error.fault == quorate::tree_fault::expected_separator;
+    if (is_near_name && system.find_first_of(",(){}", error.position) != error.position &&
+        error.position < system.size())
+        std::cerr << "quorum_lab: " << lab::node_names::rule << '\n';
     return std::nullopt;
 }
 

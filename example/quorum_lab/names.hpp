@@ -16,10 +16,13 @@
 
 namespace lab {
 
-/// The names of the nodes. Any name is a node, the same one in every system of a run. Numbers are
-/// ids.
+/// The names of the nodes. Any name is a node, the same one in every system of a run. Numbers from
+/// 1 are ids.
 class node_names {
 public:
+    static constexpr std::string_view rule =
+        "a name has letters, digits, '_', '-' and '.', or is in brackets, as [::1] is";
+
     std::optional<quorate::node_id> operator()(std::string_view name) {
         auto const at = std::ranges::find(names_, name);
         if (at == names_.end()) names_.emplace_back(name);

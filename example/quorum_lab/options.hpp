@@ -59,7 +59,9 @@ inline std::optional<double> number_of(std::string_view text) {
 /// The text before the first separator and behind it, without blanks; nothing if there is none.
 inline std::optional<std::pair<std::string_view, std::string_view>> split_at(
     char separator, std::string_view text) {
-    auto const at = text.find(separator);
+    // A name in brackets may have colons.
+    bool const has_brackets = text.find('[') < text.find(separator) && text.find(']') != text.npos;
+    auto const at = text.find(separator, has_brackets ? text.find(']') : 0);
     if (at == std::string_view::npos) return std::nullopt;
     auto const trimmed = [](std::string_view part) {
         part.remove_prefix(std::min(part.find_first_not_of(' '), part.size()));

@@ -26,16 +26,16 @@ public:
         std::size_t left = 0;
         std::vector<std::size_t> widths;
         widths.reserve(heads_.size());
-        for (auto const& h : heads_) widths.push_back(h.size());
+        for (auto const& h : heads_) widths.push_back(columns(h));
         for (auto const& [label, cells] : rows_) {
-            left = std::max(left, label.size());
+            left = std::max(left, columns(label));
             for (std::size_t i = 0; i < cells.size(); ++i)
-                widths[i] = std::max(widths[i], cells[i].size());
+                widths[i] = std::max(widths[i], columns(cells[i]));
         }
         auto const line = [&](std::string const& label, std::vector<std::string> const& cells) {
-            out << std::left << std::setw(static_cast<int>(left)) << label << std::right;
+            out << label << std::string(left - columns(label), ' ');
             for (std::size_t i = 0; i < cells.size(); ++i)
-                out << std::setw(static_cast<int>(widths[i] + 3)) << cells[i];
+                out << std::string(widths[i] + 3 - columns(cells[i]), ' ') << cells[i];
             out << '\n';
         };
         line("", heads_);
@@ -43,6 +43,12 @@ public:
     }
 
 private:
+    /// The characters of a text in UTF-8.
+    static std::size_t columns(std::string const& text) {
+        return static_cast<std::size_t>(std::ranges::count_if(
+            text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80; }));
+    }
+
     struct entry {
         std::string label;
         std::vector<std::string> cells;

@@ -86,7 +86,7 @@ namespace quorate::inline v1::quorums {
 
 /// Reads one text from left to right by recursive descent. A gate_tree's bound on depth bounds the
 /// recursion, so a text from outside cannot use up the stack. `Names` says which node a name means
-/// that is not a number.
+/// that is not a number from 1.
 template <class Names>
 class tree_parser {
 public:
@@ -184,20 +184,34 @@ private:
     }
     constexpr node_id name(tree_fault expected) {
         auto const begin = at_;
-        if (digit()) {
-            auto const id = number();
-            if (ok() && id == 0) fail(tree_fault::unknown_name, begin);
-            return {id};
-        }
-        if (!letter()) {
+        auto const written = text_.substr(begin, name_end() - begin);
+        if (written.empty()) {
             fail(expected);
             return {};
         }
-        while (at_ < text_.size() && (letter() || digit() || text_[at_] == '-')) ++at_;
-        auto const id = names_(text_.substr(begin, at_ - begin));
+        bool const is_number = written.find_first_not_of("0123456789") == written.npos;
+        if (is_number && written.find_first_not_of('0') != written.npos) return {number()};
+        at_ += written.size();
+        auto const id = names_(written);
         skip_blanks();
         if (!id) fail(tree_fault::unknown_name, begin);
         return id ? *id : node_id{};
+    }
+    /// A name may be a host name or an IPv4 address. A colon begins a weight, so an IPv6 address,
+    /// or an address with its port, is written in brackets.
+    constexpr std::size_t name_end() const {
+        if (peek('[')) {
+            auto const end = text_.find_first_of("] \n\t\r,(){}=", at_);
+            return end != text_.npos && end != at_ + 1 && text_[end] == ']' ? end + 1 : at_;
+        }
+        auto end = at_;
+        for (; end < text_.size() && blank_size(end) == 0; ++end) {
+            auto const c = text_[end];
+            bool const is_ascii = static_cast<unsigned char>(c) < 0x80;
+            bool const goes_on = end != at_ && (c == '-' || c == '.');
+            if (is_ascii && !is_letter(c) && !is_digit(c) && !goes_on) break;
+        }
+        return end;
     }
     constexpr std::uint32_t weight() {
         auto const begin = at_;
@@ -223,14 +237,12 @@ private:
         return static_cast<std::uint32_t>(value);
     }
 
-    constexpr bool digit() const {
-        return at_ < text_.size() && '0' <= text_[at_] && text_[at_] <= '9';
-    }
-    constexpr bool letter() const {
-        if (at_ == text_.size()) return false;
-        auto const c = text_[at_];
+    static constexpr bool is_digit(char c) { return '0' <= c && c <= '9'; }
+    static constexpr bool is_letter(char c) {
         return ('a' <= c && c <= 'z') || ('A' <= c && c <= 'Z') || c == '_';
     }
+    constexpr bool digit() const { return at_ < text_.size() && is_digit(text_[at_]); }
+    constexpr bool letter() const { return at_ < text_.size() && is_letter(text_[at_]); }
     constexpr bool peek(char c) const { return at_ < text_.size() && text_[at_] == c; }
     constexpr bool take(char c) {
         if (!peek(c)) return false;
@@ -259,13 +271,13 @@ private:
     }
     /// Editors leave more than blanks in a file: a byte order mark (also in the middle, if two
     /// files were joined), no-break spaces, and carriage returns. None of them shows on a screen.
+    constexpr std::size_t blank_size(std::size_t at) const {
+        auto const rest = text_.substr(at);
+        if (!rest.empty() && std::string_view{" \n\t\r\v\f"}.find(rest[0]) != rest.npos) return 1;
+        return rest.starts_with("\xEF\xBB\xBF") ? 3 : rest.starts_with("\xC2\xA0") ? 2 : 0;
+    }
     constexpr void skip_blanks() {
-        for (std::size_t size = 1; size != 0; at_ += size) {
-            auto const rest = text_.substr(at_);
-            size = rest.starts_with("\xEF\xBB\xBF") ? 3 : rest.starts_with("\xC2\xA0") ? 2 : 0;
-            if (!rest.empty() && std::string_view{" \n\t\r\v\f"}.find(rest[0]) != rest.npos)
-                size = 1;
-        }
+        while (auto const size = blank_size(at_)) at_ += size;
     }
 
     /// Renumbers the slots from the order of appearance to ascending ids.
