@@ -25,6 +25,7 @@
 #include <quorate/node/status.hpp>
 #include <quorate/node/until.hpp>
 #include <quorate/quorums/lease.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -119,7 +120,8 @@ public:
     /// what is wrong. After already_running and configuration_invalid the node is as before. After
     /// the others it has stopped; make another one. Cancellation: none; use `async_stop`.
     template <class Token = default_token>
-        requires(!std::convertible_to<Token, quorum>)
+        requires(!std::convertible_to<Token, quorum> &&
+                 !quorums::other_kind_than<std::remove_cvref_t<Token>, quorum>)
     auto async_bootstrap(std::vector<first_member> members, Token&& token = default_token()) {
         auto all = driver::majority_of<quorum>(members);
         return start(driver::start_call::bootstrap, std::move(members), std::move(all),
@@ -133,6 +135,14 @@ public:
                          Token&& token = default_token()) {
         return start(driver::start_call::bootstrap, std::move(members), std::move(q),
                      std::forward<Token>(token));
+    }
+    /// A value of another quorum type: does not compile, and says what to do.
+    template <quorums::other_kind_than<quorum> Other, class Token = default_token>
+    auto async_bootstrap(std::vector<first_member> members, Other const&,
+                         Token&& token = default_token()) {
+        quorum q;
+        return async_bootstrap(std::move(members), quorums::refuse_kind<Other>(q),
+                               std::forward<Token>(token));
     }
 
     /// Waits to be named by a cluster, and joins the first one of which a member sends a message to
@@ -264,6 +274,14 @@ public:
                                  Token&& token = default_token()) {
         return driver::initiate<Token, void(error_code, change_report)>(
             ask<driver::requests::change<quorum>>(), token, std::move(wanted));
+    }
+    /// A membership of another quorum type: does not compile, and says what to do.
+    template <class Other, class Token = default_token>
+        requires(!std::same_as<Other, quorum>)
+    auto async_change_membership(wanted_membership<Other> const&, Token&& token = default_token()) {
+        wanted_membership<quorum> wanted;
+        quorums::refuse_kind<Other>(wanted.quorum);
+        return async_change_membership(std::move(wanted), std::forward<Token>(token));
     }
 
     /// Tells the membership as this node knows it; on the leader, also how far each member is. A

@@ -14,6 +14,7 @@
 #include <quorate/quorums/composed_name.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/intersection.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/parts.hpp>
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/types.hpp>
@@ -68,6 +69,12 @@ public:
         any_of made;
         made.parts_ = all{std::move(systems)...};
         return may_unite(made.parts_) ? std::optional{made} : std::nullopt;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<any_of> Other>
+    constexpr any_of& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return parts_.members(); }

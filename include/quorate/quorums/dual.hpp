@@ -10,6 +10,8 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/gate_tree.hpp>
+#include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/slot_map.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
@@ -87,6 +89,18 @@ public:
 
     constexpr completed_rule() = default;
     constexpr completed_rule(Rule rule) : rule_{std::move(rule)} {}
+    /// The rule of all in a list of members, if it has `of(members)`.
+    template <member_list R>
+        requires made_of<Rule, R>
+    static constexpr completed_rule of(R const& members) {
+        return Rule::of(members);
+    }
+
+    /// Does not compile, and says what to do.
+    template <other_kind_than<completed_rule> Other>
+    constexpr completed_rule& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
+    }
 
     constexpr auto members() const { return rule_.members(); }
     constexpr bool commits(slot_set acked) const { return rule_.commits(acked); }

@@ -14,6 +14,7 @@
 #include <quorate/quorums/commit_index.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -101,6 +102,17 @@ public:
     static constexpr flexible of(thresholds t, Ids... ids) {
         return flexible{std::array{node_id{static_cast<std::uint64_t>(ids)}...}, t};
     }
+    /// flexible::of({.commit = 2, .elect = 3}, members): of all in a list of members.
+    template <quorums::member_list R>
+    static constexpr flexible of(thresholds t, R const& members) {
+        return flexible{quorums::ids_in(members), t};
+    }
+    /// flexible::of(members): more than half of them commit, and more than half elect.
+    template <quorums::member_list R>
+    static constexpr flexible of(R const& members) {
+        auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));
+        return flexible{list.ids(), thresholds::majority_of(list.size())};
+    }
     /// For values from outside: nothing if the precondition does not hold.
     template <quorums::node_id_range R>
     static constexpr std::optional<flexible> make(R&& ids, thresholds t) {
@@ -110,6 +122,12 @@ public:
         f.members_ = *list;
         f.thresholds_ = t;
         return f;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<flexible> Other>
+    constexpr flexible& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return members_.ids(); }

@@ -17,6 +17,7 @@
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/majority.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/quorums/slot_map.hpp>
 #include <quorate/types.hpp>
@@ -79,6 +80,12 @@ public:
         if (!h || !t.fit(h->count_)) return std::nullopt;
         h->thresholds_ = t;
         return h;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<hierarchical> Other>
+    constexpr hierarchical& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return members_.ids(); }

@@ -25,6 +25,23 @@ template <class R>
 concept node_id_range =
     std::ranges::input_range<R> && std::convertible_to<std::ranges::range_reference_t<R>, node_id>;
 
+/// A list of first members, wanted members or the like: each has an `id`.
+template <class R>
+concept member_list = std::ranges::input_range<R> && requires(std::ranges::range_reference_t<R> m) {
+    { m.id } -> std::convertible_to<node_id>;
+};
+
+template <member_list R>
+constexpr auto ids_in(R const& members) {
+    return std::views::transform(members, [](auto const& m) -> node_id { return m.id; });
+}
+
+/// A quorum type that has `Q::of(members)`.
+template <class Q, class R>
+concept made_of = requires(R const& members) {
+    { Q::of(members) } -> std::same_as<Q>;
+};
+
 }  // namespace quorate::inline v1::quorums
 
 namespace quorate::inline v1 {

@@ -13,6 +13,7 @@
 #include <quorate/quorums/commit_index.hpp>
 #include <quorate/quorums/composed_name.hpp>
 #include <quorate/quorums/gate_tree.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/parts.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -53,6 +54,12 @@ public:
     static constexpr std::optional<joint> make(Parts... systems) {
         if (!all::fit(systems...)) return std::nullopt;
         return joint{std::move(systems)...};
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<joint> Other>
+    constexpr joint& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return parts_.members(); }

@@ -12,7 +12,9 @@
 #include <quorate/quorums/commit_index.hpp>
 #include <quorate/quorums/composed_name.hpp>
 #include <quorate/quorums/gate_tree.hpp>
+#include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/lease.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/time.hpp>
 #include <stdexcept>
@@ -52,6 +54,12 @@ public:
         if (!is_lawful(lease))
             quorums::refuse(std::invalid_argument{"leased: a lease lasts 0 to 10 seconds"});
     }
+    /// leased<majority>::of(members, 750ms): the rule of all in a list of members.
+    template <quorums::member_list R>
+        requires quorums::made_of<Rule, R>
+    static constexpr leased of(R const& members, duration lease) {
+        return leased{Rule::of(members), lease};
+    }
     /// For values from outside: nothing if the precondition does not hold.
     static constexpr std::optional<leased> make(Rule rule, duration lease) {
         if (!is_lawful(lease)) return std::nullopt;
@@ -60,6 +68,12 @@ public:
 
     constexpr Rule const& rule() const { return rule_; }
     constexpr duration lease() const { return lease_; }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<leased> Other>
+    constexpr leased& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
+    }
 
     constexpr auto members() const { return rule_.members(); }
     constexpr bool commits(slot_set acked) const { return quorate::commits(rule_, acked); }

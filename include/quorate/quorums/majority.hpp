@@ -14,6 +14,7 @@
 #include <quorate/quorums/commit_index.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <span>
@@ -44,12 +45,9 @@ public:
         return majority{node_id{static_cast<std::uint64_t>(ids)}...};
     }
     /// majority::of(members): of all in a list of first members, wanted members or the like.
-    template <std::ranges::input_range R>
-        requires requires(std::ranges::range_reference_t<R> m) {
-            { m.id } -> std::convertible_to<node_id>;
-        }
+    template <quorums::member_list R>
     static constexpr majority of(R const& members) {
-        return majority{std::views::transform(members, [](auto const& m) { return m.id; })};
+        return majority{quorums::ids_in(members)};
     }
     /// For ids from outside: nothing if the precondition does not hold.
     template <quorums::node_id_range R>
@@ -59,6 +57,12 @@ public:
         majority m;
         m.members_ = *list;
         return m;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<majority> Other>
+    constexpr majority& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return members_.ids(); }

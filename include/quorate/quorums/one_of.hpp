@@ -14,7 +14,9 @@
 #include <quorate/quorums/commit_index.hpp>
 #include <quorate/quorums/composed_name.hpp>
 #include <quorate/quorums/gate_tree.hpp>
+#include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/lease.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
@@ -57,6 +59,18 @@ public:
         requires(quorums::times_listed<std::remove_cvref_t<Kind>, Kinds...> == 1)
     constexpr one_of(Kind&& system) : held_{std::forward<Kind>(system)} {
         note_members();
+    }
+    /// one_of::of(members): the first kind that can be made from a list of members alone.
+    template <quorums::member_list R>
+        requires(quorums::made_of<Kinds, R> || ...)
+    static constexpr one_of of(R const& members) {
+        return first_made_of<Kinds...>(members);
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<one_of> Other>
+    constexpr one_of& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return {members_.data(), count_}; }
@@ -123,6 +137,11 @@ public:
     static std::optional<one_of> decode(reader& in) { return decode_named(in); }
 
 private:
+    template <class Kind, class... Others, class R>
+    static constexpr one_of first_made_of(R const& members) {
+        if constexpr (quorums::made_of<Kind, R>) return Kind::of(members);
+        else return first_made_of<Others...>(members);
+    }
     // members() of a kind may be any range. Here its ids are copied, so that they have one type, in
     // the same slots.
     constexpr void note_members() {

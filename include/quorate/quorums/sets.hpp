@@ -14,6 +14,7 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string_view>
@@ -55,6 +56,12 @@ public:
         }
         if (made.count_ == 0) return std::nullopt;
         return made;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<sets> Other>
+    constexpr sets& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return members_.ids(); }

@@ -15,6 +15,8 @@
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/intersection.hpp>
+#include <quorate/quorums/majority.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/quorums/slot_map.hpp>
 #include <quorate/quorums/tree_text.hpp>
@@ -55,6 +57,11 @@ public:
     /// no lawful system, a constant expression does not compile, and a call at run time throws
     /// std::invalid_argument, which says where and why.
     static constexpr threshold_tree of(std::string_view text);
+    /// threshold_tree::of(members): a majority of all in a list of members.
+    template <quorums::member_list R>
+    static constexpr threshold_tree of(R const& members) {
+        return quorums::checked_members(from(majority::of(members)));
+    }
     /// For texts from outside: sets `out`, or says what is wrong and leaves `out` as it is. `names`
     /// says which node a name means, as letter_names does.
     template <class Names>
@@ -90,6 +97,12 @@ public:
         if (make({*members, commit->moved(places), elect->moved(places)}, tree))
             return std::nullopt;
         return tree;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<threshold_tree> Other>
+    constexpr threshold_tree& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return rules_.members.ids(); }

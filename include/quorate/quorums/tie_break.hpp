@@ -15,6 +15,7 @@
 #include <quorate/quorums/commit_index.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string_view>
@@ -43,6 +44,17 @@ public:
         node_id const first{static_cast<std::uint64_t>(breaker)};
         return tie_break{std::array{first, node_id{static_cast<std::uint64_t>(others)}...}, first};
     }
+    /// tie_break::of(members): of all in a list of members; the lowest id breaks ties.
+    template <quorums::member_list R>
+    static constexpr tie_break of(R const& members) {
+        auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));
+        return tie_break{list.ids(), list.ids().front()};
+    }
+    /// tie_break::of({2}, members): the breaker must be in the list.
+    template <quorums::member_list R>
+    static constexpr tie_break of(node_id breaker, R const& members) {
+        return tie_break{quorums::ids_in(members), breaker};
+    }
     /// For values from outside: nothing if the precondition does not hold.
     template <quorums::node_id_range R>
     static constexpr std::optional<tie_break> make(R&& ids, node_id breaker) {
@@ -54,6 +66,12 @@ public:
         t.members_ = *list;
         t.breaker_ = *slot;
         return t;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<tie_break> Other>
+    constexpr tie_break& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return members_.ids(); }

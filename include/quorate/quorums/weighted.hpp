@@ -15,13 +15,13 @@
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 namespace quorate::inline v1::quorums {
 
@@ -73,11 +73,20 @@ public:
 
     /// weighted::of({{1, 3}, {2, 1}, {3, 1}}): the id and the weight of each member.
     static constexpr weighted of(std::initializer_list<id_and_weight> list) {
-        return weighted{std::span<quorums::weight_of const>{weights_in(list)}};
+        return weighted{std::span<quorums::weight_of const>{weights_in(list).data(), list.size()}};
     }
     /// weighted::of({.commit = 2, .elect = 4}, {{1, 3}, {2, 1}, {3, 1}})
     static constexpr weighted of(thresholds t, std::initializer_list<id_and_weight> list) {
-        return weighted{std::span<quorums::weight_of const>{weights_in(list)}, t};
+        return weighted{std::span<quorums::weight_of const>{weights_in(list).data(), list.size()},
+                        t};
+    }
+    /// weighted::of(members): of all in a list of members, each with the weight 1.
+    template <quorums::member_list R>
+    static constexpr weighted of(R const& members) {
+        auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));
+        std::array<quorums::weight_of, quorum_members_max> all;
+        for (std::size_t slot = 0; slot < list.size(); ++slot) all[slot] = {list.ids()[slot], 1};
+        return weighted{std::span<quorums::weight_of const>{all.data(), list.size()}};
     }
     /// For values from outside: nothing if the precondition does not hold.
     static constexpr std::optional<weighted> make(std::span<quorums::weight_of const> weights) {
@@ -91,6 +100,12 @@ public:
         if (!w || !t.fit(w->total_)) return std::nullopt;
         w->thresholds_ = t;
         return w;
+    }
+
+    /// Does not compile, and says what to do.
+    template <quorums::other_kind_than<weighted> Other>
+    constexpr weighted& operator=(Other const&) {
+        return quorums::refuse_kind<Other>(*this);
     }
 
     constexpr std::span<node_id const> members() const { return members_.ids(); }
@@ -136,11 +151,15 @@ public:
     }
 
 private:
-    static constexpr std::vector<quorums::weight_of> weights_in(
+    // No std::vector: with _GLIBCXX_DEBUG it cannot be part of a constant expression.
+    static constexpr std::array<quorums::weight_of, quorum_members_max> weights_in(
         std::initializer_list<id_and_weight> list) {
-        std::vector<quorums::weight_of> weights;
-        for (auto const& [id, weight] : list) weights.push_back({node_id{id}, weight});
-        return weights;
+        if (list.size() > quorum_members_max)
+            quorums::quorum_members_must_be_1_to_32_unique_nonzero_ids();
+        std::array<quorums::weight_of, quorum_members_max> all;
+        std::size_t count = 0;
+        for (auto const& [id, weight] : list) all[count++] = {node_id{id}, weight};
+        return all;
     }
     static constexpr std::optional<weighted> without_thresholds(
         std::span<quorums::weight_of const> weights) {

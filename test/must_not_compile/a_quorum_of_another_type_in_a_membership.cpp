@@ -1,0 +1,10 @@
+// error: quorum: this value has another type than the quorum system that is needed here
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <quorate.hpp>
+#include <support/counter.hpp>
+
+void change(quorate::node<quorate_test::counter>& node) {
+    node.async_change_membership(quorate::wanted_membership<quorate::weighted>{},
+                                 [](quorate::error_code, quorate::change_report) {});
+}
