@@ -16,11 +16,13 @@
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <cstdint>
+#include <filesystem>
 #include <functional>
 #include <map>
 #include <memory>
 #include <stdexcept>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 #include "fair_queue.hpp"
@@ -64,6 +66,9 @@ public:
     std::string load() {
         std::vector<user> users;
         if (auto error = read_users(path_, users); !error.empty()) return error;
+        // Later loads follow symbolic links again, but not a new working directory.
+        std::error_code ec;
+        if (auto const fixed = std::filesystem::absolute(path_, ec); !ec) path_ = fixed.string();
         warning_ = warn_of_old_hashes(users);
         std::vector<std::shared_ptr<account>> accounts;
         for (auto& u : users) {

@@ -8,6 +8,8 @@
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <chrono>
 #include <cstdint>
+#include <filesystem>
+#include <initializer_list>
 #include <mutex>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
@@ -16,6 +18,7 @@
 #include <quorate/transports/tls_context.hpp>
 #include <quorate/transports/tls_pem.hpp>
 #include <string>
+#include <system_error>
 #include <utility>
 
 namespace quorate::inline v1::transports {
@@ -55,6 +58,23 @@ inline failure complete(tls_files const& f, tls_identity& own) {
                               : "; clients accept another one";
     return bad_tls_file("certificate", f.certificate,
                         codecs::concat({own.text, ": ", why, who, f.mutual ? f.authorities : ""}));
+}
+
+/// The same files by absolute paths. Symbolic links stay unresolved, since a renewal may switch
+/// them.
+inline tls_files with_absolute_paths(tls_files f) {
+    for (auto* file : {&f.certificate, &f.key, &f.authorities}) {
+        if (file->empty()) continue;
+        std::error_code ec;
+#ifdef _WIN32  // OpenSSL reads a path as UTF-8, and std::filesystem in the code page
+        auto const path =
+            std::filesystem::absolute(std::u8string{file->begin(), file->end()}, ec).u8string();
+#else
+        auto const path = std::filesystem::absolute(*file, ec).string();
+#endif
+        if (!ec) file->assign(path.begin(), path.end());
+    }
+    return f;
 }
 
 inline failure begin_context(tls_identity& own) {
@@ -110,6 +130,9 @@ public:
     /// Reads the files, and blocks for that. If they cannot be used, what was loaded before stays,
     /// and the failure (certificate_invalid) names the file and says what is wrong with it.
     ///
+    /// The first load that succeeds fixes relative paths to the working directory of that moment.
+    /// Every load follows symbolic links again.
+    ///
     /// A certificate that is not valid yet, as the clock of its authority may be ahead, waits while
     /// there is a valid one, and takes its place in time. The authorities count at once.
     ///
@@ -124,6 +147,7 @@ public:
         std::lock_guard const one_at_a_time{s.loading};
         tls_identity fresh;
         if (auto bad = tls_detail::read_identity(s.files, fresh)) return bad;
+        s.files = tls_detail::with_absolute_paths(s.files);
         std::lock_guard const lock{s.guard};
         auto const now = tls_detail::now();
         s.take_next(now);
@@ -165,8 +189,8 @@ private:
     struct state : boost::intrusive_ref_counter<state> {
         explicit state(tls_files f) : files{std::move(f)} {}
 
-        tls_files const files;
-        std::mutex loading;  ///< held by the one that reads the files
+        tls_files files;
+        std::mutex loading;  ///< protects `files`, and is held while they are read
         std::mutex guard;    ///< protects what follows
         tls_identity loaded;
         tls_identity next;  ///< waits until it is valid; without a context if none does

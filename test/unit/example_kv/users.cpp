@@ -245,4 +245,26 @@ BOOST_FIXTURE_TEST_CASE(a_file_is_read_again_and_a_bad_one_changes_nothing, clie
     BOOST_TEST(!logins.has(who));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_relative_path_follows_its_link_but_not_the_working_directory,
+                        users_file) {
+    namespace fs = std::filesystem;
+    write(line("a", "read", "x"));
+    auto const link = directory.path() + "/link";
+    fs::create_symlink(path, link);
+    boost::asio::io_context network;
+    kv::login_queue logins{network, "link"};
+    auto const home = fs::current_path();
+    fs::current_path(directory.path());
+    auto const at_start = logins.load();
+    fs::current_path(home);
+    BOOST_TEST(at_start == "");
+    BOOST_TEST(logins.load() == "");
+
+    path += ".new";
+    write("broken");
+    fs::remove(link);
+    fs::create_symlink(path, link);
+    BOOST_TEST(logins.load().find("line 1") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

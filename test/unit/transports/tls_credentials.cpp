@@ -289,4 +289,27 @@ BOOST_AUTO_TEST_CASE(of_two_loads_at_a_time_the_newer_files_count) {
     BOOST_TEST(c.now().text.find("node-2") != std::string::npos, c.now().text);
 }
 
+BOOST_AUTO_TEST_CASE(relative_paths_follow_their_links_but_not_the_working_directory) {
+    namespace fs = std::filesystem;
+    authority const a;
+    auto const first = a.of_node(1);
+    auto const link_to = [&](tls_files const& f) {
+        for (auto const* name : {"live.crt", "live.key"}) fs::remove(a.path(name));
+        fs::create_symlink(f.certificate, a.path("live.crt"));
+        fs::create_symlink(f.key, a.path("live.key"));
+    };
+    link_to(first);
+    auto const home = fs::current_path();
+    fs::current_path(a.path("."));
+    tls_credentials c{{"live.crt", "live.key", fs::relative(first.authorities).string()}};
+    auto const at_start = c.load();
+    fs::current_path(home);
+    BOOST_TEST(!at_start, at_start.text);
+
+    link_to(a.of_node(2));
+    auto const renewed = c.load();
+    BOOST_TEST(!renewed, renewed.text);
+    BOOST_TEST(c.now().text.find("quorate://any/2") != std::string::npos, c.now().text);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
