@@ -54,8 +54,9 @@ public:
         if (name.ends_with('.')) name.pop_back();
         bool const is_address =
             X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), name.c_str()) == 1;
-        if (!is_address && (SSL_set1_host(ssl, name.c_str()) != 1 ||
-                            SSL_set_tlsext_host_name(ssl, name.c_str()) != 1))
+        if (!is_address &&
+            (X509_VERIFY_PARAM_set1_host(SSL_get0_param(ssl), name.c_str(), name.size()) != 1 ||
+             SSL_set_tlsext_host_name(ssl, name.c_str()) != 1))
             return nullptr;
         return SSL_set_fd(ssl, socket) == 1 && SSL_connect(ssl) == 1 ? std::move(tls) : nullptr;
     }

@@ -57,8 +57,12 @@ inline std::vector<std::string> uris_of(X509 const& c) {
         auto const* const name = sk_GENERAL_NAME_value(names.get(), i);
         if (name->type != GEN_URI) continue;
         auto const* const text = name->d.uniformResourceIdentifier;
-        std::string uri{reinterpret_cast<char const*>(ASN1_STRING_get0_data(text)),
-                        static_cast<std::size_t>(ASN1_STRING_length(text))};
+#if OPENSSL_VERSION_PREREQ(4, 1)
+        std::size_t const size = ASN1_STRING_get_length(text);
+#else
+        auto const size = static_cast<std::size_t>(ASN1_STRING_length(text));
+#endif
+        std::string uri{reinterpret_cast<char const*>(ASN1_STRING_get0_data(text)), size};
         if (uri.find('\0') == std::string::npos) all.push_back(std::move(uri));
     }
     return all;
