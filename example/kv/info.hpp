@@ -8,7 +8,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <fstream>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
 #include <string>
@@ -16,6 +15,7 @@
 #include <utility>
 #include <vector>
 #include "backend.hpp"
+#include "proc_file.hpp"
 #include "resp.hpp"
 #include "words.hpp"
 
@@ -72,7 +72,7 @@ private:
 
 /// The memory that the system gives this process now, in bytes.
 inline std::uint64_t resident_bytes() {
-    std::ifstream file{"/proc/self/statm"};
+    auto file = read_proc_file("/proc/self/statm");
     std::uint64_t all = 0;
     std::uint64_t resident = 0;
     file >> all >> resident;
@@ -81,7 +81,7 @@ inline std::uint64_t resident_bytes() {
 
 /// The most that it has had, in bytes.
 inline std::uint64_t resident_bytes_max() {
-    std::ifstream file{"/proc/self/status"};
+    auto file = read_proc_file("/proc/self/status");
     std::uint64_t kib = 0;
     for (std::string word; kib == 0 && file >> word;)
         if (word == "VmHWM:") file >> kib;

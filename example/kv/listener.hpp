@@ -11,6 +11,7 @@
 #include <chrono>
 #include <cstdint>
 #include <list>
+#include <quorate/transports/close_on_exec.hpp>
 #include <string>
 #include <utility>
 #include "options.hpp"
@@ -94,8 +95,7 @@ private:
 
     error_code open(asio::ip::tcp::endpoint const& at) {
         asio::ip::tcp::acceptor a{network_};
-        error_code ec;
-        a.open(at.protocol(), ec);
+        auto ec = quorate::transports::open_socket(a, at.protocol());
         if (!ec) a.set_option(asio::socket_base::reuse_address{true}, ec);
         if (!ec) a.bind(at, ec);
         if (!ec) a.listen(asio::socket_base::max_listen_connections, ec);
@@ -106,25 +106,23 @@ private:
     template <class Take>
     void accept(door& d, Take take) {
         if (!d.acceptor.is_open()) return;
-        d.acceptor.async_accept(network_, [this, &d, take](error_code ec, client_socket socket) {
-            if (ec == asio::error::operation_aborted) return;
-            if (ec) return accept_later(d, take);
-            take(std::move(socket));
-            take_waiting(d, take);
+        d.acceptor.async_wait(asio::socket_base::wait_read, [this, &d, take](error_code ec) {
+            if (!d.acceptor.is_open()) return;
+            if (!ec) ec = take_waiting(d, take);
+            if (ec && ec != asio::error::would_block) return accept_later(d, take);
             accept(d, take);
         });
     }
     /// Takes some of those that wait already. If each waited until all other work is done, somebody
     /// who connects often would fill the system's queue, and others would stand at its end.
     template <class Take>
-    void take_waiting(door& d, Take take) {
-        error_code ec;
-        d.acceptor.non_blocking(true, ec);
-        for (int i = 0; i < 32 && !ec; ++i) {
+    error_code take_waiting(door& d, Take take) {
+        for (int i = 0; i < 32; ++i) {
             client_socket socket{network_};
-            d.acceptor.accept(socket, ec);
-            if (!ec) take(std::move(socket));
+            if (auto const ec = quorate::transports::accept_waiting(d.acceptor, socket)) return ec;
+            take(std::move(socket));
         }
+        return {};
     }
 
     /// There may be no file descriptor left. Clients that leave give some back, so accept goes on

@@ -9,6 +9,7 @@
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/system/error_code.hpp>
 #include <quorate/transports/address.hpp>
+#include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/tcp_socket.hpp>
 #include <stdexcept>
 #include <string>
@@ -55,9 +56,8 @@ inline ip_addresses look_up(std::string const& host) {
 inline bool is_here(boost::asio::ip::address const& address) {
     boost::asio::io_context context;
     boost::asio::ip::tcp::socket probe{context};
-    boost::system::error_code ec;
     boost::asio::ip::tcp::endpoint const at{address, 0};
-    probe.open(at.protocol(), ec);
+    auto ec = quorate::transports::open_socket(probe, at.protocol());
     if (!ec) probe.bind(at, ec);
     return !ec;
 }
@@ -66,9 +66,8 @@ inline bool is_here(boost::asio::ip::address const& address) {
 inline std::string every_interface() {
     boost::asio::io_context context;
     boost::asio::ip::tcp::socket probe{context};
-    boost::system::error_code ec;
     boost::asio::ip::v6_only only;
-    probe.open(boost::asio::ip::tcp::v6(), ec);
+    auto ec = quorate::transports::open_socket(probe, boost::asio::ip::tcp::v6());
     if (!ec) probe.get_option(only, ec);
     bool const takes_both = !ec && !only.value() && is_here(boost::asio::ip::address_v6::any());
     return takes_both ? "[::]" : "0.0.0.0";

@@ -7,7 +7,6 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
-#include <fstream>
 #include <functional>
 #include <ios>
 #include <quorate/types.hpp>
@@ -18,6 +17,7 @@
 #include <vector>
 #include "key_clock.hpp"
 #include "operations.hpp"
+#include "proc_file.hpp"
 #include "words.hpp"
 
 namespace kv {
@@ -40,7 +40,7 @@ inline clock_reading read_clocks() { return {steady_milliseconds(), read_clock(C
 /// A number for each start of this machine; 0 if there is none.
 inline std::uint64_t read_boot() {
     std::uint32_t id = 0;
-    std::ifstream{"/proc/sys/kernel/random/boot_id"} >> std::hex >> id;
+    read_proc_file("/proc/sys/kernel/random/boot_id") >> std::hex >> id;
     return id;
 }
 

@@ -8,6 +8,7 @@
 #include <boost/asio/local/datagram_protocol.hpp>
 #include <boost/system/error_code.hpp>
 #include <cstdlib>
+#include <quorate/transports/close_on_exec.hpp>
 #include <string>
 
 namespace kv {
@@ -22,7 +23,7 @@ inline void tell_service_manager(boost::asio::io_context& network, std::string c
     if (path.starts_with('@')) path[0] = '\0';  // a name that is in no file system
     boost::system::error_code ignored;
     datagram_protocol::socket socket{network};
-    socket.open(datagram_protocol{}, ignored);
+    if (quorate::transports::open_socket(socket, datagram_protocol{})) return;
     socket.non_blocking(true, ignored);  // if nobody reads, it is no reason to stand still
     socket.send_to(boost::asio::buffer(what), datagram_protocol::endpoint{path}, 0, ignored);
 }

@@ -77,7 +77,7 @@ inline bool read_rest(std::istream& in, std::string& text) {
 inline std::string read_text(std::string const& path, std::string& text) {
     constexpr std::size_t bytes_max = 1U << 20U;
     constexpr auto close = [](std::FILE* file) { std::fclose(file); };
-    std::unique_ptr<std::FILE, decltype(close)> const file{std::fopen(path.c_str(), "rb")};
+    std::unique_ptr<std::FILE, decltype(close)> const file{std::fopen(path.c_str(), "rbe")};
     text.resize(bytes_max + 1);
     auto const size = file ? std::fread(text.data(), 1, text.size(), file.get()) : 0;
     if (!file || std::ferror(file.get()) != 0)

@@ -94,7 +94,8 @@ inline std::optional<double> round_trip(seen_member const& from, seen_member con
         for (auto const item : kv::split_list(asker->round_trips)) {
             auto const time =
                 item.starts_with(head) ? kv::parse_integer(item.substr(head.size())) : std::nullopt;
-            if (time) return static_cast<double>(*time) / 1000;
+            // An older server reports 0 where the system measures nothing.
+            if (time && *time > 0) return static_cast<double>(*time) / 1000;
         }
     }
     return std::nullopt;

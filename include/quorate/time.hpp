@@ -24,4 +24,29 @@ using instant = std::chrono::time_point<clocks::instant_tag, duration>;
 
 }  // namespace quorate::inline v1
 
+namespace quorate::inline v1::clocks {
+
+/// The longest timeout. A longer one, such as `duration::max()`, is shortened to this where it
+/// enters the library. So a time plus a hundred timeouts cannot overflow.
+inline constexpr duration timeout_max = std::chrono::hours{24 * 365};
+
+/// A timeout of any unit, limited to `timeout_max` in both directions. The comparison comes before
+/// the conversion, which would overflow for `std::chrono::seconds::max()`.
+template <class Rep, class Period>
+constexpr duration capped(std::chrono::duration<Rep, Period> timeout) {
+    std::chrono::duration<double> const roughly = timeout;
+    if (roughly >= timeout_max) return timeout_max;
+    if (roughly <= -timeout_max) return -timeout_max;
+    return timeout;
+}
+
+/// `at + span`, or the first or last instant if the sum is out of range.
+constexpr instant saturating_add(instant at, duration span) {
+    if (span > duration{} && at > instant::max() - span) return instant::max();
+    if (span < duration{} && at < instant::min() - span) return instant::min();
+    return at + span;
+}
+
+}  // namespace quorate::inline v1::clocks
+
 #endif

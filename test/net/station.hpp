@@ -112,6 +112,16 @@ struct two_of {
 };
 using two = two_of<tcp>;
 
+#ifndef _WIN32
+/// The open descriptors that a child process would get.
+inline std::vector<int> inheritable_descriptors() {
+    std::vector<int> all;
+    for (int descriptor = 0; descriptor < 1024; ++descriptor)
+        if ((::fcntl(descriptor, F_GETFD) & FD_CLOEXEC) == 0) all.push_back(descriptor);
+    return all;
+}
+#endif
+
 /// A stranger, or a peer whose bytes we choose.
 struct stranger {
     raw_socket socket;

@@ -673,4 +673,28 @@ BOOST_AUTO_TEST_CASE(endpoints_on_strands_work_with_several_threads) {
     BOOST_TEST(seen_b.in_order);
 }
 
+BOOST_AUTO_TEST_CASE(the_longest_timeouts_do_not_expire_at_once) {
+    auto o = quick();
+    o.backoff_max = o.handshake_timeout = o.stall_timeout = duration::max();
+    two t{o};
+    BOOST_TEST(exchange(t.ctx, t.a, t.b, 1, 2));
+
+#ifdef __linux__
+    raw_socket socket{t.ctx, boost::asio::ip::tcp::v4()};
+    tune(socket, quorate::clocks::timeout_max);
+    int ms = 0;
+    ::socklen_t size = sizeof ms;
+    ::getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_USER_TIMEOUT, &ms, &size);
+    BOOST_TEST(ms == INT32_MAX);
+#endif
+}
+
+#ifndef _WIN32
+BOOST_AUTO_TEST_CASE(child_processes_inherit_no_socket) {
+    auto const before = inheritable_descriptors();
+    two const t;  // each listens, has dialled and has accepted
+    BOOST_TEST(inheritable_descriptors() == before, boost::test_tools::per_element());
+}
+#endif
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -185,4 +185,28 @@ BOOST_AUTO_TEST_CASE(a_stop_does_not_free_the_keys_one_by_one) {
     BOOST_TEST(stop < load / 10);
 }
 
+BOOST_AUTO_TEST_CASE(every_descriptor_that_a_server_opens_is_close_on_exec) {
+    namespace fs = std::filesystem;
+    cluster c{2};
+    c.options = {"--metrics", "127.0.0.1:0"};
+    c.start_all();
+    auto client = c.connect(c.leader());
+    BOOST_TEST(writes(client));
+    fs::path const server = "/proc/" + std::to_string(c[c.leader()].pid());
+    int checked = 0;
+    for (auto const& entry : fs::directory_iterator{server / "fd"}) {
+        auto const number = entry.path().filename();
+        std::error_code closed;
+        auto const target = fs::read_symlink(entry.path(), closed);
+        bool const is_inherited = std::stoi(number) <= STDERR_FILENO ||
+                                  target == fs::read_symlink("/proc/self/fd" / number, closed);
+        auto const info = file_text(server / "fdinfo" / number);
+        auto const flags = info.find("flags:");
+        if (is_inherited || flags == std::string::npos) continue;
+        ++checked;
+        BOOST_TEST((std::stoi(info.substr(flags + 6), nullptr, 8) & O_CLOEXEC) != 0, target);
+    }
+    BOOST_TEST(checked >= 6);  // three ports, a client, and a peer in both directions
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/options_of.hpp>
@@ -76,6 +77,14 @@ inline failure validate(tcp_options const& o) {
     if (o.stall_timeout < std::chrono::milliseconds{1})
         return bad("stall_timeout: must be at least 1 ms");
     return {};
+}
+
+/// The options with timeouts that cannot overflow a time.
+template <class Options>
+Options with_capped_timeouts(Options o) {
+    for (auto* timeout : {&o.backoff_min, &o.backoff_max, &o.handshake_timeout, &o.stall_timeout})
+        *timeout = clocks::capped(*timeout);
+    return o;
 }
 
 }  // namespace quorate::inline v1::transports

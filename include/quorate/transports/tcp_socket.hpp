@@ -80,8 +80,8 @@ void tune(Socket& socket, duration stall_timeout) {
         ::setsockopt(socket.native_handle(), IPPROTO_TCP, option,
                      reinterpret_cast<char const*>(&value), sizeof(value));
     };
-    auto const ms = static_cast<int>(
-        std::chrono::duration_cast<std::chrono::milliseconds>(stall_timeout).count());
+    auto const ms = static_cast<int>(std::min<std::int64_t>(
+        std::chrono::duration_cast<std::chrono::milliseconds>(stall_timeout).count(), INT32_MAX));
     [[maybe_unused]] int const seconds = std::clamp(ms / 1000, 1, 32767);
     // Linux ends at the time above, whatever the number of probes is.
 #if defined(__linux__)
@@ -119,7 +119,8 @@ std::optional<duration> least_round_trip([[maybe_unused]] Socket& socket) {
     bool const is_told =
         ::getsockopt(socket.native_handle(), IPPROTO_TCP, TCP_INFO, info.data(), &size) == 0;
     constexpr std::uint32_t not_measured = 0xFFFF'FFFF;
-    if (is_told && size == sizeof(info) && info.back() != not_measured)
+    // Linux measures at least 1 microsecond. gVisor never fills the field, and leaves it 0.
+    if (is_told && size == sizeof(info) && info.back() != not_measured && info.back() != 0)
         return std::chrono::microseconds{info.back()};
 #endif
     return std::nullopt;

@@ -19,6 +19,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/accepted_list.hpp>
+#include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/lane.hpp>
 #include <quorate/transports/peer_session.hpp>
 #include <quorate/transports/tcp_dialler.hpp>
@@ -49,7 +50,10 @@ public:
     using dialler = tcp_dialler<tcp_state>;
 
     tcp_state(Executor const& on, options_type const& o, Receiver& receiver)
-        : executor_{on}, options_{o}, receiver_{&receiver}, complaints_{o.backoff_max} {}
+        : executor_{on},
+          options_{with_capped_timeouts(o)},
+          receiver_{&receiver},
+          complaints_{o.backoff_max} {}
 
     failure listen(local_identity const& self);
     void bind_cluster(cluster_id c);
@@ -154,9 +158,8 @@ failure tcp_state<Transport, Executor, Receiver>::listen(local_identity const& s
 template <class Transport, class Executor, class Receiver>
 failure tcp_state<Transport, Executor, Receiver>::open_acceptor(
     boost::asio::ip::tcp::endpoint const& at) {
-    boost::system::error_code ec;
     acceptor_.emplace(executor_);
-    acceptor_->open(at.protocol(), ec);
+    auto ec = open_socket(*acceptor_, at.protocol());
     // Without this, a node that was killed could not come back at once: its old connections linger
     // on the port, and the system would refuse it.
     if (!ec && lingering_holds_port)
@@ -174,10 +177,23 @@ failure tcp_state<Transport, Executor, Receiver>::open_acceptor(
 
 template <class Transport, class Executor, class Receiver>
 void tcp_state<Transport, Executor, Receiver>::accept() {
+#ifdef _WIN32  // a completion port cannot wait for an acceptor to become readable
     acceptor_->async_accept([self = boost::intrusive_ptr<tcp_state>{this}](
                                 boost::system::error_code const& ec, socket_type socket) {
+        if (!ec) set_close_on_exec(socket);
         self->on_accepted(ec, std::move(socket));
     });
+#else
+    auto const on_readable = [](tcp_state& self, socket_error const& failed) {
+        if (!self.receiver_) return;
+        socket_type socket{self.executor_};
+        auto const ec = failed ? failed : accept_waiting(*self.acceptor_, socket);
+        if (ec == boost::asio::error::would_block) return self.accept();
+        self.on_accepted(ec, std::move(socket));
+    };
+    acceptor_->async_wait(boost::asio::socket_base::wait_read,
+                          on_time{boost::intrusive_ptr<tcp_state>{this}, on_readable});
+#endif
 }
 
 template <class Transport, class Executor, class Receiver>

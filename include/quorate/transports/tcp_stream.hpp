@@ -7,6 +7,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <cstddef>
 #include <quorate/failure.hpp>
+#include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/handshake.hpp>
 #include <quorate/transports/tcp_options.hpp>
 #include <utility>
@@ -29,7 +30,7 @@ public:
     /// Dials the node at that endpoint.
     template <class Handler>
     void async_reach(endpoint_type const& at, peer_claim const&, Handler handler) {
-        this->async_connect(at, std::move(handler));
+        async_dial(socket(), at, std::move(handler));
     }
     /// Writes what the system takes without waiting, and gives how much that is. An error gives 0:
     /// the next write meets it again. Other streams, derived ones too, are not asked for this.

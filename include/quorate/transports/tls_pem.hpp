@@ -61,7 +61,12 @@ struct pem_block {
 /// over in silence.
 inline std::string copy_text(std::string const& file, BIO& into) {
     static constexpr std::size_t bytes_max = std::size_t{16} << 20U;
-    bio_ptr const in{BIO_new_file(file.c_str(), "r")};
+    // The second letter keeps the file from child processes.
+#ifdef _WIN32
+    bio_ptr const in{BIO_new_file(file.c_str(), "rN")};
+#else
+    bio_ptr const in{BIO_new_file(file.c_str(), "re")};
+#endif
     if (!in) return openssl_error();
     std::array<char, 4096> part{};
     std::size_t all = 0;

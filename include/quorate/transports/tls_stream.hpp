@@ -16,6 +16,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/handshake.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_options.hpp>
@@ -66,20 +67,21 @@ public:
     /// other side has no TLS, and need not, the connection is made anew without it.
     template <class Handler>
     void async_reach(endpoint_type const& at, peer_claim const& who, Handler handler) {
-        socket_.async_connect(at, [this, at, who,
-                                   handler = std::move(handler)](error_code const& ec) mutable {
-            if (ec || is_plain_) return handler(ec);
-            session_.emplace(credentials_.now(), names_, who);
-            shake_hands([this, at, handler = std::move(handler)](error_code const& bad) mutable {
-                bool const may_retry = !needs_tls_ && !session_->has_heard();
-                if (!bad || !may_retry || !socket_.is_open()) return handler(bad);
-                session_.reset();
-                is_plain_ = true;
-                error_code ignored;
-                socket_.close(ignored);
-                socket_.async_connect(at, std::move(handler));
-            });
-        });
+        async_dial(socket_, at,
+                   [this, at, who, handler = std::move(handler)](error_code const& ec) mutable {
+                       if (ec || is_plain_) return handler(ec);
+                       session_.emplace(credentials_.now(), names_, who);
+                       shake_hands(
+                           [this, at, handler = std::move(handler)](error_code const& bad) mutable {
+                               bool const may_retry = !needs_tls_ && !session_->has_heard();
+                               if (!bad || !may_retry || !socket_.is_open()) return handler(bad);
+                               session_.reset();
+                               is_plain_ = true;
+                               error_code ignored;
+                               socket_.close(ignored);
+                               async_dial(socket_, at, std::move(handler));
+                           });
+                   });
     }
 
     template <class Handler>
