@@ -40,7 +40,7 @@ struct core_options {
 inline failure validate(core_options const& o) {
     auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
     if (o.heartbeat_interval <= duration{0}) return bad("heartbeat_interval: must be positive");
-    if (o.election_timeout < 3 * o.heartbeat_interval)
+    if (o.election_timeout / 3 < o.heartbeat_interval)
         return bad("election_timeout: must be at least three heartbeat intervals");
     if (o.inflight_entries_max == 0) return bad("inflight_entries_max: must be positive");
     if (o.inflight_bytes_max == 0) return bad("inflight_bytes_max: must be positive");

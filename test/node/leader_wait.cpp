@@ -175,4 +175,29 @@ BOOST_AUTO_TEST_CASE(a_negative_time_is_refused) {
     BOOST_TEST(validate(o).text == "leader_wait: must not be negative");
 }
 
+BOOST_AUTO_TEST_CASE(the_longest_timeouts_do_not_expire_at_once) {
+    cluster c;
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        auto o = cluster::options(id, c);
+        o.leader_wait = o.forward_timeout = quorate::duration::max();
+        if (id == 3) o.core.election_timeout = quorate::duration::max();
+        c.make(id, std::move(o));
+    }
+    BOOST_REQUIRE(c.bootstrap());
+    outcome_of_call<std::int64_t> forwarded, waiting;
+    c[3].async_propose(5, forwarded.handler());
+    BOOST_REQUIRE(c.until([&] { return forwarded.calls != 0; }));
+    BOOST_TEST(!forwarded.ec, forwarded.ec.message());
+
+    auto const leader = c.leader();
+    auto const other = 3 - leader;
+    c.isolate(other);
+    c.isolate(3);
+    BOOST_REQUIRE(c.until([&] { return !c[other].status().leader; }));
+    c[other].async_propose(6, waiting.handler());
+    c.pass(30s);
+    BOOST_TEST(waiting.calls == 0);
+    BOOST_TEST(c[3].status().leader.value == leader);  // its election timeout has not passed
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -115,4 +115,19 @@ BOOST_AUTO_TEST_CASE(a_manual_wait_that_was_replaced_or_cancelled_or_lost_its_ti
     BOOST_TEST(fresh == 1);
 }
 
+BOOST_AUTO_TEST_CASE(the_last_instant_is_not_in_the_past) {
+    manual hand;
+    hand.advance(1s);
+    hand.advance(quorate::duration::max());
+    BOOST_TEST((hand.now() == quorate::instant::max()));
+
+    io_context context;
+    quorate::clocks::boottime clock;
+    quorate::clocks::boottime::timer<io_executor> timer{clock, context.get_executor()};
+    bool is_due = false;
+    timer.async_wait(quorate::instant::max(), [&] { is_due = true; });
+    context.poll();
+    BOOST_TEST(!is_due);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -11,12 +11,17 @@
 namespace quorate::inline v1::clocks {
 
 /// A clock that goes on while the machine sleeps, as leases need it (quorums/leased.hpp):
-/// CLOCK_BOOTTIME on Linux. It has no state, so all copies are the same.
+/// CLOCK_BOOTTIME on Linux, the steady clock on macOS and Windows. It has no state, so all copies
+/// are the same.
 ///
 /// Its timers are those of `steady`, which stand still during the sleep. So a wait that the machine
 /// slept through ends late, by what was left of it.
 struct boottime {
+#if defined(__linux__) || defined(__APPLE__) || defined(_WIN32)
     static constexpr bool counts_sleep = true;
+#else
+    static constexpr bool counts_sleep = false;  ///< not known, so a lease does not compile
+#endif
 
     instant now() const { return steady{}.now_with_sleep(); }
 
@@ -26,7 +31,9 @@ struct boottime {
         timer(boottime&, Executor const& executor) : timer_{clock_, executor} {}
         template <class Handler>
         void async_wait(instant at, Handler handler) {
-            timer_.async_wait(clock_.now() + (at - boottime{}.now()), std::move(handler));
+            auto const now = boottime{}.now();
+            auto const left = at > now ? at - now : duration{};
+            timer_.async_wait(saturating_add(clock_.now(), left), std::move(handler));
         }
         void cancel() { timer_.cancel(); }
 

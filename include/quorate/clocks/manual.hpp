@@ -32,7 +32,7 @@ public:
         return world_->now;
     }
 
-    void advance(duration by) { advance_to(now() + by); }
+    void advance(duration by) { advance_to(saturating_add(now(), by)); }
     /// Posts the handlers of all waits up to this instant. An instant in the past changes nothing,
     /// since the clock is monotonic.
     void advance_to(instant at) {

@@ -109,7 +109,9 @@ bool is_fit_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
 
 /// How long to wait after one more failure, if the pause before was `last`.
 inline duration next_pause(duration last, duration election_timeout) {
-    return std::clamp(2 * last, backoff_min * election_timeout, backoff_max * election_timeout);
+    // A thousand of the longest timeouts would overflow.
+    auto const unit = std::min(election_timeout, clocks::timeout_max / backoff_min);
+    return std::clamp(2 * last, backoff_min * unit, backoff_max * unit);
 }
 
 /// Begins the next backoff of this node. That of another node ends early when the node leads

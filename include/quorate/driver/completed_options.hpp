@@ -3,16 +3,22 @@
 #ifndef QUORATE_DRIVER_COMPLETED_OPTIONS_HPP
 #define QUORATE_DRIVER_COMPLETED_OPTIONS_HPP
 
+#include <algorithm>
 #include <quorate/node/options.hpp>
+#include <quorate/time.hpp>
 
 namespace quorate::inline v1::driver {
 
-/// The options with what follows from others.
+/// The options with what follows from others, and with timeouts that cannot overflow a time.
 template <class Policies>
 node_options<Policies> completed(node_options<Policies> o) {
     if constexpr (requires { o.snapshots.directory.assign(o.store.directory); })
         if (o.snapshots.directory.empty() && !o.store.directory.empty())
             o.snapshots.directory = o.store.directory + "/snapshots";
+    o.core.election_timeout = clocks::capped(o.core.election_timeout);
+    o.core.heartbeat_interval = std::min(o.core.heartbeat_interval, clocks::timeout_max / 3);
+    o.forward_timeout = clocks::capped(o.forward_timeout);
+    o.leader_wait = clocks::capped(o.leader_wait);
     return o;
 }
 

@@ -99,7 +99,8 @@ std::vector<std::string> quorum_kinds(membership::configuration<Quorum> const& c
 /// The longest pause between two attempts to dial a peer, if the options of the transport say it.
 template <class Options>
 duration redial_pause_max(Options const& o) {
-    if constexpr (requires { duration{o.backoff_max}; }) return o.backoff_max;
+    if constexpr (requires { duration{o.backoff_max}; })
+        return clocks::capped(duration{o.backoff_max});
     else return {};
 }
 

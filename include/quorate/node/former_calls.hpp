@@ -15,27 +15,6 @@
 #include <utility>
 #include <vector>
 
-namespace quorate::inline v1::driver {
-
-/// Runs a deferred `async_wait` and completes with the failure that its status reports.
-template <class Wait>
-struct wait_stopped_steps {
-    Wait wait;
-
-    template <class Self>
-    void operator()(Self& self) {
-        self.reset_cancellation_state(boost::asio::enable_total_cancellation{});
-        auto begin = std::move(wait);  // this object moves along with `self`
-        std::move(begin)(std::move(self));
-    }
-    template <class Self>
-    void operator()(Self& self, error_code ec, node_status status) {
-        self.complete(ec ? ec : as_error_code(status.failure.code), std::move(status.failure.text));
-    }
-};
-
-}  // namespace quorate::inline v1::driver
-
 namespace quorate::inline v1 {
 
 /// The functions of a node by their former names.
@@ -58,9 +37,27 @@ struct former_calls {
         auto& node = static_cast<Node&>(*this);
         auto wait = node.async_wait(until::stopped, boost::asio::deferred);
         return boost::asio::async_compose<Token, void(error_code, std::string)>(
-            driver::wait_stopped_steps<decltype(wait)>{std::move(wait)}, token,
-            node.get_executor());
+            wait_stopped_steps<decltype(wait)>{std::move(wait)}, token, node.get_executor());
     }
+
+private:
+    /// Runs a deferred `async_wait` and completes with the failure that its status reports.
+    template <class Wait>
+    struct wait_stopped_steps {
+        Wait wait;
+
+        template <class Self>
+        void operator()(Self& self) {
+            self.reset_cancellation_state(boost::asio::enable_total_cancellation{});
+            auto begin = std::move(wait);  // this object moves along with `self`
+            std::move(begin)(std::move(self));
+        }
+        template <class Self>
+        void operator()(Self& self, error_code ec, node_status status) {
+            self.complete(ec ? ec : driver::as_error_code(status.failure.code),
+                          std::move(status.failure.text));
+        }
+    };
 };
 
 }  // namespace quorate::inline v1

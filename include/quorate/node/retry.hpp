@@ -4,10 +4,11 @@
 #define QUORATE_NODE_RETRY_HPP
 
 #include <algorithm>
+#include <boost/asio/append.hpp>
+#include <boost/asio/basic_waitable_timer.hpp>
 #include <boost/asio/cancellation_state.hpp>
 #include <boost/asio/cancellation_type.hpp>
 #include <boost/asio/compose.hpp>
-#include <boost/asio/dispatch.hpp>
 #include <boost/asio/post.hpp>
 #include <chrono>
 #include <concepts>
@@ -64,6 +65,18 @@ inline std::optional<duration> pause_before_retry(error_code const& why,
 
 namespace quorate::inline v1::retries {
 
+/// How long a write is repeated. Every std::chrono duration converts to it without an overflow.
+struct time_limit {
+    constexpr time_limit() = default;
+    template <std::convertible_to<duration> Duration>
+    constexpr time_limit(Duration const& d) {
+        if constexpr (requires { clocks::capped(d); }) value = clocks::capped(d);
+        else value = clocks::capped<duration::rep, duration::period>(d);
+    }
+
+    duration value{};
+};
+
 /// What to propose next, for async_propose_until. Pure, as all `Steps` of a repeated_write are.
 template <class Node>
 class same_command {
@@ -103,7 +116,11 @@ private:
 template <class Node, class Steps>
 struct repeated_write {
     using result = typename Node::result;
-    using timer_type = clocks::steady::timer<typename Node::executor_type>;
+    using timer_type =
+        boost::asio::basic_waitable_timer<std::chrono::steady_clock,
+                                          boost::asio::wait_traits<std::chrono::steady_clock>,
+                                          typename Node::executor_type>;
+    struct pause_over {};
 
     Node& node;
     Steps steps;
@@ -113,7 +130,7 @@ struct repeated_write {
     bool has_begun = false;
     bool is_refused = false;
 
-    /// At first, and behind a pause.
+    /// Begins the next try.
     template <class Self>
     void operator()(Self& self) {
         if (!std::exchange(has_begun, true)) {
@@ -130,6 +147,11 @@ struct repeated_write {
         auto& to = node;
         auto const next = steps.next();  // this object moves along with `self`
         to.async_propose(next, std::move(self));
+    }
+    /// A cancellation ends the pause early, and is noticed above.
+    template <class Self>
+    void operator()(Self& self, error_code, pause_over) {
+        (*this)(self);
     }
     template <class Self>
     void operator()(Self& self, error_code why) {
@@ -158,25 +180,26 @@ private:
         // Callers that failed together shall not come back together.
         auto const half = static_cast<std::uint64_t>(most->count()) / 2;
         auto const chance = codecs::splitmix64(random) % (half + 1);
-        auto const at =
-            clocks::steady{}.now() + *most - duration{static_cast<duration::rep>(chance)};
-        if (deadline < at) return steps.give_up(why), false;
+        auto const pause = *most - duration{static_cast<duration::rep>(chance)};
+        if (deadline < clocks::steady{}.now() + pause) return steps.give_up(why), false;
+        // A cancellation that came too late for the last try must not wait for the pause.
+        bool const is_cancelled = self.cancelled() != boost::asio::cancellation_type::none;
         auto& t = *timer;
-        t.async_wait(at, [self = std::move(self)]() mutable {
-            boost::asio::dispatch(std::move(self));  // where its handler runs
-        });
+        t.expires_after(
+            std::chrono::ceil<typename timer_type::duration>(is_cancelled ? duration{} : pause));
+        t.async_wait(boost::asio::append(std::move(self), pause_over{}));
         return true;
     }
 };
 
 template <class Node, class Steps, class Token>
-auto start(Node& node, Steps steps, duration patience, Token&& token) {
+auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
     using operation = repeated_write<Node, Steps>;
     auto const executor = node.get_executor();
     clocks::steady clock;
     return boost::asio::async_compose<Token, typename Steps::signature>(
-        operation{node, std::move(steps), clock.now() + patience,
-                  std::make_unique<typename operation::timer_type>(clock, executor),
+        operation{node, std::move(steps), clock.now() + patience.value,
+                  std::make_unique<typename operation::timer_type>(executor),
                   static_cast<std::uint64_t>(clock.now().time_since_epoch().count())},
         token, executor);
 }
@@ -189,10 +212,10 @@ namespace quorate::inline v1 {
 /// `patience` lasts. The node must live until then.
 ///
 /// Completes as `node::async_propose` does, with the outcome of the last try: whatever ends as
-/// rejected was not executed in any of them. Cancellation: ends a try as `async_propose` does; in a
-/// pause it takes effect behind that.
+/// rejected was not executed in any of them. Cancellation: ends a try as `async_propose` does, and
+/// a pause at once. A `patience` of more than a year, such as `duration::max()`, is a year.
 template <class Node, class Token = typename Node::default_token>
-auto async_propose_until(Node& node, typename Node::command command, duration patience,
+auto async_propose_until(Node& node, typename Node::command command, retries::time_limit patience,
                          repeatable kind = repeatable::counts_twice,
                          Token&& token = typename Node::default_token()) {
     return retries::start(node, retries::same_command<Node>{std::move(command), kind}, patience,
@@ -202,7 +225,7 @@ auto async_propose_until(Node& node, typename Node::command command, duration pa
 /// The same for a command that counts twice.
 template <class Node, class Token>
     requires(!std::convertible_to<Token, repeatable>)
-auto async_propose_until(Node& node, typename Node::command command, duration patience,
+auto async_propose_until(Node& node, typename Node::command command, retries::time_limit patience,
                          Token&& token) {
     return async_propose_until(node, std::move(command), patience, repeatable::counts_twice,
                                std::forward<Token>(token));

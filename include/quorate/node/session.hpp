@@ -129,7 +129,7 @@ public:
     /// under way. queue_full: also if the cluster has too many sessions. Cancellation: as
     /// async_propose_until.
     template <class Token = typename Node::default_token>
-    auto async_propose(command c, duration patience,
+    auto async_propose(command c, retries::time_limit patience,
                        Token&& token = typename Node::default_token()) {
         using steps = retries::session_steps<typename Node::machine_type>;
         return retries::start(node_, steps{at_, std::move(c)}, patience,

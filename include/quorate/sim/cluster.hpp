@@ -210,7 +210,7 @@ public:
     }
     /// The process stands still for a while.
     void pause(std::size_t n, duration d) {
-        if (hosts_[n].process) hosts_[n].process->paused_until = world_.now() + d;
+        if (hosts_[n].process) hosts_[n].process->paused_until = world_.now() + clocks::capped(d);
     }
     /// The time at which the last paused process goes on.
     instant paused_until() const {
@@ -308,12 +308,12 @@ public:
         while (!failed() && world_.next() <= when) step();
         if (!failed()) world_.skip_to(when);
     }
-    void run_for(duration d) { run_until(world_.now() + d); }
+    void run_for(duration d) { run_until(world_.now() + clocks::capped(d)); }
     /// Runs the world until `done()` is true, at most for `limit`. False if the time was over
     /// first.
     template <class Done>
     bool run_while(duration limit, Done&& done) {
-        auto const end = world_.now() + limit;
+        auto const end = world_.now() + clocks::capped(limit);
         while (!failed() && !done() && world_.next() <= end) step();
         return !failed() && done();
     }
@@ -344,7 +344,7 @@ public:
     /// Peace: all faults end and all nodes are up. Then the cluster must recover (O11), and the
     /// whole history is judged. Afterwards no node is alive.
     void settle(duration limit) {
-        liveness<basic_cluster>{*this}.in_peace(limit);
+        liveness<basic_cluster>{*this}.in_peace(clocks::capped(limit));
         check_end();
     }
     /// Runs recovery on a copy of a node's disk: it must give back all that was promised, as if

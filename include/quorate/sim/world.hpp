@@ -103,7 +103,7 @@ public:
     }
     template <class F>
     void after(duration delay, process* owner, F&& f) {
-        put(now_ + delay, owner, make_task(std::forward<F>(f)));
+        put(now_ + clocks::capped(delay), owner, make_task(std::forward<F>(f)));
     }
 
     /// Owns the events that may end a process.

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <string>
 #include <utility>
@@ -121,7 +122,7 @@ public:
     }
     template <class Condition>
     bool run_until(Condition done) {
-        auto const deadline = std::chrono::steady_clock::now() + wait_max_;
+        auto const deadline = std::chrono::steady_clock::now() + clocks::capped(wait_max_);
         // With nothing to do the context would stop at once, and this loop would never sleep.
         auto const waiting = boost::asio::make_work_guard(ctx_);
         while (!done()) {

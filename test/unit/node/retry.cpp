@@ -1,5 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/asio/bind_cancellation_slot.hpp>
+#include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/error.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -98,6 +100,37 @@ BOOST_AUTO_TEST_CASE(a_write_is_repeated_as_long_as_that_may_help) {
     BOOST_TEST((end_of(doubtful, 10s, repeatable::counts_once).first == errc::outcome_unknown));
     moody once{context, {errc::outcome_unknown, errc::ok}};
     BOOST_TEST(!end_of(once, 10s, repeatable::counts_once).first);
+}
+
+BOOST_AUTO_TEST_CASE(the_longest_patience_of_every_unit_waits) {
+    boost::asio::io_context context;
+    auto const check = [&](auto patience, errc expected) {
+        moody node{context, {errc::queue_full, errc::ok}};
+        error_code told = errc::not_running;
+        async_propose_until(node, 7, patience, [&](error_code ec, int) { told = ec; });
+        context.restart();
+        context.run();
+        BOOST_TEST(told.value() == static_cast<int>(expected));
+    };
+    check(duration::max(), errc::ok);
+    check(std::chrono::seconds::max(), errc::ok);
+    check(std::chrono::hours::min(), errc::queue_full);
+}
+
+// No handler may block here: the write must end without its timer expiring.
+BOOST_AUTO_TEST_CASE(a_cancellation_ends_a_pause_at_once) {
+    boost::asio::io_context context;
+    moody node{context, {errc::no_leader, errc::ok}};
+    boost::asio::cancellation_signal signal;
+    error_code told;
+    async_propose_until(
+        node, 7, 10s,
+        boost::asio::bind_cancellation_slot(signal.slot(), [&](error_code ec, int) { told = ec; }));
+    context.run_one();  // the first try fails
+    signal.emit(boost::asio::cancellation_type::terminal);
+    context.poll();
+    BOOST_TEST((told == errc::cancelled));
+    BOOST_TEST(node.got.size() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
