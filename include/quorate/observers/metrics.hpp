@@ -142,6 +142,7 @@ inline void put_node(exposition& out, node_status const& now) {
     out.gauge("quorate_removed", "1 if the node knows that it is no member.", now.removed);
     out.gauge("quorate_repairs", "1 if the disk has lost entries and the node has no vote.",
               now.repairs);
+    out.gauge("quorate_behind", "1 if the node is far behind in applying the log.", now.behind);
     out.gauge("quorate_certificate_expiry_timestamp_seconds",
               "When the node's certificate expires; 0 if it has none.",
               static_cast<std::uint64_t>(now.certificate.expires));
