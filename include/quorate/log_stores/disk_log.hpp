@@ -75,11 +75,11 @@ public:
     }
     sync_path last_sync_path() const { return last_sync_; }
     failure read(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max, entry_runs& out);
-    /// While nobody writes, the segments go that are left over from a longer log, and those that
-    /// were set aside for a repair which is over.
+    /// Segments that were set aside for a repair go when it is over. Those left over from a longer
+    /// log go only while nobody writes, since writes reuse them one by one.
     bool is_maintenance_due() const {
-        bool const has_rest = is_oldest_over() || is_aside_over();
-        return !failed_ && (spare_.is_unsettled() || (durable_.is_last && has_rest));
+        if (failed_) return false;
+        return spare_.is_unsettled() || is_aside_over() || (durable_.is_last && is_oldest_over());
     }
     failure maintain() {
         if (!failed_) failed_ = directory_.check_unmoved(writer_.file());

@@ -126,12 +126,12 @@ BOOST_AUTO_TEST_CASE(a_log_in_repair_ends_before_the_damage_and_keeps_what_the_n
     // The repair ends.
     s.append(make_run(30, next(kept).value, 1, 100));
     s.save_joined(next(kept));
-    for (int i = 0; i < 2; ++i) {
-        BOOST_TEST(log.files(".damaged") == aside);
-        s.begin_sync();
-        BOOST_REQUIRE(!s.sync());
-        s.end_sync();
-    }
+    BOOST_TEST(log.files(".damaged") == aside);
+    s.begin_sync();
+    BOOST_REQUIRE(!s.sync());
+    s.end_sync();
+    BOOST_TEST(log.files(".damaged") == aside);
+    // No idle moment is needed: steady writes leave none (rule: disk-is-shared).
     while (s.is_maintenance_due()) BOOST_REQUIRE(!s.maintain());
     BOOST_TEST(log.files(".damaged").empty());
     s.close();
