@@ -194,10 +194,8 @@ private:
         auto const& at = layout_.submission_ring;
         auto const tail = load(at.tail);
         store(at.tail, tail + 1);
-        enter(1, 0);
-        // The head says whether the kernel took the request, whatever the call has returned. A
-        // request that stayed in the ring would start with the next one.
-        is_in_flight_ = load(at.head) != tail;
+        is_in_flight_ = enter(1, 0) == 1 || load(at.head) != tail;
+        // A request that stayed in the ring would start with the next one.
         if (!is_in_flight_) store(at.tail, tail);
         return is_in_flight_;
     }
