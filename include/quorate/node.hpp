@@ -53,9 +53,6 @@ template <class Machine, class Policies>
 class node : public former_calls<node<Machine, Policies>> {
     // First of all: else the compiler would speak of what stands behind, in its own words.
     static_assert(check_policies<Policies>() && check_state_machine<Machine>());
-    static_assert(renewable_machine<Machine>,
-                  "state_machine: needs a default constructor or M fresh() const, since a snapshot "
-                  "is loaded into a fresh machine");
 
 public:
     using machine_type = Machine;
@@ -76,15 +73,32 @@ public:
     };
 
     /// Makes an idle node: it opens nothing and listens to nobody before one of the three starts
-    /// (async_bootstrap, async_join, async_open). `machine` is the state before the first command:
-    /// the log is applied to it from its beginning.
-    node(executor_type const& executor, options o, Machine machine = {})
+    /// (async_bootstrap, async_join, async_open). Its machine is default-constructed.
+    node(executor_type const& executor, options o)
+        requires requires { Machine{}; }
+        : engine_{
+              engine_type::make(executor, std::move(o), driver::hosted_machine::host(Machine{}))} {}
+    /// The same with `machine` as the state before the first command. Its settings survive the
+    /// loading of a snapshot if it has `fresh()` or is trivially copyable (snapshottable_machine).
+    /// Otherwise the node reports events::machine_warning when it starts.
+    node(executor_type const& executor, options o, Machine machine)
         : engine_{engine_type::make(executor, std::move(o),
-                                    driver::hosted_machine::host(std::move(machine)))} {}
+                                    driver::hosted_machine::host(std::move(machine), true))} {}
+    /// The same with machines from `factory()`: the first one here, and another one for each
+    /// snapshot that is loaded (a durable machine makes those by `fresh()`). The later calls come
+    /// one at a time, on `node_options::disk` if there is one, possibly while the previous machine
+    /// is running. An exception from the first call leaves this constructor; from a later one it is
+    /// a failure to load the snapshot (machine_failed). What the factory refers to must live until
+    /// the node has stopped.
+    template <machine_factory<Machine> Factory>
+    node(executor_type const& executor, options o, Factory factory)
+        : engine_{
+              engine_type::make(executor, std::move(o),
+                                driver::hosted_machine::host_from<Machine>(std::move(factory)))} {}
     /// Another executor than that of the policies: does not compile, and says what to do.
-    template <class Executor>
+    template <class Executor, class MachineOrFactory = Machine>
         requires(!std::convertible_to<Executor const&, executor_type>)
-    node(Executor const&, options, Machine = {}) {
+    node(Executor const&, options, MachineOrFactory = {}) {
         static_assert(std::convertible_to<Executor const&, executor_type>,
                       "policies: executor is another type than what this node is given; give it "
                       "an io_context's get_executor(), or name the type of yours: struct "
@@ -116,7 +130,8 @@ public:
     ///
     /// Completes when the store is open and the node listens. Signature: void(error_code,
     /// start_report). Errors: already_running, not_running (the node was stopped), option_invalid,
-    /// configuration_invalid (the list), store_*, address_in_use, address_invalid; the report names
+    /// configuration_invalid (the list), store_*, address_in_use, address_invalid, wrong_policies
+    /// or command_not_decodable (the log has other commands: doc/upgrading.md); the report names
     /// what is wrong. After already_running and configuration_invalid the node is as before. After
     /// the others it has stopped; make another one. Cancellation: none; use `async_stop`.
     template <class Token = default_token>

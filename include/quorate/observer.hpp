@@ -133,6 +133,12 @@ struct applied {
 struct notice {
     std::string_view text;
 };
+/// The node starts with a state machine that was passed to it, but that would be replaced by a
+/// default-constructed one when a snapshot is loaded (snapshottable_machine). Reported once. An
+/// observer without a function for this event receives it as a `notice`.
+struct machine_warning : notice {
+    node_id id;  ///< this node
+};
 /// A bound was hit: so many writes and reads were rejected with queue_full since the last batch.
 struct overloaded {
     std::uint64_t rejected = 0;

@@ -12,6 +12,31 @@
 #include <type_traits>
 #include <utility>
 
+namespace quorate::inline v1::machines {
+
+/// Makes a fresh machine from the initial one, to which no command was applied. Only a trivial copy
+/// is used: any other copy constructor may fail to compile, or share state with the original.
+template <class M>
+struct renewal {
+    static constexpr bool has_fresh = requires(M const& m) { m.fresh(); };
+    static constexpr bool is_copied =
+        std::is_trivially_copyable_v<M> && std::is_trivially_copy_constructible_v<M>;
+    /// False if the fresh machine is default-constructed although the initial one has data.
+    static constexpr bool keeps_settings = has_fresh || is_copied || std::is_empty_v<M>;
+    static constexpr bool is_possible = has_fresh || is_copied || std::default_initializable<M>;
+
+    static M of([[maybe_unused]] M const& initial) {
+        static_assert(is_possible,
+                      "state_machine: needs a default constructor or M fresh() const, since a "
+                      "snapshot is loaded into a fresh machine; or give the node a factory");
+        if constexpr (has_fresh) return static_cast<M>(initial.fresh());
+        else if constexpr (is_copied) return M(initial);
+        else if constexpr (is_possible) return M();
+    }
+};
+
+}  // namespace quorate::inline v1::machines
+
 namespace quorate::inline v1 {
 
 /// The contract of a state machine: what the log means. In each run of a node `apply` is called
@@ -63,9 +88,15 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// - `static constexpr std::uint32_t level_at_first`: so many alternatives had the program that
 ///   began the cluster, if quorate had no levels then (protocol version 2). By default: all.
 ///
-/// A state machine that can be saved and loaded. A snapshot is loaded into a fresh machine, made
-/// without arguments, or by `M fresh() const` if the machine has that. Give it one if the machine
-/// is made with arguments. It must give a machine as it is before the first command.
+/// A state machine that can be saved and loaded. A snapshot is loaded into a fresh machine: one in
+/// the state before the first command. The node gets it from the first of these that applies:
+///
+/// 1. the factory that the node was constructed with (not for a durable machine);
+/// 2. `M fresh() const`;
+/// 3. a copy of the initial machine, if its type is trivially copyable. Pointers are copied too, so
+///    `load` must not change what they point to: the old machine may still be running;
+/// 4. the default constructor. This loses the settings of a machine that was passed to the node, so
+///    such a node reports events::machine_warning when it starts.
 ///
 /// `save` writes the whole state, and equal states give equal bytes. `load` replaces the whole
 /// state by what was saved. On damaged bytes it must end with a failed reader, not throw, and leave
@@ -82,11 +113,15 @@ concept snapshottable_machine = requires(M& m, M const& c, writer& out, reader& 
     { m.load(in) } -> std::same_as<void>;
 };
 
-/// Can a machine be made as it is before the first command?
+/// Can a node make a machine as it is before the first command, without a factory?
 template <class M>
-concept renewable_machine = std::default_initializable<M> || requires(M const& m) {
-    { m.fresh() } -> std::same_as<M>;
-};
+concept renewable_machine = machines::renewal<M>::is_possible;
+
+/// A callable that returns a new `M` in the state before the first command each time it is called.
+template <class Factory, class M>
+concept machine_factory =
+    std::invocable<Factory&> && std::same_as<std::invoke_result_t<Factory&>, M> &&
+    std::move_constructible<Factory> && !std::convertible_to<Factory, M>;
 
 /// A refinement: while a large state is saved, `apply` goes on. `freeze() const` gives a value
 /// whose `save` writes the state as it was then, the same bytes as that of the machine. It runs on

@@ -285,6 +285,12 @@ private:
         identity_.begin(r.call, std::move(plan), pump_.level_most());
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
+        if (machine_.loses_settings())
+            says_.tell(events::machine_warning{
+                {"the state machine that was passed to this node has no fresh(), so a snapshot is "
+                 "loaded into a default-constructed one, and its settings are lost; give it M "
+                 "fresh() const, or give the node a factory"},
+                options_.id});
     }
     void refuse_start(start_operation& op) const {
         std::string text = "a node is started once, and not after it has stopped";

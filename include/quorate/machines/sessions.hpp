@@ -205,7 +205,9 @@ public:
         return command::level_of(bytes.empty() ? bytes : bytes.subspan(1));
     }
 
-    sessions() = default;
+    sessions()
+        requires requires { M{}; }
+    = default;
     explicit sessions(M machine) : machine_{std::move(machine)} {}
 
     M const& machine() const { return machine_; }
@@ -290,5 +292,20 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+namespace quorate::inline v1::machines {
+
+/// The wrapper has no settings of its own, so it is renewed as its machine is.
+template <class M>
+struct renewal<sessions<M>> {
+    static constexpr bool keeps_settings = renewal<M>::keeps_settings;
+    static constexpr bool is_possible = renewal<M>::is_possible;
+
+    static sessions<M> of(sessions<M> const& initial) {
+        return sessions<M>{renewal<M>::of(initial.machine())};
+    }
+};
+
+}  // namespace quorate::inline v1::machines
 
 #endif

@@ -94,6 +94,15 @@ inline std::pair<std::uint32_t, failure> checksum_of(driver::hosted_machine& mac
     return {sum, std::move(f)};
 }
 
+template <class Machine>
+driver::hosted_machine host(std::nullptr_t) {
+    return driver::hosted_machine::host(Machine{});
+}
+template <class Machine, machine_factory<Machine> Factory>
+driver::hosted_machine host(Factory& factory) {
+    return driver::hosted_machine::host_from<Machine>([&factory] { return factory(); });
+}
+
 /// The machine that applies the log, and another one that was loaded from the newest snapshot.
 struct cast {
     driver::hosted_machine machine;
@@ -127,18 +136,18 @@ namespace quorate::inline v1 {
 
 /// Applies the log of a data directory to a machine, from the oldest state on that the directory
 /// has. Give it a copy of the directory: it is opened as by a node. The state is looked at behind
-/// each `state_each` entries, and compared with the newest one that the node has saved.
+/// each `state_each` entries, and compared with the newest one that the node has saved. The
+/// machines are default-constructed, unless a machine_factory is given.
 ///
 /// Blocks the calling thread. Errors: those of the start of a node.
-template <class Machine, class Policies>
+template <class Machine, class Policies, class Factory = std::nullptr_t>
 std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
-                                       std::uint64_t state_each = 10'000) {
+                                       std::uint64_t state_each = 10'000, Factory factory = {}) {
     typename Policies::log_store store{copy.store};
     auto [log, bad] = store.open({open_mode::must_exist, copy.id, {}});
     if (bad) return {{}, std::move(bad)};
     driver::snapshot_shelf<Policies> shelf{driver::completed(copy).snapshots};
-    rehearsals::cast all{driver::hosted_machine::host(Machine{}),
-                         driver::hosted_machine::host(Machine{})};
+    rehearsals::cast all{rehearsals::host<Machine>(factory), rehearsals::host<Machine>(factory)};
     bad = all.enter(shelf, log);
     auto& machine = all.machine;
 

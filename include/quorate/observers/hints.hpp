@@ -19,12 +19,15 @@ struct to_stderr {
     }
 };
 
-/// Writes to stderr that a node has waited for others for five seconds, and for whom, and that the
-/// members have different states; nothing else. It is the default: a program that names no observer
-/// would stand still without a word if an address is mistyped or a member was not started. `none`
-/// is silent, and `log` says more.
+/// Writes to stderr that a node has waited for others for five seconds, and for whom; that the
+/// members have different states; and that a state machine may lose its settings. Nothing else. It
+/// is the default: a program that names no observer would stand still without a word if an address
+/// is mistyped or a member was not started. `none` is silent, and `log` says more.
 struct hints {
     void on(events::waiting const& e) const {
+        to_stderr{}(codecs::concat({"node ", e.id.value, ": ", e.text}));
+    }
+    void on(events::machine_warning const& e) const {
         to_stderr{}(codecs::concat({"node ", e.id.value, ": ", e.text}));
     }
     void on(events::states_differ const& e) const { to_stderr{}(e.text); }

@@ -36,12 +36,27 @@ struct frozen_state<Machine> {
     std::optional<std::remove_cvref_t<decltype(std::declval<Machine const&>().freeze())>> value;
 };
 
+/// The factory of a node that was given none.
+template <class Machine>
+class renewing_factory {
+public:
+    explicit renewing_factory(Machine const& initial)
+        : origin_{new Machine(renewal::of(initial))} {}
+    Machine operator()() const { return renewal::of(*origin_); }
+
+private:
+    using renewal = machines::renewal<Machine>;
+
+    std::unique_ptr<Machine> origin_;  // never at work, so any thread may ask it for another one
+};
+
 /// A machine at work; beside it what is saved of it, and the machine that a snapshot is loaded
 /// into. The two of them are touched where blocking jobs run.
-template <class Machine>
+template <class Machine, class Factory>
 class machine_room {
 public:
-    explicit machine_room(Machine m) : origin_{fresh_like(m)}, at_work_{std::move(m)} {}
+    machine_room(Machine m, Factory factory)
+        : factory_(std::move(factory)), at_work_{std::move(m)} {}
 
     applier<Machine>& at_work() { return at_work_; }
     /// The node has this store. Gives of what the machine has the state, if it keeps that itself.
@@ -64,7 +79,9 @@ public:
     }
     void drop_frozen() { frozen_.drop(); }
     failure load(reader& in, std::uint32_t version) {
-        renew();
+        if (auto f =
+                call_machine([] { return "was constructed for a snapshot"; }, [&] { renew(); }))
+            return f;
         return load_machine(*beside_, in, version);
     }
     /// All that was loaded is right. Only now may a machine keep it: a start would else go on with
@@ -75,7 +92,7 @@ public:
         return {};
     }
     /// An empty machine stands beside the one at work.
-    void renew() { beside_ = fresh_like(*origin_); }
+    void renew() { beside_ = std::unique_ptr<Machine>{new Machine(factory_())}; }
     /// The loaded machine goes to work. The other one stands beside it now, until `discard`: to
     /// destroy a large state takes long.
     void replace() { std::swap(at_work_.machine(), *beside_); }
@@ -83,13 +100,7 @@ public:
     void use_level(std::uint32_t level) { driver::use_level(at_work_.machine(), level); }
 
 private:
-    /// A machine as it is before the first command.
-    static std::unique_ptr<Machine> fresh_like(Machine const& m) {
-        if constexpr (requires { m.fresh(); }) return std::make_unique<Machine>(m.fresh());
-        else return static_cast<void>(m), std::make_unique<Machine>();
-    }
-
-    std::unique_ptr<Machine> origin_;  // never at work, so any thread may ask it for another one
+    Factory factory_;
     applier<Machine> at_work_;
     frozen_state<Machine> frozen_;
     std::unique_ptr<Machine> beside_;
@@ -107,35 +118,26 @@ struct hosts_clock {
 /// machine.
 class hosted_machine {
 public:
+    /// `has_settings`: the user has constructed this machine, so it may differ from a default one.
     template <class Machine>
-    static hosted_machine host(Machine machine) {
-        using room = machine_room<Machine>;
-        static constexpr functions table{
-            .traits = traits_of<Machine>(),
-            .destroy = [](void* r) { delete static_cast<room*>(r); },
-            .run = [](void* r, machine_turn& t,
-                      hosts_clock c) { static_cast<room*>(r)->at_work().run(t, c); },
-            .results = [](void* r) { return static_cast<room*>(r)->at_work().results(); },
-            .forget_results = [](void* r) { static_cast<room*>(r)->at_work().forget_results(); },
-            .open = [](void* r, incarnation s) { return static_cast<room*>(r)->open(s); },
-            .payload_bytes = [](void* r) { return static_cast<room*>(r)->payload_bytes(); },
-            .freeze = [](void* r) { static_cast<room*>(r)->freeze(); },
-            .save = [](void* r, writer& out) { return static_cast<room*>(r)->save(out); },
-            .load = [](void* r, reader& in,
-                       std::uint32_t version) { return static_cast<room*>(r)->load(in, version); },
-            .keep_loaded =
-                [](void* r, log_id at, std::uint64_t payload_bytes) {
-                    return static_cast<room*>(r)->keep_loaded(at, payload_bytes);
-                },
-            .renew = [](void* r) { static_cast<room*>(r)->renew(); },
-            .drop_frozen = [](void* r) { static_cast<room*>(r)->drop_frozen(); },
-            .replace = [](void* r) { static_cast<room*>(r)->replace(); },
-            .discard = [](void* r) { static_cast<room*>(r)->discard(); },
-            .use_level = [](void* r,
-                            std::uint32_t level) { static_cast<room*>(r)->use_level(level); }};
-        return hosted_machine{new room{std::move(machine)}, table};
+    static hosted_machine host(Machine machine, bool has_settings = false) {
+        renewing_factory<Machine> factory{machine};
+        auto hosted = host_with(std::move(machine), std::move(factory));
+        hosted.loses_settings_ = has_settings && !machines::renewal<Machine>::keeps_settings;
+        return hosted;
+    }
+    /// Two durable machines must not share their storage, so only the first is from the factory.
+    template <class Machine, class Factory>
+    static hosted_machine host_from(Factory factory) {
+        if constexpr (durable_machine<Machine>) return host(factory());
+        else {
+            Machine first = factory();
+            return host_with(std::move(first), std::move(factory));
+        }
     }
 
+    /// Might a snapshot be loaded into a machine with other settings than the initial one?
+    bool loses_settings() const { return loses_settings_; }
     machine_traits const& traits() const { return call_->traits; }
 
     /// See applier.
@@ -192,11 +194,40 @@ private:
     };
     hosted_machine(void* room, functions const& table)
         : room_{room, table.destroy}, call_{&table} {}
+    template <class Machine, class Factory>
+    static hosted_machine host_with(Machine machine, Factory factory) {
+        using room = machine_room<Machine, Factory>;
+        static constexpr functions table{
+            .traits = traits_of<Machine>(),
+            .destroy = [](void* r) { delete static_cast<room*>(r); },
+            .run = [](void* r, machine_turn& t,
+                      hosts_clock c) { static_cast<room*>(r)->at_work().run(t, c); },
+            .results = [](void* r) { return static_cast<room*>(r)->at_work().results(); },
+            .forget_results = [](void* r) { static_cast<room*>(r)->at_work().forget_results(); },
+            .open = [](void* r, incarnation s) { return static_cast<room*>(r)->open(s); },
+            .payload_bytes = [](void* r) { return static_cast<room*>(r)->payload_bytes(); },
+            .freeze = [](void* r) { static_cast<room*>(r)->freeze(); },
+            .save = [](void* r, writer& out) { return static_cast<room*>(r)->save(out); },
+            .load = [](void* r, reader& in,
+                       std::uint32_t version) { return static_cast<room*>(r)->load(in, version); },
+            .keep_loaded =
+                [](void* r, log_id at, std::uint64_t payload_bytes) {
+                    return static_cast<room*>(r)->keep_loaded(at, payload_bytes);
+                },
+            .renew = [](void* r) { static_cast<room*>(r)->renew(); },
+            .drop_frozen = [](void* r) { static_cast<room*>(r)->drop_frozen(); },
+            .replace = [](void* r) { static_cast<room*>(r)->replace(); },
+            .discard = [](void* r) { static_cast<room*>(r)->discard(); },
+            .use_level = [](void* r,
+                            std::uint32_t level) { static_cast<room*>(r)->use_level(level); }};
+        return hosted_machine{new room{std::move(machine), std::move(factory)}, table};
+    }
 
     std::unique_ptr<void, void (*)(void*)> room_;
     functions const* call_;
     machine_position position_;
     std::uint64_t payload_bytes_ = 0;
+    bool loses_settings_ = false;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -1,0 +1,142 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <quorate/machines/sessions.hpp>
+#include <quorate/node.hpp>
+#include <stdexcept>
+#include <string>
+#include <utility>
+#include <vector>
+#include "node_cluster.hpp"
+
+// A state machine keeps what it was constructed with when a snapshot is loaded.
+BOOST_AUTO_TEST_SUITE(node_machine_settings)
+
+using namespace quorate_test;
+using quorate::sessions;
+
+namespace {
+
+/// `Extra` decides how the machine can be copied and constructed.
+template <class Extra>
+struct account {
+    using command = std::int64_t;
+    using result = std::int64_t;
+    result apply(command amount) { return sum += rate * amount; }
+    void save(quorate::writer& out) const { out(sum); }
+    void load(quorate::reader& in) { in(sum); }
+
+    std::int64_t rate = 1;
+    Extra extra{};
+    std::int64_t sum = 0;
+};
+using plain = account<int>;
+/// Claims to be copyable, but a copy does not compile.
+using pretender = account<std::vector<std::unique_ptr<int>>>;
+using sharing = account<std::shared_ptr<int>>;
+
+struct only_moved {
+    only_moved() = default;
+    only_moved(only_moved&&) = default;
+    only_moved& operator=(only_moved&&) = default;
+};
+static_assert(!quorate::machines::renewal<account<only_moved>>::is_copied);
+
+struct with_fresh : pretender {
+    with_fresh fresh() const { return {{.rate = rate}}; }
+};
+struct without_default : pretender {
+    explicit without_default(std::int64_t r) { rate = r; }
+};
+static_assert(!quorate::renewable_machine<without_default> &&
+              !quorate::renewable_machine<sessions<without_default>>);
+
+struct runs {
+    std::int64_t sum = 0;  ///< after the write of the second run
+    int warnings = 0;
+    error_code error;  ///< of the second start
+};
+
+/// Runs a node twice on one disk: a write of 1, and a snapshot. `given` returns the constructor's
+/// last argument, if there is one.
+template <class Machine>
+runs run_twice(auto... given) {
+    cluster c{1};
+    std::vector<std::string> lines;
+    runs out;
+    for (int run = 0; run < 2; ++run) {
+        auto o = cluster::options(1, c);
+        o.nobody_else = true;
+        o.observer.lines = &lines;
+        std::optional<quorate::node<Machine, test_policies>> node;
+        node.emplace(c.context.get_executor(), o, given()...);
+        outcome_of_call<quorate::start_report> started;
+        node->async_bootstrap(c.list(), started.handler());
+        BOOST_REQUIRE(c.until([&] { return started.ec || node->status().is_leader(); }));
+        out.error = started.ec;
+        if (out.error) break;
+        outcome_of_call<typename Machine::result> written;
+        node->async_propose(std::int64_t{1}, written.handler());
+        BOOST_REQUIRE(c.until([&] { return written.calls != 0; }));
+        if constexpr (quorate::wrapping_machine<Machine>) out.sum = written.value.what;
+        else out.sum = written.value;
+        outcome_of_call<quorate::snapshot_report> saved;
+        node->async_take_snapshot(saved.handler());
+        BOOST_REQUIRE(c.until([&] { return saved.calls != 0; }));
+        BOOST_REQUIRE(!saved.ec);
+        node.reset();
+        c.settle();
+    }
+    for (auto const& line : lines) out.warnings += line.find("fresh()") != std::string::npos;
+    return out;
+}
+
+void expect(runs const& got, std::int64_t sum, int warnings) {
+    BOOST_TEST(!got.error);
+    BOOST_TEST(got.sum == sum);
+    BOOST_TEST(got.warnings == warnings);
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_trivially_copyable_machine_is_renewed_from_a_copy) {
+    expect(run_twice<plain>([] { return plain{.rate = 100}; }), 200, 0);
+    expect(run_twice<sessions<plain>>([] { return sessions{plain{.rate = 100}}; }), 200, 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_machine_with_fresh_is_renewed_by_it) {
+    auto const make = [] { return with_fresh{{.rate = 100}}; };
+    expect(run_twice<with_fresh>(make), 200, 0);
+    expect(run_twice<sessions<with_fresh>>([&] { return sessions{make()}; }), 200, 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_factory_makes_every_machine) {
+    auto const move_only_factory = [] {
+        return [rate = std::make_unique<int>(100)] { return without_default{*rate}; };
+    };
+    expect(run_twice<without_default>(move_only_factory), 200, 0);
+    auto const wrapping_factory = [] { return +[] { return sessions{without_default{100}}; }; };
+    expect(run_twice<sessions<without_default>>(wrapping_factory), 200, 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_factory_that_throws_for_a_snapshot_does_not_end_the_process) {
+    auto const factory = [] {
+        return [calls = 0]() mutable {
+            if (++calls == 2) throw std::runtime_error{"no connection"};
+            return plain{.rate = 100};
+        };
+    };
+    expect(run_twice<plain>(factory), 200, 0);  // the whole log is still there to apply
+}
+
+BOOST_AUTO_TEST_CASE(any_other_machine_that_was_passed_in_causes_a_warning_at_each_start) {
+    expect(run_twice<pretender>([] { return pretender{.rate = 100}; }), 101, 2);
+    expect(run_twice<sharing>([] { return sharing{.rate = 100}; }), 101, 2);
+    expect(run_twice<sessions<pretender>>([] { return sessions{pretender{.rate = 100}}; }), 101, 2);
+    expect(run_twice<pretender>(), 2, 0);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
