@@ -13,6 +13,7 @@
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/identity.hpp>
 #include <quorate/driver/inbox.hpp>
@@ -23,6 +24,7 @@
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
 #include <quorate/driver/waiters/call_waiters.hpp>
 #include <quorate/driver/waiters/status_waiters.hpp>
@@ -75,7 +77,8 @@ public:
           pump_{network_, options_, machine_.traits()},
           admin_{pump_, network_, options_},
           says_{options_.observer, options_.id},
-          snapshots_{pump_, network_, says_, options_, machine_} {}
+          snapshots_{pump_, network_, says_, options_, machine_},
+          types_{make_type_record<Policies>(options_, machine_.traits())} {}
 
     // ---- from any thread
 
@@ -139,7 +142,11 @@ public:
         // The log is closed last: its lock guards all that a node uses, also the snapshots.
         if (life_.at() == stage::closing && (pump_.machine().is_busy() || snapshots_.is_busy()))
             return false;
-        return disk().begin(static_cast<bool>(pump_.bad()), pump_.now());
+        if (disk_use_ != disk_use::none) return false;
+        if (must_record_types()) disk_use_ = disk_use::types;
+        else if (disk().begin(static_cast<bool>(pump_.bad()), pump_.now()))
+            disk_use_ = disk_use::log;
+        return disk_use_ != disk_use::none;
     }
     void run(lane which) {
         if (which == lane::disk) return run_disk();
@@ -212,15 +219,48 @@ public:
 private:
     using clock_type = typename Policies::clock;
 
+    using record_type = decltype(make_type_record<Policies>(std::declval<node_options<Policies>&>(),
+                                                            std::declval<machine_traits const&>()));
+    /// What the job of the disk lane is doing.
+    enum class disk_use : std::uint8_t { none, log, types };
+
+    /// The record goes to the disk before the first command does (rule: types-checked-at-open).
+    bool must_record_types() {
+        if (!pump_.has_new_command() || !is_open() || pump_.bad()) return false;
+        auto const* const c = pump_.raft()->configuration();
+        return c && types_.extend_to(machine_.traits().usable(c->era.level));
+    }
     /// Blocks. An open log is followed by the newest snapshot that it reaches.
     void run_disk() {
-        disk().run();
-        if (auto* const a = disk().opened()) {
-            a->unusable = snapshots_.restore(a->log);
-            if (auto const& base = snapshots_.anew()) disk().begin_anew(*base);
+        if (disk_use_ == disk_use::types) {
+            types_failure_ = guarded("the file policy", [&] { return types_.write(); });
+            return;
         }
+        disk().run();
+        auto* const a = disk().opened();
+        if (!a) return;
+        a->unusable =
+            guarded("the file policy", [&] { return types_.open(a->log.identity.store); });
+        if (a->unusable) return;
+        a->unusable = snapshots_.restore(a->log);
+        if (auto const& base = snapshots_.anew()) disk().begin_anew(*base);
+        if (!a->bad && !a->unusable)
+            types_failure_ = guarded("the log store", [&] { return scan_log(a->log); });
+    }
+    /// Blocks. Commands that need not be applied again are read only if there is no record.
+    failure scan_log(recovered_log const& log) {
+        auto const applied = std::max(log.base.index, snapshots_.restored_index());
+        return scan_commands(disk().store(), types_.has_matched() ? applied : log.base.index,
+                             log.last, {machine_.traits(), applied}, says_.board().opening());
     }
     void end_disk() {
+        if (std::exchange(disk_use_, disk_use::none) == disk_use::types) {
+            // The log does not depend on the record. If the disk has failed, its next sync says so.
+            if (types_failure_)
+                says_.notice("the command types are not recorded until the next start: " +
+                             types_failure_.text);
+            return;
+        }
         bool const was_short = disk().is_short();
         if (disk().put_off(pump_.now())) {
             if (!was_short) tell(disk().shortage() + "; it is tried again until it succeeds");
@@ -415,6 +455,7 @@ private:
         if (a.bad) return advance(event::not_opened, std::move(a.bad));
         auto const opened = identity_.read(a.log);
         auto from = identity_.restore(a.log, a.unusable);
+        if (!a.unusable) a.unusable = std::exchange(types_failure_, {});
         if (a.unusable) return advance(event::opened_in_vain, std::move(a.unusable));
         std::tie(from.snapshot, from.held) = snapshots_.begin(a.log);
         pump_.start(std::move(from), options_.entropy(), snapshots_.payload_bytes());
@@ -510,6 +551,9 @@ private:
     call_waiters calls_;
     announcer<observer_type> says_;
     snapshots_type snapshots_;
+    record_type types_;
+    failure types_failure_;  ///< from the disk's job: of the scan at the start, or of the record
+    disk_use disk_use_ = disk_use::none;
     status_waiters waiters_;
     waiting_news waiting_;
 };

@@ -84,6 +84,9 @@ public:
     failure const& bad() const { return failure_; }
     std::uint32_t level_most() const { return waiters_.writes.level_most(); }
     std::uint32_t level_at_first() const { return waiters_.writes.level_at_first(); }
+    /// Has a command of the then-current term been appended since the start? Its leader's command
+    /// types agree with this program's, which is not certain for commands of earlier terms.
+    bool has_new_command() const { return has_new_command_; }
     log_index applied() const { return machine_.applied(); }
     /// See node_status::behind. Called at the end of each batch.
     bool measure_lag() {
@@ -395,8 +398,16 @@ private:
     }
     void stage(core::writes::append_entries const& w, entry_runs const& received) {
         bool const proposed = w.from == core::writes::entry_source::proposals;
-        for_last_entries(proposed ? proposed_ : received, w.count,
-                         [&](entry_run r) { lane_.append(std::move(r)); });
+        for_last_entries(proposed ? proposed_ : received, w.count, [&](entry_run r) {
+            if (!has_new_command_) look_for_new_command(r);
+            lane_.append(std::move(r));
+        });
+    }
+    void look_for_new_command(entry_run const& run) {
+        for_each_entry(run, [&](entry_view const& e) {
+            if (e.header.kind == entry_kind::command && e.header.term == raft_->current_term())
+                has_new_command_ = true;
+        });
     }
     void stage(core::writes::append_blank const& w, entry_runs const&) {
         // Nobody proposed it, so it does not count against the bound of what waits for the disk.
@@ -459,6 +470,7 @@ private:
     failure failure_;
     news news_;
     batch batch_;
+    bool has_new_command_ = false;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -7,11 +7,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/type_text.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -43,6 +46,10 @@ struct machine_traits {
     std::uint32_t (*level_of)(bytes_view command);
     /// ok, or why these bytes must not get into the log as a command.
     errc (*judge)(bytes_view command);
+    bool (*decodes)(bytes_view command);
+    /// The structure of an alternative of the command, for messages. Precondition: `alternative`
+    /// is less than `commands.count()`.
+    std::string (*command_text)(std::uint32_t alternative);
     /// Of the bytes that the machine saves at this level.
     std::uint32_t (*snapshot_version)(std::uint32_t level);
     /// Does `apply` go on while the state is saved?
@@ -107,6 +114,16 @@ std::uint32_t level_of(bytes_view command) {
     else return 1;
 }
 
+template <class Command>
+std::string command_text([[maybe_unused]] std::uint32_t alternative) {
+    if constexpr (is_variant<Command>)
+        return [&]<class... T>(codecs::type_list<T...>) {
+            std::array<codecs::text_function, sizeof...(T)> const texts{&codecs::type_text<T>...};
+            return texts.at(alternative)();
+        }(typename codecs::shape<Command>::parts{});
+    else return codecs::concat({codecs::type_text<Command>(), " (not in a variant)"});
+}
+
 template <class Machine>
 constexpr machine_traits traits_of() {
     using command = numbered_command<Machine>;
@@ -128,6 +145,11 @@ constexpr machine_traits traits_of() {
         if (!decode_value(bytes, decoded)) return errc::command_not_decodable;
         return is_admissible<Machine>(decoded) ? errc::ok : errc::command_refused;
     };
+    traits.decodes = [](bytes_view bytes) {
+        typename Machine::command decoded{};
+        return decode_value(bytes, decoded);
+    };
+    if constexpr (codable<command>) traits.command_text = command_text<command>;
     return traits;
 }
 

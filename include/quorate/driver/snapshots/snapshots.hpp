@@ -68,6 +68,10 @@ public:
     }
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
+    /// After `restore`: the last entry that the state of the machine includes.
+    log_index restored_index() const {
+        return shelf_.held() ? shelf_.held() : shelf_.restored().newest.at.index;
+    }
     std::uint64_t payload_bytes() const { return shelf_.payload_bytes(); }
     /// Goes on with what was restored, and this log. Gives the newest snapshot, and how far the
     /// machine has come by itself, if it was not loaded.

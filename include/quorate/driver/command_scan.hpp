@@ -1,0 +1,94 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_COMMAND_SCAN_HPP
+#define QUORATE_DRIVER_COMMAND_SCAN_HPP
+
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/entry.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
+#include <vector>
+
+namespace quorate::inline v1::driver {
+
+/// Decides from the entries of a log whether this program can decode its commands
+/// (rule: types-checked-at-open).
+///
+/// A command that the state machine has yet to apply must decode. A command that its state already
+/// includes is only evidence, and a later command of the same alternative that decodes overrules
+/// it. Otherwise a log that an earlier release continued with a changed type would open for nobody.
+class command_scan {
+public:
+    /// `applied`: the last entry that the initial state of the machine includes.
+    command_scan(machine_traits const& machine, log_index applied)
+        : machine_{machine}, applied_{applied} {}
+
+    /// Takes the entries in the order of the log. Throws what a user's `decode` throws.
+    void take(entry_view const& e) {
+        if (e.header.kind != entry_kind::command || is_decided()) return;
+        auto const level = machine_.level_of(e.payload);
+        std::erase_if(undecodable_, [&](command const& c) { return c.level == level; });
+        if (!machine_.decodes(e.payload)) undecodable_.push_back({e.header.index, level});
+    }
+    /// True if no later entry can change the verdict.
+    bool is_decided() const {
+        return !undecodable_.empty() && applied_ < undecodable_.back().index;
+    }
+
+    failure verdict() const {
+        if (undecodable_.empty()) return {};
+        auto const [index, level] = undecodable_.back();
+        auto const alternative = (level - 1) & levels::alternatives;
+        auto const why =
+            alternative < machine_.commands.count()
+                ? codecs::concat({"it does not decode as command type ", alternative, ", which is ",
+                                  machine_.command_text(alternative), " in this program"})
+                : codecs::concat(
+                      {"it has command type ", alternative, ", unknown to this program"});
+        return {errc::command_not_decodable,
+                codecs::concat({"entry ", index.value,
+                                " of the log is no command of this state machine: ", why,
+                                "; start the program version that wrote it, and append a new "
+                                "alternative instead of changing one"})};
+    }
+
+private:
+    struct command {
+        log_index index;
+        std::uint32_t level = 0;  ///< identifies the alternative
+    };
+
+    machine_traits const& machine_;
+    log_index applied_;
+    std::vector<command> undecodable_;  ///< at most one for each level, the newest last
+};
+
+/// Scans the entries (after, last] of a store that has just been opened. Blocks.
+template <class Store>
+[[gnu::cold]] failure scan_commands(Store& store, log_index after, log_index last,
+                                    command_scan scan, work_progress& progress) {
+    entry_runs runs;
+    while (after < last && !scan.is_decided()) {
+        if (auto f = progress.pass(0)) return f;
+        runs.clear();
+        if (auto f = store.read(next(after), 1024, 1U << 20U, runs)) return f;
+        if (runs.empty()) break;  // reported if the state machine ever needs these entries
+        auto const take_all = [&] {
+            for (auto const& run : runs)
+                for_each_entry(run, [&](entry_view const& e) { scan.take(e); });
+        };
+        if (auto f = call_machine([] { return "decoded the commands of the log"; }, take_all))
+            return f;
+        after = runs.back().last();
+    }
+    return scan.verdict();
+}
+
+}  // namespace quorate::inline v1::driver
+
+#endif

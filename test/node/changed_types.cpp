@@ -1,0 +1,277 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/asio/io_context.hpp>
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <quorate/driver/command_scan.hpp>
+#include <quorate/driver/entry_batch.hpp>
+#include <quorate/machines/sessions.hpp>
+#include <quorate/node.hpp>
+#include <string>
+#include <support/temporary_directory.hpp>
+#include <utility>
+#include <variant>
+#include "node_cluster.hpp"
+#include "three_nodes.hpp"
+
+// Releases of a program whose commands differ (rule: types-checked-at-open).
+BOOST_AUTO_TEST_SUITE(node_changed_types)
+
+using namespace quorate_test;
+namespace fs = std::filesystem;
+
+namespace {
+
+struct put {
+    std::int32_t amount = 1;
+};
+struct put_with_note {
+    std::int32_t amount = 1;
+    std::string note;
+};
+/// Decodes from the bytes of a `put`.
+struct put_unsigned {
+    std::uint32_t amount = 1;
+};
+
+/// Counts its commands.
+template <class Command, class Result = std::int64_t>
+struct tally {
+    using command = Command;
+    using result = Result;
+    result apply(command const&) { return static_cast<result>(++count); }
+    void save(quorate::writer& out) const { out(count); }
+    void load(quorate::reader& in) { in(count); }
+    std::int64_t count = 0;
+};
+using first = tally<std::variant<put>>;
+using added_field = tally<std::variant<put_with_note>>;
+using same_size = tally<std::variant<put_unsigned>>;
+using appended = tally<std::variant<put, put_with_note>, double>;
+using appended_other = tally<std::variant<put, put_unsigned>>;
+
+/// One run of a program on a real directory, as the only member. It ends without `async_stop`.
+template <class Machine>
+class program {
+public:
+    explicit program(std::string const& directory) {
+        quorate::node_options o;
+        o.id = {1};
+        o.store.directory = directory;
+        o.nobody_else = true;
+        node_.emplace(context_.get_executor(), o);
+        auto const [ec, report] = call<quorate::start_report>([&](auto done) {
+            node_->async_bootstrap({{{1}, "127.0.0.1:0"}}, done);
+        });
+        error = ec;
+        text = report.text;
+        if (!ec)
+            call<quorate::node_status>(
+                [&](auto done) { node_->async_wait(quorate::until::leader_known, done); });
+    }
+
+    typename Machine::result write() {
+        BOOST_REQUIRE_MESSAGE(!error, text);
+        auto const [ec, result] =
+            call<typename Machine::result>([&](auto done) { node_->async_propose({}, done); });
+        BOOST_REQUIRE_MESSAGE(!ec, ec.message());
+        return result;
+    }
+    /// Returns the index of the snapshot.
+    std::uint64_t snapshot() {
+        BOOST_REQUIRE_MESSAGE(!error, text);
+        call<quorate::office>([&](auto done) { node_->async_lead(done); });
+        auto const taken =
+            call<quorate::snapshot_report>([&](auto done) { node_->async_take_snapshot(done); });
+        BOOST_REQUIRE(!taken.first);
+        return taken.second.at.index.value;
+    }
+    void await_compaction(std::uint64_t index) {
+        run_until([&] { return index <= node_->status().base.value; });
+        outcome_of_call<void> stopped;
+        node_->async_stop(stopped.handler());
+        run_until([&] { return stopped.calls != 0; });
+    }
+    void raise_level() {
+        call<quorate::office>([&](auto done) { node_->async_lead(done); });
+        auto const now = call<quorate::membership_report<quorate::majority>>([&](auto done) {
+                             node_->async_membership(done);
+                         }).second;
+        auto wanted = now.wanted();
+        wanted.level = now.level_known;
+        BOOST_REQUIRE(!call<quorate::change_report>([&](auto done) {
+                           node_->async_change_membership(wanted, done);
+                       }).first);
+    }
+    bool reports(std::string const& part) const { return text.find(part) != std::string::npos; }
+
+    error_code error;
+    std::string text;
+
+private:
+    void run_until(auto holds) {
+        auto const end = std::chrono::steady_clock::now() + 60s;
+        while (!holds() && std::chrono::steady_clock::now() < end) context_.run_one_for(100ms);
+        BOOST_REQUIRE(holds());
+    }
+    template <class T>
+    std::pair<error_code, T> call(auto begin) {
+        outcome_of_call<T> done;
+        begin(done.handler());
+        run_until([&] { return done.calls != 0; });
+        return {done.ec, done.value};
+    }
+
+    boost::asio::io_context context_;
+    std::optional<quorate::node<Machine>> node_;
+};
+
+/// A directory with one command of the first release.
+struct written_directory {
+    written_directory() { BOOST_REQUIRE(program<first>{path}.write() == 1); }
+    /// As a release leaves it that keeps no record.
+    void remove_record() const { BOOST_REQUIRE(fs::remove(record)); }
+    void compact_all_commands() const {
+        auto const index = program<first>{path}.snapshot();
+        program<first> again{path};
+        again.snapshot();
+        again.await_compaction(index);
+    }
+
+    wal_test::temporary_directory directory;
+    std::string path = directory.path();
+    std::string record = path + "/command_types";
+};
+
+}  // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_changed_command_is_refused_and_the_first_release_goes_on,
+                        written_directory) {
+    {
+        program<added_field> const wrong{path};
+        BOOST_TEST((wrong.error == errc::wrong_policies));
+        BOOST_TEST(wrong.reports("command type 0 is {i32, string} in this program"), wrong.text);
+        BOOST_TEST(wrong.reports("was written with {i32};"), wrong.text);
+    }
+    BOOST_TEST((program<same_size>{path}.error == errc::wrong_policies));
+    BOOST_TEST(program<tally<put>>{path}.reports("is {i32} (not in a variant) in this program"));
+    BOOST_TEST(program<first>{path}.write() == 2);
+}
+
+BOOST_FIXTURE_TEST_CASE(it_is_refused_when_no_command_is_left_in_the_log, written_directory) {
+    compact_all_commands();
+    BOOST_TEST((program<added_field>{path}.error == errc::wrong_policies));
+    BOOST_TEST(program<first>{path}.write() == 2);
+}
+
+BOOST_AUTO_TEST_CASE(a_command_that_is_no_variant_is_protected_too) {
+    wal_test::temporary_directory const directory;
+    BOOST_TEST(program<tally<put>>{directory.path()}.write() == 1);
+    BOOST_TEST((program<tally<put_unsigned>>{directory.path()}.error == errc::wrong_policies));
+    BOOST_TEST(program<tally<put>>{directory.path()}.write() == 2);
+}
+
+BOOST_FIXTURE_TEST_CASE(without_a_record_the_commands_in_the_log_decide, written_directory) {
+    for (std::int64_t const count : {2, 3}) {
+        if (count == 3) program<first>{path}.snapshot();  // no command is left to apply
+        remove_record();
+        {
+            program<added_field> const wrong{path};
+            BOOST_TEST((wrong.error == errc::command_not_decodable));
+            BOOST_TEST(wrong.reports("as command type 0, which is {i32, string}"), wrong.text);
+        }
+        BOOST_TEST(program<first>{path}.write() == count);
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_wrong_release_that_writes_nothing_locks_nobody_out, written_directory) {
+    remove_record();
+    program<same_size>{path}.snapshot();
+    BOOST_TEST(!fs::exists(record));
+    BOOST_TEST(program<first>{path}.write() == 2);
+    BOOST_TEST((program<same_size>{path}.error == errc::wrong_policies));
+}
+
+// Earlier releases allowed this, so such directories exist.
+BOOST_AUTO_TEST_CASE(a_log_that_went_on_with_another_type_after_a_snapshot_opens) {
+    auto const traits = quorate::driver::traits_of<added_field>();
+    auto const verdict = [&](std::uint64_t applied) {
+        auto const old_bytes = quorate::encode_value(first::command{});
+        auto const new_bytes = quorate::encode_value(added_field::command{});
+        quorate::bytes_view const payloads[] = {old_bytes, new_bytes};
+        quorate::driver::command_scan scan{traits, {applied}};
+        for_each_entry(
+            quorate::driver::seal_run({{1}, {1}}, quorate::entry_kind::command, payloads),
+            [&](quorate::entry_view const& e) { scan.take(e); });
+        return scan.verdict().code;
+    };
+    BOOST_TEST(verdict(1) == errc::ok);
+    BOOST_TEST(verdict(0) == errc::command_not_decodable);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_damaged_or_foreign_record_counts_as_missing, written_directory) {
+    wal_test::temporary_directory const other;
+    program<same_size>{other.path()}.write();
+    fs::copy_file(other.path() + "/command_types", record, fs::copy_options::overwrite_existing);
+    BOOST_TEST(program<first>{path}.write() == 2);
+    {
+        std::fstream file{record, std::ios::in | std::ios::out | std::ios::binary};
+        file.seekp(21) << "damage";  // the first fingerprint
+    }
+    BOOST_TEST(program<first>{path}.write() == 3);
+    fs::resize_file(record, 2);
+    BOOST_TEST(program<first>{path}.write() == 4);
+    BOOST_TEST((program<same_size>{path}.error == errc::wrong_policies));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_record_that_cannot_be_written_stops_nothing, written_directory) {
+    remove_record();
+    fs::create_directories(record + ".new/in the way");
+    BOOST_TEST(program<first>{path}.write() == 2);
+    BOOST_TEST(!fs::exists(record));
+}
+
+BOOST_FIXTURE_TEST_CASE(compatible_releases_open_and_can_be_rolled_back, written_directory) {
+    BOOST_TEST(program<appended>{path}.write() == 2.0);  // it has another result type, too
+    BOOST_TEST(program<quorate::sessions<first>>{path}.write().what == 3);
+    BOOST_TEST(program<first>{path}.write() == 4);
+    {
+        // The level never allowed the second alternative, so it may still change.
+        program<appended_other> next{path};
+        BOOST_TEST(next.write() == 5);
+        next.raise_level();
+    }
+    BOOST_TEST(program<appended>{path}.reports("command type 1 is {i32, string} in this program"));
+    BOOST_TEST(program<appended_other>{path}.write() == 6);
+}
+
+// No peer of the first release is left that could refuse a handshake. These stores keep no record.
+BOOST_AUTO_TEST_CASE(a_whole_cluster_that_is_upgraded_at_once_is_refused) {
+    basic_cluster<test_policies, first> c;
+    BOOST_REQUIRE(c.start());
+    auto const write = [&] {
+        outcome_of_call<std::int64_t> done;
+        c[c.follower()].async_propose(put{}, done.handler());
+        c.pass(500ms);
+        return done.value;
+    };
+    BOOST_TEST(write() == 1);
+    for (std::uint64_t id = 1; id <= 3; ++id) c.destroy(id);
+    c.settle();
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        quorate::node<added_field, test_policies> wrong{c.context.get_executor(), c.options(id, c)};
+        outcome_of_call<quorate::start_report> opened;
+        wrong.async_open(opened.handler());
+        c.settle();
+        BOOST_TEST((opened.ec == errc::command_not_decodable));
+    }
+    c.settle();
+    BOOST_REQUIRE(c.start());
+    BOOST_TEST(write() == 2);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
