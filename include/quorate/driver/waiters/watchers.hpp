@@ -134,9 +134,7 @@ private:
     static constexpr std::uint64_t bytes_max = 1U << 20U;
     static constexpr duration retry_pause = std::chrono::milliseconds{10};
 
-    instant in(duration d) const {
-        return now_ + std::clamp(d, duration{}, instant::max() - std::max(now_, instant{}));
-    }
+    instant in(duration d) const { return clocks::saturating_add(now_, std::max(d, duration{})); }
 
     /// Every entry that any node had applied before the question is at or below `index`. True if
     /// the call is complete.
