@@ -209,7 +209,7 @@ void on_accepted(state<Rules>& s, leader& l, peer& p, messages::append_reply con
         p.receives.at = std::max(p.receives.at, answer.matched);
         p.receives.moved = s.now;
     }
-    if (p.match < answer.matched || answer.matched == s.log.last_index()) p.refusals = 0;
+    if (p.match < answer.matched) p.refusals = 0;
     p.match = std::max(p.match, answer.matched);
     if (p.receives.at && s.snapshot.at.index <= p.match) p.receives = {};
     p.inflight.release(p.match);
@@ -217,7 +217,10 @@ void on_accepted(state<Rules>& s, leader& l, peer& p, messages::append_reply con
     p.repairs = p.repairs && answer.repairs;
     bool const agrees = p.mode == peer_mode::snapshot ? s.log.base().index <= p.match
                                                       : answer.number >= p.probe_from;
-    if (p.mode != peer_mode::replicate && agrees) p.start_replicate();
+    if (p.mode != peer_mode::replicate && agrees) {
+        p.start_replicate();
+        if (p.match == s.log.last_index()) p.refusals = 0;  // no progress is left to make
+    }
     if (p.next <= p.match) p.next = next(p.match);
     if (advance_commit(s, l)) release_reads(s, l, out);
     maybe_hand_over(s, l, out);
