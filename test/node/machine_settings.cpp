@@ -6,6 +6,7 @@
 #include <optional>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/rehearsal.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -137,6 +138,24 @@ BOOST_AUTO_TEST_CASE(any_other_machine_that_was_passed_in_causes_a_warning_at_ea
     expect(run_twice<sharing>([] { return sharing{.rate = 100}; }), 101, 2);
     expect(run_twice<sessions<pretender>>([] { return sessions{pretender{.rate = 100}}; }), 101, 2);
     expect(run_twice<pretender>(), 2, 0);
+}
+
+BOOST_AUTO_TEST_CASE(a_rehearsal_takes_a_factory) {
+    cluster c{1};
+    BOOST_REQUIRE(c.start());
+    outcome_of_call<std::int64_t> written;
+    c[1].async_propose(1, written.handler());
+    BOOST_REQUIRE(c.until([&] { return written.calls != 0; }));
+    c.destroy(1);
+    c.settle();
+    auto const o = cluster::options(1, c);
+    auto const at_rate = [&](std::int64_t rate) {
+        return quorate::rehearse<without_default>(o, 10, [=] { return without_default{rate}; })
+            .first;
+    };
+    auto const by_default = quorate::rehearse<plain>(o, 10).first;
+    BOOST_TEST(difference(by_default, at_rate(1)) == "");
+    BOOST_TEST(difference(by_default, at_rate(100)) == "the command at index 3 has another result");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
