@@ -16,6 +16,10 @@
 
 namespace quorate::inline v1::driver {
 
+inline constexpr char const* changed_type_advice =
+    "; start the program version that wrote it, and append a new alternative instead of "
+    "changing one";
+
 /// Decides from the entries of a log whether this program can decode its commands
 /// (rule: types-checked-at-open).
 ///
@@ -53,8 +57,7 @@ public:
         return {errc::command_not_decodable,
                 codecs::concat({"entry ", index.value,
                                 " of the log is no command of this state machine: ", why,
-                                "; start the program version that wrote it, and append a new "
-                                "alternative instead of changing one"})};
+                                changed_type_advice})};
     }
 
 private:

@@ -10,6 +10,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
+#include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -133,8 +134,7 @@ private:
                 codecs::concat({"command type ", alternative, " is ",
                                 machine_.command_text(alternative), " in this program, but ",
                                 path(), " says that the log was written with ", recorded,
-                                "; start the program version that wrote it, and append a new "
-                                "alternative instead of changing one"})};
+                                changed_type_advice})};
     }
 
     Files files_;
