@@ -4,6 +4,7 @@ import pathlib
 import re
 
 from conan import ConanFile
+from conan.tools.build import valid_min_cppstd
 from conan.tools.files import copy
 
 
@@ -13,6 +14,7 @@ class Quorate(ConanFile):
     license = "BSL-1.0"
     package_type = "header-library"
     no_copy_source = True
+    settings = "os", "compiler"
     # `system` is the Boost that the compiler finds by itself; `conan` is the recipe of Conan Center.
     options = {"boost": ["system", "conan"]}
     default_options = {"boost": "system"}
@@ -32,6 +34,12 @@ class Quorate(ConanFile):
         if self.options.boost == "conan":
             self.requires("boost/[>=1.81]", options={"header_only": True}, transitive_headers=True)
 
+    def validate(self):
+        # Only a warning: a detected profile says C++17, and a project may raise that in CMake.
+        if self.settings.get_safe("compiler.cppstd") and not valid_min_cppstd(self, 20):
+            self.output.warning("quorate needs C++20: give -s compiler.cppstd=20, or set "
+                                "cxx_std_20 on the targets that include it")
+
     def package(self):
         copy(self, "*.hpp", self.source_folder, self.package_folder)
         copy(self, "LICENSE", self.source_folder, f"{self.package_folder}/licenses")
@@ -39,7 +47,12 @@ class Quorate(ConanFile):
     def package_info(self):
         self.cpp_info.bindirs = []
         self.cpp_info.libdirs = []
-        self.cpp_info.system_libs = ["pthread"]
+        if self.settings.os == "Windows":
+            self.cpp_info.system_libs = ["ws2_32", "mswsock", "bcrypt"]
+        elif self.settings.os in ("Linux", "FreeBSD"):
+            self.cpp_info.system_libs = ["pthread"]
+        if self.settings.compiler == "msvc":
+            self.cpp_info.cxxflags = ["/bigobj"]
         if self.options.boost == "conan":
             self.cpp_info.requires = ["boost::headers"]
 
