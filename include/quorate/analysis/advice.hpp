@@ -94,7 +94,7 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
             "cluster with distinct terms can run it");
     auto const& present = std::get<placement>(placed);
     auto const today = judge{d, asked, Terms::elections_must_meet}.score_of(present);
-    if (asked.strategy && std::isinf(today.shortfall)) {
+    if (asked.strategy && today.shortfall == score::unjudged) {
         auto const why = strategy_program{present, *asked.strategy}.obstacle();
         return error{
             fault::too_large,

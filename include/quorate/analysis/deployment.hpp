@@ -91,7 +91,10 @@ constexpr slot_set only(std::size_t node) { return slot_set{std::uint64_t{1} << 
 
 /// False also for what is not a number.
 constexpr bool is_within(double value, double least, double most) {
-    return least <= value && value <= most;
+    // By its bits, since with -ffast-math the compiler assumes that every double is finite.
+    constexpr std::uint64_t exponent = std::uint64_t{0x7FF} << 52U;
+    return (std::bit_cast<std::uint64_t>(value) & exponent) != exponent && least <= value &&
+           value <= most;
 }
 
 inline error bad_input(std::string text) { return {fault::bad_input, std::move(text)}; }

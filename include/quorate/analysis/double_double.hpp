@@ -24,8 +24,8 @@ public:
     }
     friend double_double operator-(double_double a, double_double b) { return a + -b; }
     friend double_double operator*(double_double a, double_double b) {
-        auto const product = a.high_ * b.high_;
-        auto const lost = std::fma(a.high_, b.high_, -product);
+        auto const product = rounded(a.high_ * b.high_);
+        auto const lost = rounded(std::fma(a.high_, b.high_, -product));
         return sum(product, lost + (a.high_ * b.low_ + a.low_ * b.high_));
     }
     friend double_double operator/(double_double a, double_double b) {
@@ -37,11 +37,22 @@ public:
 private:
     double_double(double high, double low) : high_{high}, low_{low} {}
 
+    // With -ffast-math the compiler would simplify the formulas for rounding errors to zero.
+    static double rounded(double value) {
+#if defined(__FAST_MATH__) || defined(__ASSOCIATIVE_MATH__) || defined(_M_FP_FAST)
+        double const volatile stored = value;
+        return stored;
+#else
+        return value;
+#endif
+    }
     // The exact sum of two doubles.
-    static double_double sum(double a, double b) {
-        auto const rounded = a + b;
-        auto const of_b = rounded - a;
-        return {rounded, (a - (rounded - of_b)) + (b - of_b)};
+    static double_double sum(double first, double second) {
+        auto const a = rounded(first);
+        auto const b = rounded(second);
+        auto const high = rounded(a + b);
+        auto const of_b = rounded(high - a);
+        return {high, rounded(a - rounded(high - of_b)) + rounded(b - of_b)};
     }
 
     double high_ = 0;

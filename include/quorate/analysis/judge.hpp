@@ -41,9 +41,11 @@ struct demands {
 };
 
 struct score {
+    static constexpr double unjudged = 1e300;  ///< not infinity, which -ffast-math lacks
+
     /// 0 if the system meets the demands. Otherwise it is the less, the nearer the system comes.
-    /// Infinite if the system could not be judged, as one that is too large to solve.
-    double shortfall = std::numeric_limits<double>::infinity();
+    /// `unjudged` if the system could not be judged, as one that is too large to solve.
+    double shortfall = unjudged;
     double value = 0;            ///< of what is minimized
     std::size_t survived = 0;    ///< failures of any nodes
     std::size_t complexity = 0;  ///< of the text
@@ -171,7 +173,7 @@ public:
         return found;
     }
 
-    /// The system of a shape. Precondition: the shortfall of its score is finite.
+    /// The system of a shape. Precondition: the shortfall of its score is not `unjudged`.
     threshold_tree system_of(shape const& s) {
         auto elect = *gates_of(s, kinds_);
         if (set_candidate(elect)) elect = both(elect, elect.dual());

@@ -101,7 +101,7 @@ inline double raft_capacity(deployment const& d, slot_set readers) {
     double mean = 0;
     for (auto const& [fraction, weight] : mixes_of(d)) {
         // At x requests a second, a node has the share 1 - x * writing of its time left to read.
-        auto most = std::numeric_limits<double>::infinity();
+        auto most = std::numeric_limits<double>::max();
         double reads_if_idle = 0;
         double reads_lost = 0;
         for (std::size_t node = 0; node < d.nodes.size(); ++node) {
