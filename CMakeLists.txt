@@ -64,6 +64,10 @@ target_link_libraries(quorate INTERFACE Boost::headers Threads::Threads)
 if(WIN32)  # the sockets of Asio
     target_link_libraries(quorate INTERFACE ws2_32 mswsock bcrypt)
 endif()
+# An unoptimized node has nearly as many sections as an ordinary object file of Windows can hold.
+if(MSVC)
+    target_compile_options(quorate INTERFACE $<$<COMPILE_LANGUAGE:CXX>:/bigobj>)
+endif()
 
 # The engine of nodes with the default policies, as a library that is built in the user's own build.
 # What links it instead of quorate::quorate compiles calls only (doc/compile_time.md). The installed
@@ -150,8 +154,13 @@ option(QUORATE_MUTANTS
 # The options for our own programs. A user's programs do not get them.
 add_library(quorate_checks INTERFACE)
 target_link_libraries(quorate_checks INTERFACE quorate::quorate)
-target_compile_options(quorate_checks INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wshadow
-    $<$<BOOL:${QUORATE_WERROR}>:-Werror>)
+if(MSVC)  # also clang-cl
+    target_compile_options(quorate_checks INTERFACE /W3 /utf-8 $<$<BOOL:${QUORATE_WERROR}>:/WX>)
+    target_compile_definitions(quorate_checks INTERFACE _CRT_SECURE_NO_WARNINGS)
+else()
+    target_compile_options(quorate_checks INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wshadow
+        $<$<BOOL:${QUORATE_WERROR}>:-Werror>)
+endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # g++ 12 takes the operators new and delete of Asio's coroutine frames for a mismatch once one
     # of them is inlined.

@@ -3,8 +3,9 @@
 #ifndef QUORATE_HPP
 #define QUORATE_HPP
 
-#if __cplusplus < 202002L
-#error "quorate needs C++20: compile with -std=c++20"
+// Visual C++ keeps __cplusplus at 199711 unless it gets /Zc:__cplusplus.
+#if __cplusplus < 202002L && (!defined(_MSVC_LANG) || _MSVC_LANG < 202002L)
+#error "quorate needs C++20: compile with -std=c++20, or /std:c++20"
 #endif
 #include <boost/version.hpp>
 #if BOOST_VERSION < 108100

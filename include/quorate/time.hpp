@@ -5,6 +5,9 @@
 
 #include <chrono>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::clocks {
 
 /// Tags the instants of a node's monotonic clock. The clock policy says which clock that is. There
@@ -48,5 +51,7 @@ constexpr instant saturating_add(instant at, duration span) {
 }
 
 }  // namespace quorate::inline v1::clocks
+
+#include <quorate/macros/pop.hpp>
 
 #endif

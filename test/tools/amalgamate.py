@@ -23,6 +23,8 @@ INCLUDE = pathlib.Path(__file__).resolve().parents[2] / "include"
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
+# These two work where they are included, each time, so their text takes the place of that line.
+IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
 # A header belongs to a part if it matches, or includes one that does.
 PARTS = {
@@ -61,6 +63,8 @@ class Header:
         kept = [branch.span() for branch in BRANCH.finditer(text)]
         self.includes, body, end = [], "", 0
         for line in LINE.finditer(text):
+            if line[1] in IN_PLACE:
+                continue
             # The first header looks at the version of Boost before anything else is read.
             stays = (name == UMBRELLA or self.system or
                      any(first <= line.start() < last for first, last in kept))
@@ -69,6 +73,9 @@ class Header:
                 body += text[end:line.start()]
                 end = line.end()
         self.text = EMPTY.sub("", body + text[end:]).strip("\n") + "\n"
+        for other in IN_PLACE:
+            directives = re.sub(r"(?m)^(//.*)?\n", "", (INCLUDE / other).read_text())
+            self.text = self.text.replace(f"#include <{other}>\n", directives)
         if self.system:
             self.text = f"{self.system}\n{self.text}#endif\n"
 
@@ -122,7 +129,7 @@ def section(names, headers, known):
 
 def amalgamate():
     names = {path.relative_to(INCLUDE).as_posix() for path in INCLUDE.rglob("*.hpp")}
-    headers = {name: Header(name) for name in names - LEFT_OUT}
+    headers = {name: Header(name) for name in names - LEFT_OUT - IN_PLACE}
     part = {}
     for name in in_order(headers):
         part[name] = part_of(name, headers, part)

@@ -8,6 +8,7 @@ check "tidy: the rules of style" python3 test/tools/tidy.py
 check "packages: none is removed for another one" test/tools/packages_test.sh
 check "format: clang-format changes nothing" test/tools/fix --check
 check "layers: the arrows of doc/design.md" python3 test/tools/layers.py
+check "macros: headers hide those of other libraries" python3 test/tools/macros.py
 check "names: the public ones are those of the list" python3 test/tools/names.py
 check "citations: each leads to a rule or a bug of the documents" python3 test/tools/citations.py
 check "readme: the C++ of the documents is code that is built" python3 test/tools/readme.py

@@ -9,6 +9,8 @@ check "headers: each at all compiles alone" \
     python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
 check "budget: what each public header costs" test/budget/run --headers
 check "install: all ways of doc/vendoring.md, from a bare machine" test/install/run --long
+check "embedding: each group of flags alone, with both compilers" \
+    test/embedding/run --long g++ clang++-16
 check "b2: all that it knows" b2 -q -d1 "-j$jobs" toolset=gcc warnings-as-errors=on
 if test/platforms/install; then
     check "platforms: macOS, Windows and arm64" test/platforms/run

@@ -32,7 +32,7 @@ NODE = {"node", "src"}
 CALLS = ("driver/calls/", "driver/machine/")
 
 # Tools for bits, which include nothing of ours: every layer may use them.
-BITS = {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64"}
+BITS = {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "macros/push", "macros/pop"}
 
 # Where released programs find what has another name or place now. They lead there, wherever it is.
 FORMER = {"crc32c", "effects", "former_names", "node/node", "splitmix64", "uuid_text"}
@@ -46,7 +46,7 @@ WORDS = {"bits", "vocabulary", "codecs"}
 BASE = WORDS | {"decisions", "contracts"}
 PROTOCOL = BASE | {"quorums", "membership", "core"}
 ALLOWED = {
-    "bits": {"vocabulary"},
+    "bits": {"bits", "vocabulary"},
     "vocabulary": {"bits", "vocabulary"},
     "codecs": BASE,
     "contracts": BASE,

@@ -10,14 +10,24 @@
 #include <cstring>
 #include <quorate/shared_bytes.hpp>
 
-#if defined(__x86_64__) && defined(__GNUC__)
-#define QUORATE_CRC_TARGET target("sse4.2,crc32,pclmul")
-#elif defined(__AARCH64EL__) && defined(__GNUC__)
-#define QUORATE_CRC_TARGET target("+crc+aes")
+// QUORATE_CRC_TARGET marks a function that may use the instructions. Visual C++ needs no mark.
+#if defined(__x86_64__) && (defined(__GNUC__) || defined(__clang__))
+#define QUORATE_CRC_TARGET __attribute__((target("sse4.2,crc32,pclmul")))
+#elif defined(_M_X64) && !defined(_M_ARM64EC)
+#define QUORATE_CRC_TARGET
+#elif defined(__AARCH64EL__) && defined(__GNUC__) && \
+    (defined(__linux__) || defined(__APPLE__) || defined(_WIN32))
+#define QUORATE_CRC_TARGET __attribute__((target("+crc+aes")))
 #ifdef __linux__
 #include <sys/auxv.h>
 #endif
 #endif
+#if defined(QUORATE_CRC_TARGET) && defined(_MSC_VER)
+#include <intrin.h>
+#endif
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// CRC-32C (Castagnoli), the checksum of every record and frame. It uses instructions of the
 /// CPU where there are some, and a table elsewhere. Both give the same number.
@@ -63,13 +73,31 @@ Word word_at(std::byte const* p) {
     return word;
 }
 
+// The instructions. `crc_folded` gives the sum of two products without carries: of `first` and the
+// factor for 2 n words, and of `second` and that for n words.
+#if !defined(__GNUC__) && !defined(__clang__)
+inline std::uint64_t crc_word(std::uint64_t sum, std::uint64_t word) {
+    return _mm_crc32_u64(sum, word);
+}
+inline std::uint32_t crc_half(std::uint32_t sum, std::uint32_t half) {
+    return _mm_crc32_u32(sum, half);
+}
+inline std::uint32_t crc_byte(std::uint32_t sum, std::byte byte) {
+    return _mm_crc32_u8(sum, static_cast<unsigned char>(byte));
+}
+inline std::uint64_t crc_folded(std::uint64_t first, std::uint64_t second, std::size_t n) {
+    auto const sums = _mm_set_epi64x(static_cast<long long>(second), static_cast<long long>(first));
+    auto const factors = _mm_set_epi64x(crc_factors[n], crc_factors[2 * n]);
+    auto const both = _mm_xor_si128(_mm_clmulepi64_si128(sums, factors, 0x00),
+                                    _mm_clmulepi64_si128(sums, factors, 0x11));
+    return static_cast<std::uint64_t>(_mm_cvtsi128_si64(both));
+}
+#else
 /// Two words in a register of the processor.
 using two_words = long long __attribute__((vector_size(16)));
 
-// The instructions. `crc_folded` gives the sum of two products without carries: of `first` and the
-// factor for 2 n words, and of `second` and that for n words. The compilers' own names are used:
-// the headers that give them others take 25 MB in each file.
-#define QUORATE_CRC_INSTRUCTION __attribute__((QUORATE_CRC_TARGET, always_inline)) inline
+// The compilers' own names are used: the headers that give them others take 25 MB in each file.
+#define QUORATE_CRC_INSTRUCTION QUORATE_CRC_TARGET __attribute__((always_inline)) inline
 #ifdef __x86_64__
 QUORATE_CRC_INSTRUCTION std::uint64_t crc_word(std::uint64_t sum, std::uint64_t word) {
     return __builtin_ia32_crc32di(sum, word);
@@ -110,11 +138,20 @@ QUORATE_CRC_INSTRUCTION std::uint64_t crc_folded(std::uint64_t first, std::uint6
     return static_cast<std::uint64_t>(one[0] ^ two[0]);
 }
 #endif
+#endif
 
 /// From how many bytes on three parts are summed at once, as far as this processor can fold their
 /// sums into one; 0 if it has no instruction for a sum.
 inline std::size_t crc_three_from() {
-#if defined(__x86_64__)
+#if defined(_MSC_VER) && defined(_M_X64)  // clang-cl does not link __builtin_cpu_supports
+    static bool const has_both = [] {
+        constexpr int sse42_and_pclmul = 1 << 20 | 1 << 1;
+        std::array<int, 4> registers{};
+        __cpuid(registers.data(), 1);
+        return (registers[2] & sse42_and_pclmul) == sse42_and_pclmul;
+    }();
+    return has_both ? 96 : 0;
+#elif defined(__x86_64__)
     return __builtin_cpu_supports("sse4.2") && __builtin_cpu_supports("pclmul") ? 96 : 0;
 #elif defined(__linux__)
     static auto const has = ::getauxval(AT_HWCAP);
@@ -126,8 +163,8 @@ inline std::size_t crc_three_from() {
 
 /// The instruction takes a word in each cycle, but gives the sum two cycles later. So three parts
 /// side by side take a third of the time.
-__attribute__((QUORATE_CRC_TARGET)) inline std::uint32_t crc32c_by_instructions(
-    std::uint32_t crc, bytes_view data, std::size_t three_from) {
+QUORATE_CRC_TARGET inline std::uint32_t crc32c_by_instructions(std::uint32_t crc, bytes_view data,
+                                                               std::size_t three_from) {
     auto const* p = data.data();
     auto size = data.size();
     std::uint64_t sum = crc;
@@ -164,6 +201,8 @@ inline std::uint32_t crc32c(std::uint32_t crc, bytes_view data) {
 }
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #undef QUORATE_CRC_TARGET
 #endif

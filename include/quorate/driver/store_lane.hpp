@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_STORE_LANE_HPP
 
 #include <algorithm>
+#include <boost/config.hpp>
 #include <cassert>
 #include <chrono>
 #include <cstdint>
@@ -45,7 +46,10 @@ struct disk_answer {
 
 /// Runs a blocking call of a store. An exception becomes a failure, which does not end the process.
 template <class Call>
-failure guarded(char const* store, Call call) {
+failure guarded([[maybe_unused]] char const* store, Call call) {
+#ifdef BOOST_NO_EXCEPTIONS
+    return call();
+#else
     try {
         return call();
     } catch (std::exception const& e) {
@@ -53,6 +57,7 @@ failure guarded(char const* store, Call call) {
     } catch (...) {
         return {errc::store_io, std::string{store} + " threw something that is no std::exception"};
     }
+#endif
 }
 
 /// Makes durable what was handed to a store that no node uses, and closes it.

@@ -6,6 +6,7 @@
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>
 #include <algorithm>
+#include <boost/config.hpp>
 #include <boost/endian/conversion.hpp>
 #include <cassert>
 #include <cstddef>
@@ -302,11 +303,15 @@ private:
     }
     template <class Call>
     failure guarded(Call call) const {
+#ifdef BOOST_NO_EXCEPTIONS
+        return call();
+#else
         try {
             return call();
         } catch (std::exception const& e) {
             return refused(errc::store_io, {e.what()});
         }
+#endif
     }
 
     options options_;

@@ -24,6 +24,9 @@
 #include <type_traits>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 /// What happens if a command is executed a second time.
@@ -232,5 +235,7 @@ auto async_propose_until(Node& node, typename Node::command command, retries::ti
 }
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -3,6 +3,7 @@
 #ifndef QUORATE_OBSERVERS_TRACE_HPP
 #define QUORATE_OBSERVERS_TRACE_HPP
 
+#include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/error_category.hpp>
@@ -176,15 +177,16 @@ private:
     void tell(std::string_view event, Fields put_fields) noexcept {
         if constexpr (requires { write_.operator bool(); })
             if (!write_) return;
-        try {
+        BOOST_TRY {
             line_.begin();
             if constexpr (requires { write_.unix_ms(); })
                 line_.number("unix_ms", static_cast<std::uint64_t>(write_.unix_ms()));
             line_.text("event", event);
             put_fields();
             write_(line_.end());
-        } catch (...) {
         }
+        BOOST_CATCH(...) {}
+        BOOST_CATCH_END
     }
     void put(log_id at) {
         line_.number("term", at.term.value);

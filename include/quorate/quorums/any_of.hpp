@@ -25,6 +25,9 @@
 #include <tuple>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::quorums {
 
 struct any_of_head {
@@ -144,5 +147,7 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -11,6 +11,9 @@
 #include <ranges>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::quorums {
 
 /// Says what each member holds, by slot: held(slot) is a number, 0 for nothing.
@@ -132,5 +135,7 @@ constexpr std::uint64_t commit_index(Q const& q, Held const& held) {
 }
 
 }  // namespace quorate::inline v1::quorums
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -10,6 +10,9 @@
 #include <quorate/types.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 /// Whether something holds for all sets of nodes. `too_large` is neither yes nor no: there are too
@@ -59,5 +62,7 @@ private:
 }
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

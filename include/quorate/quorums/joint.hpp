@@ -22,6 +22,9 @@
 #include <tuple>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::quorums {
 
 struct joint_head {
@@ -120,5 +123,7 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

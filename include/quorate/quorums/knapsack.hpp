@@ -10,6 +10,9 @@
 #include <optional>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::quorums {
 
 /// Something that may be taken: its weight counts towards a goal, and it has a cost.
@@ -58,5 +61,7 @@ inline std::optional<bargain> cheapest(std::vector<offer> const& offers, std::ui
 }
 
 }  // namespace quorate::inline v1::quorums
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -22,6 +22,9 @@
 #include <string_view>
 #include <type_traits>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The laws that a quorum system owes, alone under a term policy and in a change to another system.
 /// For each law that is broken, two sets of nodes show it. R is what commits, E what elects. The
 /// answers are exact, as far as intersection.hpp decides.
@@ -339,5 +342,7 @@ consteval bool check_fixed_quorum() {
 }
 
 }  // namespace quorate::inline v1::quorums
+
+#include <quorate/macros/pop.hpp>
 
 #endif

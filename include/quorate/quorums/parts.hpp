@@ -20,6 +20,9 @@
 #include <tuple>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::quorums {
 
 /// Several quorum systems side by side, and their members together; `joint` and `any_of` are made
@@ -143,5 +146,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::quorums
+
+#include <quorate/macros/pop.hpp>
 
 #endif

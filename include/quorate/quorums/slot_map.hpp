@@ -8,6 +8,9 @@
 #include <cstdint>
 #include <quorate/quorum_system.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::quorums {
 
 /// Where the members of one system stand in a longer list of nodes. The map translates a set of
@@ -73,5 +76,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::quorums
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -20,6 +20,9 @@
 #include <span>
 #include <string_view>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 /// A majority; if the number of members is even, any half with the tie breaker in it decides too.
@@ -122,5 +125,7 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -18,6 +18,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 /// One connection with a peer, dialled or accepted, as decisions on values: something happens, and
@@ -232,5 +235,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -22,6 +22,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The bytes of a handshake (doc/formats/wire.md). Their outer form never changes, so that programs
 /// of different versions can still tell each other why they refuse. handshake.hpp says how a
 /// handshake is judged.
@@ -240,5 +243,7 @@ inline std::optional<hello_reply> decode_hello_reply(bytes_view whole) {
 }
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

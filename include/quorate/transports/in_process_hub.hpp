@@ -21,6 +21,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 /// The meeting point of the in_process endpoints of one process, where a test can cut their links.
@@ -317,5 +320,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

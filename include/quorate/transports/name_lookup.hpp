@@ -6,6 +6,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/core/no_exceptions_support.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/system/error_code.hpp>
@@ -47,12 +48,14 @@ public:
         work_->name = name;
         work_->waits.swap(mine);
         if (work_->is_running) return;
-        try {
+        BOOST_TRY {
             std::thread{[work = work_] { run(*work); }}.detach();
             work_->is_running = true;
-        } catch (std::system_error const& e) {
-            tell(*work_, {}, e.what());
         }
+#ifndef BOOST_NO_EXCEPTIONS
+        BOOST_CATCH(std::system_error const& e) { tell(*work_, {}, e.what()); }
+#endif
+        BOOST_CATCH_END
     }
     /// From now on no handler is posted, and the executor is not touched.
     void drop() {

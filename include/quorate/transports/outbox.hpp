@@ -15,6 +15,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 /// Appends, and forwarded writes with their results, may be large. They go in the order in which
@@ -227,5 +230,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -8,6 +8,9 @@
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/time.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a transport decides about a peer, as values: when to dial it again, and how often to
 /// complain. Pure.
 namespace quorate::inline v1::transports {
@@ -71,5 +74,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

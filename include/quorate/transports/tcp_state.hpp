@@ -31,6 +31,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 /// The state behind tcp_endpoint. It outlives the endpoint as long as an operation is pending,
@@ -300,5 +303,7 @@ void tcp_state<Transport, Executor, Receiver>::outgoing_ended(outgoing& c,
 }
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -24,6 +24,9 @@
 #include <string>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 using tls_context = std::unique_ptr<SSL_CTX, openssl_free<&SSL_CTX_free>>;
@@ -249,5 +252,7 @@ inline std::string try_handshake(SSL_CTX& context, bool mutual, validity& valid)
 }  // namespace tls_detail
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -9,6 +9,7 @@
 #include <openssl/x509.h>
 #include <openssl/x509_vfy.h>
 #include <algorithm>
+#include <boost/throw_exception.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -25,6 +26,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 /// One side of a TLS connection, without a socket: what came from the other side goes in, and what
@@ -40,7 +44,7 @@ public:
     tls_session(tls_identity const& own, tls_names names, peer_claim const& expected = {})
         : own_{own.text}, names_{names}, expected_{expected}, ssl_{SSL_new(own.context.get())} {
         auto* const wire = BIO_new(wire_method());
-        if (!ssl_ || !wire) throw std::bad_alloc{};
+        if (!ssl_ || !wire) boost::throw_exception(std::bad_alloc{});
         BIO_set_data(wire, this);
         BIO_set_init(wire, 1);
         SSL_set_bio(ssl_.get(), wire, wire);  // owns it
@@ -223,7 +227,7 @@ private:
         // Never freed: a node that is a static object may end after any other one.
         static BIO_METHOD const* const only = [] {
             auto* const m = BIO_meth_new(BIO_TYPE_SOURCE_SINK, "quorate");
-            if (!m) throw std::bad_alloc{};
+            if (!m) boost::throw_exception(std::bad_alloc{});
             BIO_meth_set_read_ex(m, [](BIO* b, char* into, std::size_t room, std::size_t* size) {
                 auto& in = static_cast<tls_session*>(BIO_get_data(b))->in_;
                 BIO_clear_retry_flags(b);
@@ -263,5 +267,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -25,6 +25,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::transports {
 
 /// What a connection reads from and writes to: a socket with TLS, or without it if the mode and the
@@ -226,5 +229,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_CALLS_DUE_HANDLERS_HPP
 #define QUORATE_DRIVER_CALLS_DUE_HANDLERS_HPP
 
+#include <boost/core/no_exceptions_support.hpp>
 #include <utility>
 
 namespace quorate::inline v1::driver {
@@ -54,11 +55,15 @@ public:
         if (auto* const first = first_) first->functions_->post(first, std::move(*this));
     }
     /// Calls them. If one throws, those behind it are posted once more.
-    void call() try {
-        while (first_) end_first(true);
-    } catch (...) {
-        post();
-        throw;
+    void call() {
+        BOOST_TRY {
+            while (first_) end_first(true);
+        }
+        BOOST_CATCH(...) {
+            post();
+            BOOST_RETHROW
+        }
+        BOOST_CATCH_END
     }
 
 private:

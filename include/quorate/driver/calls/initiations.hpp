@@ -6,6 +6,7 @@
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/async_result.hpp>
 #include <boost/asio/cancellation_type.hpp>
+#include <boost/core/no_exceptions_support.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <concepts>
 #include <cstdint>
@@ -169,19 +170,19 @@ struct query_map {
             return driver::ask(query, *static_cast<Machine const*>(asked.machine), asked.applied);
         };
         if constexpr (std::is_void_v<value>) {
-            try {
+            BOOST_TRY {
                 if (!why) answer();
-            } catch (...) {
-                why = Engine::query_threw(what_was_thrown());
             }
+            BOOST_CATCH(...) { why = Engine::query_threw(what_was_thrown()); }
+            BOOST_CATCH_END
             return driver::with_code(why);
         } else {
             value out{};
-            try {
+            BOOST_TRY {
                 if (!why) out = answer();
-            } catch (...) {
-                why = Engine::query_threw(what_was_thrown());
             }
+            BOOST_CATCH(...) { why = Engine::query_threw(what_was_thrown()); }
+            BOOST_CATCH_END
             return driver::with_code(why, std::move(out));
         }
     }

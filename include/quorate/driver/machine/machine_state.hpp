@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_MACHINE_MACHINE_STATE_HPP
 #define QUORATE_DRIVER_MACHINE_MACHINE_STATE_HPP
 
+#include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <exception>
 #include <quorate/codecs/concat.hpp>
@@ -22,6 +23,9 @@ namespace quorate::inline v1::driver {
 
 /// Says what was thrown. Called where it was caught.
 inline std::string what_was_thrown() {
+#ifdef BOOST_NO_EXCEPTIONS
+    return {};
+#else
     try {
         throw;
     } catch (std::exception const& error) {
@@ -29,19 +33,22 @@ inline std::string what_was_thrown() {
     } catch (...) {
         return "something that is no std::exception";
     }
+#endif
 }
 
 /// Calls f(), which calls the machine. What that throws becomes a failure, which stops the node and
 /// not the process. `doing()` says what the machine did.
 template <class Doing, class F>
 failure call_machine(Doing doing, F f) {
-    try {
+    BOOST_TRY {
         f();
         return {};
-    } catch (...) {
+    }
+    BOOST_CATCH(...) {
         return {errc::machine_failed, codecs::concat({"the state machine threw while it ", doing(),
                                                       ": ", what_was_thrown()})};
     }
+    BOOST_CATCH_END
 }
 
 /// What a durable machine did since the last such call is one unit with this position from now on.
