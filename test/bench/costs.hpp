@@ -154,7 +154,8 @@ long syscall(long number, ...) noexcept {
     long a[6];
     for (long& each : a) each = va_arg(given, long);
     va_end(given);
-    if (number == SYS_io_uring_enter) quorate_bench::count_call();
+    if (number == SYS_io_uring_enter || number == SYS_io_uring_register)
+        quorate_bench::count_call();
     if (number == SYS_io_uring_enter && a[1] != 0) {
         quorate_bench::counted->syncs.fetch_add(1, std::memory_order_relaxed);
         if (auto const* const request = uring_tap::request_of(a[0]))

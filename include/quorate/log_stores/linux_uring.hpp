@@ -64,6 +64,11 @@ struct completion {
     std::int32_t result;
     std::uint32_t flags;
 };
+/// io_uring_files_update
+struct files_update {
+    std::uint32_t first_slot, unused;
+    std::uint64_t descriptors;
+};
 static_assert(sizeof(parameters) == 120 && sizeof(submission) == 64 && sizeof(completion) == 16);
 
 inline constexpr std::uint32_t single_mapping = 1U << 0U;  ///< IORING_FEAT_SINGLE_MMAP
@@ -79,6 +84,7 @@ enum class registration : std::uint8_t {
     remove_files = 3,
     add_eventfd = 4,
     remove_eventfd = 5,
+    update_files = 6,
 };
 
 }  // namespace quorate::inline v1::log_stores::posix::uring
@@ -98,11 +104,14 @@ public:
 
     /// Returns false if the system refuses. Does nothing if the queue is open.
     ///
-    /// A write can outlive a process that is killed. The queue therefore keeps the open file `lock`
-    /// (none if negative), and its flock, until that write has ended (rule: lock-outlasts-writes).
+    /// A write can outlive a process that is killed. While one is in flight, the ring therefore
+    /// holds the file `lock` and with it its flock (rule: lock-outlasts-writes). That descriptor
+    /// must stay open until `close`; negative: there is none.
     bool open(int lock = -1) {
         if (ring_ >= 0) return true;
-        if (map_rings() && (lock < 0 || change(uring::registration::add_files, &lock))) return true;
+        lock_ = lock;
+        int const empty_slot = -1;
+        if (map_rings() && change(uring::registration::add_files, &empty_slot)) return true;
         close();
         return false;
     }
@@ -110,7 +119,7 @@ public:
     void close() {
         if (ring_ < 0) return;
         if (is_in_flight_) collect();
-        // The kernel frees a ring some milliseconds after it is closed. The lock must not wait.
+        // Older kernels drop a replaced file up to a second later. The lock must not wait for that.
         change(uring::registration::remove_files, nullptr);
         for (auto* const memory : {&rings_, &submissions_})
             if (auto const old = std::exchange(*memory, {}); !old.empty())
@@ -148,6 +157,7 @@ public:
         std::memcpy(&done, &rings_[at.completions + (head & load(at.mask)) * sizeof done],
                     sizeof done);
         store(at.head, head + 1);
+        hold(-1);
         return done.result;
     }
 
@@ -178,7 +188,7 @@ private:
 
     bool start(int descriptor, std::uint64_t offset, bytes_view bytes, int signal,
                std::uint32_t write_flags) {
-        if (ring_ < 0 || is_in_flight_ || !use_signal(signal)) return false;
+        if (ring_ < 0 || is_in_flight_ || !use_signal(signal) || !hold(lock_)) return false;
         uring::submission request{};
         request.operation = uring::write_operation;
         // Without a worker, the kernel tries the write in the calling thread. That thread then
@@ -195,9 +205,16 @@ private:
         auto const tail = load(at.tail);
         store(at.tail, tail + 1);
         is_in_flight_ = enter(1, 0) == 1 || load(at.head) != tail;
-        // A request that stayed in the ring would start with the next one.
-        if (!is_in_flight_) store(at.tail, tail);
-        return is_in_flight_;
+        if (is_in_flight_) return true;
+        store(at.tail, tail);  // a request that stayed in the ring would start with the next one
+        hold(-1);
+        return false;
+    }
+    /// Lets the ring hold this file, or none. The kernel frees a ring some milliseconds after its
+    /// process has ended, so a ring that always held the lock would refuse every quick restart.
+    bool hold(int descriptor) const {
+        uring::files_update const update{0, 0, reinterpret_cast<std::uintptr_t>(&descriptor)};
+        return change(uring::registration::update_files, &update);
     }
     bool use_signal(int signal) {
         if (signal == signal_) return true;
@@ -210,9 +227,9 @@ private:
         return ::syscall(uring::enter_call, long{ring_}, to_submit, to_complete,
                          to_complete == 0 ? 0L : uring::wait_for_completions, nullptr, 0L);
     }
-    bool change(uring::registration what, int const* descriptor) const {
-        return ::syscall(uring::register_call, long{ring_}, static_cast<long>(what), descriptor,
-                         descriptor ? 1L : 0L) == 0;
+    bool change(uring::registration what, void const* argument) const {
+        return ::syscall(uring::register_call, long{ring_}, static_cast<long>(what), argument,
+                         argument ? 1L : 0L) >= 0;
     }
     std::uint32_t* field(std::uint32_t offset) const {
         return static_cast<std::uint32_t*>(static_cast<void*>(&rings_[offset]));
@@ -227,6 +244,7 @@ private:
 
     int ring_ = -1;    ///< negative while the queue is closed
     int signal_ = -1;  ///< the eventfd that is registered with the ring
+    int lock_ = -1;
     bool is_in_flight_ = false;
     uring::parameters layout_{};
     std::span<std::byte> rings_;        ///< shared with the kernel

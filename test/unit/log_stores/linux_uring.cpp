@@ -41,18 +41,19 @@ BOOST_AUTO_TEST_CASE(a_queue_has_one_write_in_flight_and_reports_its_error) {
 }
 
 // rule: lock-outlasts-writes
-BOOST_AUTO_TEST_CASE(an_open_queue_keeps_the_lock) {
+BOOST_AUTO_TEST_CASE(a_queue_keeps_the_lock_until_its_write_is_collected) {
     wal_test::temporary_directory const directory;
     auto const path = directory.path() + "/lock";
     log_stores::posix_files::file lock;
     BOOST_REQUIRE(!log_stores::posix_files{}.lock(path, lock));
     log_stores::posix::uring_queue queue;
     BOOST_REQUIRE(queue.open(lock.descriptor()));
+    BOOST_REQUIRE(queue.submit(-1, 0, {}, -1));
     lock = {};
     log_stores::posix_files::file const other{::open(path.c_str(), O_RDONLY | O_CLOEXEC), path};
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
-    queue.close();
-    BOOST_TEST(!log_stores::posix_files{}.lock(path, lock));
+    queue.collect();
+    BOOST_TEST(::flock(other.descriptor(), LOCK_EX) == 0);  // it would wait forever otherwise
 }
 
 // The kernel frees the ring, and with it the lock, only after the process has ended.
