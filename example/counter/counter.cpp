@@ -35,7 +35,7 @@ asio::awaitable<void> count(quorate::node<counter>& node) {
     std::cout << report.text << std::endl;          // what it found
     co_await node.async_wait(quorate::until::leader_known, asio::use_awaitable);
     auto const [error, now] = co_await node.async_propose(5, tuple);  // on disk, and applied
-    std::cout << "added 5: " << error.message() << ", now " << now << std::endl;
+    std::cout << "added 5: " << quorate::message_of(error) << ", now " << now << std::endl;
     auto const seen =
         co_await node.async_read([](counter const& c) { return c.value; }, asio::use_awaitable);
     std::cout << "read back: " << seen << std::endl;  // linearizable

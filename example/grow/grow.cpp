@@ -37,7 +37,7 @@ using counter_node = asio::as_tuple_t<asio::use_awaitable_t<>>::as_default_on_t<
 asio::awaitable<void> add(counter_node& n, std::int64_t delta) {
     co_await n.async_wait(until::leader_known);
     auto const [ec, now] = co_await n.async_propose(delta);
-    std::cout << "added " << delta << ": " << ec.message() << ", now " << now << '\n';
+    std::cout << "added " << delta << ": " << quorate::message_of(ec) << ", now " << now << '\n';
 }
 
 asio::awaitable<void> grow(counter_node& leader, std::vector<wanted_member> const& newcomers) {

@@ -60,7 +60,7 @@ asio::awaitable<void> run(std::list<node<counter, policies>>& nodes) {
     if (!bad) {
         co_await nodes.front().async_wait(until::leader_known, asio::use_awaitable);
         auto const [ec, now] = co_await nodes.front().async_propose(5, tuple);
-        std::cout << "added 5: " << ec.message() << ", now " << now << '\n';
+        std::cout << "added 5: " << quorate::message_of(ec) << ", now " << now << '\n';
     }
     for (auto& n : nodes) co_await n.async_stop(tuple);
 }

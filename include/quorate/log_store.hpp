@@ -175,7 +175,8 @@ enum class sync_path : std::uint8_t {
 /// What a store may have besides: a sync that begins on the strand, and for which no thread waits.
 /// That saves the way to the disk's executor and back. The store names itself as `submitter`, so
 /// that a class which is derived from it and changes `sync` is not passed by. If it has
-/// `last_sync_path()`, the node calls that on the strand after a sync, and tells its observer.
+/// `last_sync_path()`, the node calls that on the strand after a sync, and tells its observer. If
+/// its signal may come too early, it has `has_sync_ended()`: false makes the node wait again.
 template <class S>
 concept log_submitter = std::same_as<typename S::submitter, S> && requires(S& s, int signal) {
     // False: this store submits nothing, and needs no signal.

@@ -8,11 +8,14 @@
 //   refuses-setup, refuses-register, refuses-submit, refuses-wait
 //                       that call of io_uring fails with EPERM, as under a seccomp filter
 //   refuses-writes      each write that has bytes completes with an error that is not the disk's
+//   signals-early       the eventfd of a ring is also signalled when a write begins
 //   skips-syncs         there is no io_uring, and fdatasync does nothing: a power cut loses data
 #include <dlfcn.h>
+#include <sys/eventfd.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 #include <array>
+#include <atomic>
 #include <cerrno>
 #include <cstdarg>
 #include <cstdlib>
@@ -39,6 +42,13 @@ void alter(::io_uring_sqe& request) {
     if (has_fault("refuses-writes") && request.len != 0) request.fd = -1;
 }
 
+void signal_early(long number, std::array<long, 6> const& arguments) {
+    static std::atomic<int> signal{-1};
+    if (number == SYS_io_uring_register && arguments[1] == IORING_REGISTER_EVENTFD)
+        signal = *reinterpret_cast<int const*>(arguments[2]);  // NOLINT(performance-no-int-to-ptr)
+    if (number == SYS_io_uring_enter && signal >= 0) ::eventfd_write(signal, 1);
+}
+
 }  // namespace
 
 // NOLINTNEXTLINE(readability-inconsistent-declaration-parameter-name)
@@ -55,6 +65,7 @@ extern "C" long syscall(long number, ...) noexcept {
     }
     if (number == SYS_io_uring_enter && a[1] != 0)
         if (auto* const request = uring_tap::request_of(a[0])) alter(*request);
+    if (has_fault("signals-early")) signal_early(number, a);
     long const result = call(number, a[0], a[1], a[2], a[3], a[4], a[5]);
     if (number == SYS_io_uring_setup) uring_tap::note_ring(result);
     return result;

@@ -112,12 +112,13 @@ public:
     error_code error;
     std::string text;
 
-private:
     void run_until(auto holds) {
         auto const end = std::chrono::steady_clock::now() + 60s;
         while (!holds() && std::chrono::steady_clock::now() < end) context_.run_one_for(100ms);
         BOOST_REQUIRE(holds());
     }
+
+private:
     template <class T>
     std::pair<error_code, T> call(auto begin) {
         outcome_of_call<T> done;
@@ -228,11 +229,15 @@ BOOST_FIXTURE_TEST_CASE(a_damaged_or_foreign_record_counts_as_missing, written_d
     BOOST_TEST((program<same_size>{path}.error == errc::wrong_policies));
 }
 
-BOOST_FIXTURE_TEST_CASE(a_record_that_cannot_be_written_stops_nothing, written_directory) {
+BOOST_FIXTURE_TEST_CASE(a_record_that_cannot_be_written_stops_nothing_and_is_retried,
+                        written_directory) {
     remove_record();
     fs::create_directories(record + ".new/in the way");
-    BOOST_TEST(program<first>{path}.write() == 2);
+    program<first> running{path};
+    BOOST_TEST(running.write() == 2);
     BOOST_TEST(!fs::exists(record));
+    fs::remove_all(record + ".new");
+    running.run_until([&] { return fs::exists(record); });
 }
 
 BOOST_FIXTURE_TEST_CASE(compatible_releases_open_and_can_be_rolled_back, written_directory) {

@@ -236,7 +236,7 @@ BOOST_AUTO_TEST_CASE(nothing_new_comes_only_after_the_leader_has_confirmed_it) {
     w.isolate(at);
     w.add(w.leader(), 5);
     w[at].async_changes(w.cursor, quorate::confirm_after{0ms}, stale.handler());
-    w[at].async_changes(w.cursor, quorate::confirm_after{quorate::duration::max()},
+    w[at].async_changes(w.cursor, quorate::confirm_after{std::chrono::seconds::max()},
                         endless.handler());
     w.pass(5000ms);
     BOOST_TEST(stale.ec == errc::leadership_lost);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <ctime>
 #include <filesystem>
+#include <quorate/codecs/utf8_path.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/system_files.hpp>
@@ -24,18 +25,9 @@ namespace quorate::inline v1::backups {
 /// whether all of it is whole.
 using file = snapshot_stores::file_source<log_stores::system_files>;
 
-/// Our paths are UTF-8. On Windows, std::filesystem would read a `char` path in the ANSI code page.
-inline std::filesystem::path to_path(std::string const& path) {
-    return std::u8string{path.begin(), path.end()};
-}
-inline std::string from_path(std::filesystem::path const& path) {
-    auto const text = path.u8string();
-    return {text.begin(), text.end()};
-}
-
 /// Makes durable which names are in the directory of this file.
 inline failure sync_directory_of(std::string const& path) {
-    auto const parent = from_path(to_path(path).parent_path());
+    auto const parent = codecs::from_path(codecs::to_path(path).parent_path());
     return log_stores::system_files{}.sync_directory(parent.empty() ? "." : parent);
 }
 
@@ -86,16 +78,16 @@ failure write(Source& from, std::string const& path, work_progress& progress) {
     log_stores::system_files files;
     // Writing can take hours, and must end in the directory where it began
     // (rule: directory-is-fixed).
-    auto const given = to_path(path);
+    auto const given = codecs::to_path(path);
     auto const directory =
-        files.resolve(given.has_parent_path() ? from_path(given.parent_path()) : ".");
-    auto const target = from_path(to_path(directory) / given.filename());
+        files.resolve(given.has_parent_path() ? codecs::from_path(given.parent_path()) : ".");
+    auto const target = codecs::from_path(codecs::to_path(directory) / given.filename());
     auto const part = target + ".part";
     // Two at once would write one file, and the first to end would give it its name.
     log_stores::system_files::file lock;
     if (auto f = files.lock(target + ".lock", lock)) return f;
     std::error_code ec;
-    auto const found = std::filesystem::symlink_status(to_path(target), ec).type();
+    auto const found = std::filesystem::symlink_status(codecs::to_path(target), ec).type();
     failure f;
     if (found == std::filesystem::file_type::none)
         f = {errc::store_io, path + ": cannot tell whether it exists: " + ec.message()};

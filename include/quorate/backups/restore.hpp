@@ -9,6 +9,7 @@
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/stream.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/lone_survivor.hpp>
@@ -121,7 +122,7 @@ inline failure check_empty(std::string const& directory, bool& exists) {
     auto bad = log_stores::system_files{}.list(directory, names);
     exists = !bad;
     std::error_code ignored;
-    if (std::filesystem::is_symlink(to_path(directory),
+    if (std::filesystem::is_symlink(codecs::to_path(directory),
                                     ignored))  // it was resolved as far as it leads
         return {errc::option_invalid, codecs::concat({"restore: ", directory,
                                                       " is a link to what is not there: make that "
@@ -157,7 +158,7 @@ inline failure move_up(std::string const& from, std::string const& to) {
 /// the volume of a container, nor where this user may write nothing beside it.
 inline bool is_exchangeable(std::string const& directory) {
     std::error_code ignored;
-    return std::filesystem::remove(to_path(directory), ignored) &&
+    return std::filesystem::remove(codecs::to_path(directory), ignored) &&
            !log_stores::system_files{}.make_directory(directory);
 }
 
@@ -177,7 +178,7 @@ failure fill_directory(restored_node const& r, Source& from, node_options<Polici
     bool exists = false;
     if (auto f = check_empty(directory, exists)) return f;  // another restore may have ended
     std::error_code ignored;
-    std::filesystem::remove_all(to_path(unfinished), ignored);
+    std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
     o.store.directory = unfinished;
     o.snapshots.directory = unfinished + "/snapshots";
     // The log then is one file, which gets its name at once.
@@ -186,7 +187,7 @@ failure fill_directory(restored_node const& r, Source& from, node_options<Polici
     auto f = files.make_directory(unfinished);
     if (!f) f = write_restored<Policies>(r, from, o, progress);
     if (!f) f = move_up(unfinished, directory);
-    std::filesystem::remove_all(to_path(unfinished), ignored);
+    std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
     static_cast<void>(files.remove(directory + "/lock"));
     return f;
 }
@@ -198,7 +199,8 @@ failure make_directory(restored_node const& r, Source& from, node_options<Polici
     log_stores::system_files files;
     auto const directory = o.store.directory;
     auto const unfinished = directory + ".restoring";
-    if (auto f = files.make_directory(from_path(to_path(directory).parent_path()))) return f;
+    if (auto f = files.make_directory(codecs::from_path(codecs::to_path(directory).parent_path())))
+        return f;
     // Another restore would remove what this one writes, and this one would not notice.
     log_stores::system_files::file lock;
     if (auto f = files.lock(unfinished + ".lock", lock)) {
@@ -207,14 +209,14 @@ failure make_directory(restored_node const& r, Source& from, node_options<Polici
         return f;
     }
     std::error_code ignored;
-    std::filesystem::remove_all(to_path(unfinished), ignored);
+    std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
     o.store.directory = unfinished;
     o.snapshots.directory = unfinished + "/snapshots";
     auto f = files.make_directory(unfinished);
     if (!f) f = write_restored<Policies>(r, from, o, progress);
     if (!f) f = files.rename(unfinished, directory);
     if (!f) f = sync_directory_of(directory);
-    else std::filesystem::remove_all(to_path(unfinished), ignored);
+    else std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
     static_cast<void>(files.remove(unfinished + ".lock"));
     return f;
 }
@@ -227,7 +229,7 @@ inline failure check_room(std::filesystem::path directory, std::uint64_t bytes) 
         directory = directory.parent_path();
     auto const room = std::filesystem::space(directory, ec);
     if (ec || bytes <= room.available) return {};
-    return {errc::store_full, codecs::concat({"restore: ", from_path(directory), " has ",
+    return {errc::store_full, codecs::concat({"restore: ", codecs::from_path(directory), " has ",
                                               std::uint64_t{room.available},
                                               " bytes left, and the state has ", bytes})};
 }
@@ -241,13 +243,13 @@ std::pair<restored, failure> restore_from(Source& from, std::string const& name,
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
     std::error_code ignored;
     auto directory = std::filesystem::weakly_canonical(
-        std::filesystem::absolute(to_path(options.store.directory), ignored), ignored);
+        std::filesystem::absolute(codecs::to_path(options.store.directory), ignored), ignored);
     if (!directory.has_filename()) directory = directory.parent_path();
     if (options.store.directory.empty() || directory.empty() ||
         !options.snapshots.directory.empty())
         return refuse({errc::option_invalid,
                        "restore: name the directory of the log, and none for the snapshots"});
-    options.store.directory = from_path(directory);
+    options.store.directory = codecs::from_path(directory);
     bool exists = false;
     if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));
     if (auto f = from.open()) return refuse(std::move(f));

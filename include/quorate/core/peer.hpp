@@ -138,7 +138,7 @@ struct peer {
         if (!active && !was_active) return reachability::no;
         return heard ? reachability::yes : reachability::unknown;
     }
-    /// Does it refuse entries again and again, without progress?
+    /// Whether the member keeps refusing entries, without progress.
     bool refuses() const { return refusals == refusals_max; }
     /// Looks again for the last entry that both logs hold, from the one before `from` on. What is
     /// on its way does not count any more, except acknowledgements.

@@ -36,9 +36,9 @@ void restart_repair(state<Rules>& s, leader& l, peer& p, start_number run) {
     p.repair = {run, s.log.last_index()};
 }
 
-/// A member says, in its current session, that this run of it repairs its log; none: it does not
-/// say so. False unless that is news. The run need not be a later one: an older copy of a directory
-/// repeats a start number, and would never get a goal.
+/// A member reports, in its current session, the start number of a run that repairs its log, or no
+/// number. Returns true if that begins a repair. The run need not be a later one: an older copy of
+/// a directory repeats a start number, and would never get a goal.
 template <class Rules>
 bool begin_repair(state<Rules>& s, leader& l, peer& p, start_number run) {
     if (!run || (p.repairs && run == p.repair.of)) return false;

@@ -193,7 +193,7 @@ void on_refusal(state<Rules>& s, leader& l, peer& p, messages::append_reply cons
     if (was_probe && (p.mode == peer_mode::snapshot || p.next < asked)) return;
     if (!p.refuses()) ++p.refusals;
     if (!p.refuses()) return;
-    // It lacks what it has acknowledged during its repair, so it has lost entries once more.
+    // The member lacks entries that it acknowledged during its repair, so it has lost them again.
     if (was_probe && answer.repairs) restart_repair(s, l, p, answer.repairs);
     p.paused = true;
 }

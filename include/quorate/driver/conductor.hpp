@@ -227,6 +227,8 @@ private:
     /// The record goes to the disk before the first command does (rule: types-checked-at-open).
     bool must_record_types() {
         if (!pump_.has_new_command() || !is_open() || pump_.bad()) return false;
+        if (types_pause_.until != instant::max() && !types_pause_.has_passed(pump_.now()))
+            return false;
         auto const* const c = pump_.raft()->configuration();
         return c && types_.extend_to(machine_.traits().usable(c->era.level));
     }
@@ -256,9 +258,10 @@ private:
     void end_disk() {
         if (std::exchange(disk_use_, disk_use::none) == disk_use::types) {
             // The log does not depend on the record. If the disk has failed, its next sync says so.
-            if (types_failure_)
-                says_.notice("the command types are not recorded until the next start: " +
-                             types_failure_.text);
+            if (types_failure_ && types_pause_.length == duration{})
+                says_.notice("the command types are not recorded yet: " + types_failure_.text);
+            if (types_failure_) types_pause_.begin(pump_.now());
+            else types_pause_ = {};
             return;
         }
         bool const was_short = disk().is_short();
@@ -553,6 +556,7 @@ private:
     snapshots_type snapshots_;
     record_type types_;
     failure types_failure_;  ///< from the disk's job: of the scan at the start, or of the record
+    shortage_pause types_pause_;  ///< before the record is written again after a failure
     disk_use disk_use_ = disk_use::none;
     status_waiters waiters_;
     waiting_news waiting_;

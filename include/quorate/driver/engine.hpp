@@ -113,6 +113,8 @@ private:
     /// Begins the disk's next call on the strand, if it is a sync that the store can begin so.
     /// False if a job must make the call, or finish it.
     bool submit_sync();
+    /// Ends the submitted sync when the system has signalled its end.
+    void await_sync();
     /// Starts the next turn of the state machine, if none is under way. A machine without an
     /// executor of its own takes it in place. True if another one may follow at once.
     bool use_machine();
@@ -237,12 +239,20 @@ bool running_engine<Policies>::submit_sync() {
         if (!options_.disk) return static_cast<void>(disk.submit(-1)), false;
         int const signal = signal_.open(link_.strand());
         if (signal < 0 || !disk.submit(signal)) return false;
-        signal_.async_wait([self = pointer{this}](bool has_come) {
-            if (!has_come || !self->conductor_.disk().confirm()) return self->start_job(lane::disk);
-            self->run_batch([&] { self->conductor_.end(lane::disk); });
-        });
+        await_sync();
         return true;
     }
+}
+
+template <class Policies>
+void running_engine<Policies>::await_sync() {
+    if constexpr (!std::is_same_v<signal_type, no_sync_signal<strand_type>>)
+        signal_.async_wait([self = pointer{this}](bool has_come) {
+            auto& disk = self->conductor_.disk();
+            if (has_come && !disk.has_ended()) return self->await_sync();
+            if (!has_come || !disk.confirm()) return self->start_job(lane::disk);
+            self->run_batch([&] { self->conductor_.end(lane::disk); });
+        });
 }
 
 template <class Policies>

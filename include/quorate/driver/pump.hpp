@@ -185,10 +185,14 @@ public:
         if (!raft_ || failure_) return;
         waiters_.expire(now());
         if (auto const token = waiters_.reads.doubt()) ask_index(token);
-        if (auto const token = waiters_.watchers_question(now())) ask_index(token);
-        // A read for a follower that waits for its time does not mean that the node is idle.
-        if constexpr (store_type::blocking)
-            if (now() < lane_.deadline()) lane_.want_mark();
+        auto const question = waiters_.watchers_question(now());
+        if (question != 0) ask_index(question);
+        // A read for a follower that waits for its time does not mean that the node is idle. Nor
+        // does a watcher's timer, which may fire between any two writes.
+        if constexpr (store_type::blocking) {
+            bool const is_quiet = options_.core.heartbeat_interval <= now() - lane_.synced_at();
+            if (now() < lane_.deadline() && (question == 0 || is_quiet)) lane_.want_mark();
+        }
         if (now() < raft_->deadline()) return;
         step([&](auto& raft, auto& effects) { raft.tick(now(), effects); });
     }

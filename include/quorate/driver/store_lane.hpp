@@ -120,6 +120,8 @@ public:
     /// behind what was synced last. Without that mark, damage of the last batch would be taken for
     /// a torn tail and cut (rule: damage-is-no-torn-tail; Z12).
     void want_mark() { mark_wanted_ = unmarked_; }
+    /// When the last sync ended.
+    instant synced_at() const { return synced_at_; }
 
     void want_open(open_request const& r) {
         opening_ = r;
@@ -161,6 +163,11 @@ public:
     /// In place of `run`, on the strand (log_submitter). False if `run` must follow.
     bool submit(int signal) {
         return attempt([&] { return store_.submit_sync(signal); });
+    }
+    /// On the strand, after a signal. False: the signal was early, and `confirm` would wait.
+    bool has_ended() const {
+        if constexpr (requires { store_.has_sync_ended(); }) return store_.has_sync_ended();
+        else return true;
     }
     /// On the strand, behind the signal. True: `end` follows. False: `run` must follow.
     bool confirm() {
@@ -248,6 +255,7 @@ public:
             reads_.on_read(count_bytes(call_.runs), call_.since, now);
         if (call_.what == disk_call::sync && !call_.bad) {
             last_sync_ = now - call_.since;
+            synced_at_ = now;
             store_.end_sync();
             auto const done = std::exchange(syncing_, {});
             reads_.on_synced(done.entries, done.bytes, last_sync_);
@@ -312,6 +320,7 @@ private:
     handed staged_;         ///< since the last sync began
     handed syncing_;        ///< what the sync under way took
     duration last_sync_{};  ///< how long it took
+    instant synced_at_{};
     read_queue reads_;
     bool unmarked_ = false;  ///< something was synced since the last mark
     bool mark_wanted_ = false;

@@ -83,15 +83,14 @@ public:
     /// above the cluster's level are left out, since they may still change.
     bool extend_to(std::uint32_t level) {
         auto const count = std::min(level & levels::alternatives, machine_.commands.count());
-        if (directory_.empty() || count <= count_) return false;
-        count_ = count;
-        return true;
+        wanted_ = count;
+        return !directory_.empty() && count_ < wanted_;
     }
     /// Replaces the file atomically and durably. After a failure the old file or the new one is
     /// there.
     [[gnu::cold]] failure write() {
         recorded_types types{store_, {}};
-        for (std::uint32_t i = 0; i < count_; ++i)
+        for (std::uint32_t i = 0; i < wanted_; ++i)
             types.alternatives.push_back({machine_.commands.upto[i], machine_.command_text(i)});
         auto const bytes = to_bytes(types);
         bytes_view const parts[] = {bytes};
@@ -104,7 +103,9 @@ public:
             if (auto f = files_.sync(file)) return f;
         }
         if (auto f = files_.rename(draft, path())) return f;
-        return files_.sync_directory(directory_);
+        if (auto f = files_.sync_directory(directory_)) return f;
+        count_ = wanted_;
+        return {};
     }
 
 private:
@@ -141,7 +142,8 @@ private:
     std::string directory_;
     machine_traits const& machine_;
     incarnation store_;
-    std::uint32_t count_ = 0;  ///< alternatives that are recorded, or that `write` was asked for
+    std::uint32_t count_ = 0;   ///< alternatives that are recorded
+    std::uint32_t wanted_ = 0;  ///< alternatives that `write` records
 };
 
 /// For a node whose log is not in a directory of a real file system.

@@ -24,6 +24,7 @@ struct no_direct_batch {
     explicit no_direct_batch(Files const&) {}
     static void keep_locked(typename Files::file const&) {}
     static bool is_refused() { return false; }
+    static bool has_ended() { return true; }
     static failure finish(segment_writer<Files>&) { return {}; }
     static void prepare(segment_writer<Files>&) {}
     static void close() {}
@@ -80,6 +81,11 @@ public:
             stage_ = stage::submitted;
         else note_refusal();
         return stage_ == stage::submitted;
+    }
+    /// Whether `confirm` would not wait.
+    bool has_ended() const {
+        if constexpr (requires { device_.has_ended(); }) return device_.has_ended();
+        else return true;
     }
     /// Waits for the device's answer, if a write was submitted. True if the batch is durable.
     bool confirm(segment_writer<Files>& segment) {

@@ -63,6 +63,7 @@ public:
     /// begun. Unless `confirm` gives true, `sync` must follow with the same records, and goes on
     /// where this has stopped.
     bool submit(std::span<staged_record const> records, int signal);
+    bool has_write_ended() const { return direct_.has_ended(); }
     /// Waits for that write. True if the records are durable.
     bool confirm() {
         if constexpr (direct_files<Files>)

@@ -86,7 +86,8 @@ concept files = std::copyable<F> && file_directory<F> && file_bytes<F>;
 /// cache, and are durable when they end. `F::direct_writer` has one under way at a time. It names
 /// `F` as its `files`, so that a class which is derived from `F` and changes `write` or `sync` is
 /// not passed by. Its destructor does what `close` does. If it has `keep_locked(lock)`, it is given
-/// the directory's lock before `prepare`, and that file stays open until `close`.
+/// the directory's lock before `prepare`, and that file stays open until `close`. If its signal
+/// may come too early, it has `has_ended()`, which is true if `collect` would not wait.
 template <class F>
 concept direct_files =
     std::same_as<typename F::direct_writer::files, F> &&

@@ -126,13 +126,17 @@ public:
                 ::munmap(old.data(), old.size());
         ::close(std::exchange(ring_, -1));
         signal_ = -1;
+        reads_flags_ = false;
     }
 
     /// Blocks. Returns true if the system rejects a write of no bytes with a flag that does not
     /// exist. A system that accepts it may ignore RWF_DSYNC, too (rule: durability-is-proven).
     bool reads_flags(int descriptor) {
         constexpr std::uint32_t unknown_flag = 1U << 31U;
-        return start(descriptor, 0, {}, -1, unknown_flag) && collect() == -EOPNOTSUPP;
+        // Only once: the probe unregisters the eventfd, and older kernels are slow to register it.
+        if (!reads_flags_)
+            reads_flags_ = start(descriptor, 0, {}, -1, unknown_flag) && collect() == -EOPNOTSUPP;
+        return reads_flags_;
     }
 
     /// Starts a write with RWF_DSYNC. Returns false if nothing was started. `bytes` and the
@@ -143,6 +147,11 @@ public:
     /// same eventfd.
     bool submit(int descriptor, std::uint64_t offset, bytes_view bytes, int signal) {
         return start(descriptor, offset, bytes, signal, uring::data_sync);
+    }
+    /// Whether `collect` would not block. The signal is only a hint: it may come too early.
+    bool has_ended() const {
+        auto const& at = layout_.completion_ring;
+        return !is_in_flight_ || load(at.tail) != load(at.head);
     }
     /// Blocks until the write has ended. Returns the number of durable bytes, or minus an errno.
     std::int64_t collect() {
@@ -246,6 +255,7 @@ private:
     int signal_ = -1;  ///< the eventfd that is registered with the ring
     int lock_ = -1;
     bool is_in_flight_ = false;
+    bool reads_flags_ = false;
     uring::parameters layout_{};
     std::span<std::byte> rings_;        ///< shared with the kernel
     std::span<std::byte> submissions_;  ///< shared with the kernel

@@ -143,6 +143,7 @@ public:
     bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
         return queue_.submit(f.direct_descriptor_, offset, blocks, signal);
     }
+    bool has_ended() const { return queue_.has_ended(); }
     failure collect(file& f, std::size_t& written) {
         auto const result = queue_.collect();
         written = result < 0 ? 0 : static_cast<std::size_t>(result);

@@ -96,6 +96,7 @@ public:
     {
         return writes_directly_ && disk_.submit(taken_, signal);
     }
+    bool has_sync_ended() const { return disk_.has_write_ended(); }
     bool confirm_sync() { return disk_.confirm(); }
     sync_path last_sync_path() const { return disk_.last_sync_path(); }
     void end_sync() {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_NODE_CHANGES_HPP
 #define QUORATE_NODE_CHANGES_HPP
 
+#include <chrono>
 #include <cstdint>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -19,9 +20,13 @@ struct change {
 };
 
 /// `async_changes(after, confirm_after{5s}, token)`: if no command arrives within `wait`, the node
-/// asks the leader whether that is really so. Zero asks at once, and `duration::max()` never; the
-/// call still fails when the node loses its leader.
+/// asks the leader whether that is really so. Zero asks at once, and more than a year counts as one
+/// year. The call also fails when the node loses its leader.
 struct confirm_after {
+    template <class Rep, class Period>
+    constexpr explicit confirm_after(std::chrono::duration<Rep, Period> time)
+        : wait{clocks::capped(time)} {}
+
     duration wait;
 };
 

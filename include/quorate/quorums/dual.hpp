@@ -89,7 +89,7 @@ public:
 
     constexpr completed_rule() = default;
     constexpr completed_rule(Rule rule) : rule_{std::move(rule)} {}
-    /// The rule of all in a list of members, if it has `of(members)`.
+    /// The inner rule's `of(members)`, if it has one.
     template <member_list R>
         requires made_of<Rule, R>
     static constexpr completed_rule of(R const& members) {

@@ -102,7 +102,7 @@ public:
     static constexpr flexible of(thresholds t, Ids... ids) {
         return flexible{std::array{node_id{static_cast<std::uint64_t>(ids)}...}, t};
     }
-    /// flexible::of({.commit = 2, .elect = 3}, members): of all in a list of members.
+    /// flexible::of({.commit = 2, .elect = 3}, members): the rule over these members.
     template <quorums::member_list R>
     static constexpr flexible of(thresholds t, R const& members) {
         return flexible{quorums::ids_in(members), t};

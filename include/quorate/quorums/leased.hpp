@@ -54,7 +54,7 @@ public:
         if (!is_lawful(lease))
             quorums::refuse(std::invalid_argument{"leased: a lease lasts 0 to 10 seconds"});
     }
-    /// leased<majority>::of(members, 750ms): the rule of all in a list of members.
+    /// leased<majority>::of(members, 750ms): the inner rule over these members.
     template <quorums::member_list R>
         requires quorums::made_of<Rule, R>
     static constexpr leased of(R const& members, duration lease) {

@@ -57,7 +57,7 @@ public:
     /// no lawful system, a constant expression does not compile, and a call at run time throws
     /// std::invalid_argument, which says where and why.
     static constexpr threshold_tree of(std::string_view text);
-    /// threshold_tree::of(members): a majority of all in a list of members.
+    /// threshold_tree::of(members): a majority of these members.
     template <quorums::member_list R>
     static constexpr threshold_tree of(R const& members) {
         return quorums::checked_members(from(majority::of(members)));

@@ -47,7 +47,7 @@ public:
         node_id const first{static_cast<std::uint64_t>(breaker)};
         return tie_break{std::array{first, node_id{static_cast<std::uint64_t>(others)}...}, first};
     }
-    /// tie_break::of(members): of all in a list of members; the lowest id breaks ties.
+    /// tie_break::of(members): the rule over these members; the lowest id breaks ties.
     template <quorums::member_list R>
     static constexpr tie_break of(R const& members) {
         auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));

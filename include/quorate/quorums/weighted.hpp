@@ -80,7 +80,7 @@ public:
         return weighted{std::span<quorums::weight_of const>{weights_in(list).data(), list.size()},
                         t};
     }
-    /// weighted::of(members): of all in a list of members, each with the weight 1.
+    /// weighted::of(members): the rule over these members, each with the weight 1.
     template <quorums::member_list R>
     static constexpr weighted of(R const& members) {
         auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));

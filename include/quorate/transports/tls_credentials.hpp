@@ -12,6 +12,7 @@
 #include <initializer_list>
 #include <mutex>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/utf8_path.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/transports/tls_certificate.hpp>
@@ -66,13 +67,8 @@ inline tls_files with_absolute_paths(tls_files f) {
     for (auto* file : {&f.certificate, &f.key, &f.authorities}) {
         if (file->empty()) continue;
         std::error_code ec;
-#ifdef _WIN32  // OpenSSL reads a path as UTF-8, and std::filesystem in the code page
-        auto const path =
-            std::filesystem::absolute(std::u8string{file->begin(), file->end()}, ec).u8string();
-#else
-        auto const path = std::filesystem::absolute(*file, ec).string();
-#endif
-        if (!ec) file->assign(path.begin(), path.end());
+        auto const path = std::filesystem::absolute(codecs::to_path(*file), ec);
+        if (!ec) *file = codecs::from_path(path);
     }
     return f;
 }

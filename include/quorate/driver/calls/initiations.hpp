@@ -42,7 +42,7 @@ template <class Engine>
 class engine_link {
 public:
     engine_link(boost::intrusive_ptr<Engine> const& engine) : engine_{engine.get()} {}
-    engine_link(engine_link const& other) : engine_{other.engine_}, share_{other.engine_} {}
+    engine_link(engine_link const& other) : engine_{other.engine_}, share_{other.share()} {}
     engine_link& operator=(engine_link const& other) {
         share_ = other.share();
         engine_ = other.engine_;
@@ -50,7 +50,11 @@ public:
     }
 
     Engine* operator->() const { return engine_; }
-    boost::intrusive_ptr<Engine> share() const { return boost::intrusive_ptr<Engine>{engine_}; }
+    /// intrusive_ptr would test for null, and g++ -O3 then warns of a null `engine_` elsewhere.
+    boost::intrusive_ptr<Engine> share() const {
+        intrusive_ptr_add_ref(engine_);
+        return boost::intrusive_ptr<Engine>{engine_, false};
+    }
 
 private:
     Engine* engine_;
