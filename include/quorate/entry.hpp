@@ -14,6 +14,9 @@
 #include <quorate/types.hpp>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 /// A configuration entry: its payload, still encoded, and its log id. Who keeps it longer than the
@@ -137,5 +140,7 @@ inline std::optional<entry_run> check_run(log_index first, std::uint32_t count,
 }
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -9,6 +9,9 @@
 #include <string>
 #include <string_view>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Which commands a program knows, and which of them a log may have: its *level*. The lowest byte
 /// counts alternatives of the machine's command type, from the first one on. Each bit above it
 /// stands for the commands of a wrapper, which are numbered from the end. So a cluster can get a
@@ -61,5 +64,7 @@ struct known_types {
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

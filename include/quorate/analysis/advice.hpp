@@ -23,6 +23,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// From the system that a cluster runs to a better one, by the steps that its leader would take.
 namespace quorate::inline v1::analysis {
 
@@ -122,5 +125,7 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
 }
 
 }  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -20,6 +20,9 @@
 #include <span>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a quorum system is worth: how large its quorums are, which failures and partitions it
 /// survives, how available it is and how it spreads load. Every figure is exact. Up to 16 members
 /// the figures come from all sets of members. Beyond that they come from a recursion over the
@@ -255,5 +258,7 @@ std::optional<double> availability(Q const& q, std::span<double const> down) {
 }
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -19,6 +19,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a quorum system is chosen for: the nodes, what they can do, how far apart they are, and how
 /// much of the work is reading (doc/choosing.md). All times are milliseconds. Everything here is a
 /// value or a pure function, which any thread may use.
@@ -300,5 +303,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
 
 #endif

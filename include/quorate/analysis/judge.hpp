@@ -24,6 +24,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Which lawful system a shape stands for, and how good that system is.
 ///
 /// The rule of the shape elects, and its dual commits: every set that meets all election quorums.
@@ -243,5 +246,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
 
 #endif

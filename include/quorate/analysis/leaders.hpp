@@ -12,6 +12,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a quorum system costs under Raft, by where the leader sits. The leader sends to all nodes
 /// and goes on when the fastest quorum has answered, so there is no strategy to choose, only a
 /// leader. The times are those of the network, in milliseconds: disks and work come on top.
@@ -117,5 +120,7 @@ inline double raft_capacity(deployment const& d, slot_set readers) {
 }
 
 }  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
 
 #endif

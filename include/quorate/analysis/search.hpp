@@ -20,6 +20,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The best lawful quorum system for a deployment, among trees of thresholds and weights in which
 /// every node votes. The search tries the usual systems first: thresholds, the zones as a
 /// hierarchy, and grids. Then it anneals: it changes a tree at random, and keeps a change that is
@@ -220,5 +223,7 @@ result<search_result> best_system(deployment const& d, demands const& asked,
 }
 
 }  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -17,6 +17,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// A strategy says how often each quorum is picked by a client that asks one quorum and no other
 /// node: an election quorum for a read, a commit quorum for a write. Its figures are what a quorum
 /// system allows at best. A Raft leader sends to all nodes instead; leaders.hpp has its figures.
@@ -172,5 +175,7 @@ inline slot_set pick(std::span<choice const> choices, std::uint64_t& random) {
 }
 
 }  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
 
 #endif

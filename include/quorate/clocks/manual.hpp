@@ -14,6 +14,9 @@
 #include <quorate/time.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::clocks {
 
 /// A clock for tests: its time moves only by `advance` and `advance_to`. Copies share one time, so
@@ -149,5 +152,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::clocks
+
+#include <quorate/macros/pop.hpp>
 
 #endif

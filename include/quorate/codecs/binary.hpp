@@ -23,6 +23,9 @@
 #include <utility>
 #include <variant>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The bytes of each kind of type: little-endian, of fixed width, without padding and without names
 /// (doc/commands.md has the table). Reading is total: any bytes give a value or a failed reader.
 namespace quorate::inline v1::codecs {
@@ -224,5 +227,7 @@ void read(reader& in, T& value) {
 }
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

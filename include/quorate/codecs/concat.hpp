@@ -9,6 +9,9 @@
 #include <string>
 #include <string_view>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::codecs {
 
 /// What `concat` puts together: characters, which it refers to, or a number.
@@ -41,5 +44,7 @@ private:
 }
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -23,6 +23,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a type looks like on the wire: its kind, its extent and the types it is made of. Nothing
 /// here depends on names or on how a compiler lays a struct out. A new kind of type is one
 /// specialization here, an `if` in `write` and one in `read` (binary.hpp).
@@ -167,5 +170,7 @@ template <codable_aggregate T>
 struct shape<T> : fields_of<T, std::make_index_sequence<boost::pfr::tuple_size_v<T>>> {};
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -7,6 +7,9 @@
 #include <type_traits>
 #include <variant>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::codecs {
 
 /// Calls `f` with what a variant holds. std::visit does it through tables of functions, which the
@@ -19,5 +22,7 @@ constexpr decltype(auto) match(Variant& v, F&& f) {
 }
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

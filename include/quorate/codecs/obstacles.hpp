@@ -11,6 +11,9 @@
 #include <quorate/codecs/kinds.hpp>
 #include <type_traits>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Why a type cannot be encoded, and one sentence that says so. Beside the sentence the compiler's
 /// output shows the innermost struct, the position of the field and its type.
 namespace quorate::inline v1::codecs {
@@ -147,5 +150,7 @@ struct report {
 };
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -13,6 +13,9 @@
 #include <string_view>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 class reader;
@@ -133,5 +136,7 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -11,6 +11,9 @@
 #include <string>
 #include <string_view>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The structure of a type in words, for messages: "{i32, vector<string>}". It shows what the
 /// fingerprint covers.
 namespace quorate::inline v1::codecs {
@@ -64,5 +67,7 @@ std::string type_text() {
 }
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

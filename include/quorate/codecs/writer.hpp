@@ -14,6 +14,9 @@
 #include <string_view>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 class writer;
@@ -140,5 +143,7 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -11,6 +11,9 @@
 #include <utility>
 #include <variant>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What the disk of this node holds, and what a quorum holds.
 namespace quorate::inline v1::core {
 
@@ -102,5 +105,7 @@ void follow_commit(state<Rules>& s, log_index leaders, log_index checked) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

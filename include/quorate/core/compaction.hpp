@@ -15,6 +15,9 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// A log is cut at its front when a snapshot stands for the entries there.
 namespace quorate::inline v1::core {
 
@@ -123,5 +126,7 @@ void on_snapshot_sent(state<Rules>& s, leader& l, member_id to, log_id at) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -9,6 +9,9 @@
 #include <quorate/core/state.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Elections (Raft 5.2, 5.4.1) with pre-vote (thesis 9.6). A voter answers whatever its own
 /// configuration says of itself or of the candidate, since that configuration may be out of date.
 /// If it refused, a candidate that needs its vote could never be elected
@@ -249,5 +252,7 @@ void on(state<Rules>& s, message const& m, messages::vote_reply const& answer, e
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

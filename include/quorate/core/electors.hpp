@@ -16,6 +16,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::core {
 
 /// A configuration prepared for counting. Each member, that is each pair (id, incarnation), has a
@@ -130,5 +133,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

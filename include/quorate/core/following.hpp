@@ -13,6 +13,9 @@
 #include <quorate/core/state.hpp>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The follower's half of log replication (Raft 5.3).
 namespace quorate::inline v1::core {
 
@@ -220,5 +223,7 @@ void on(state<Rules>& s, message const& m, messages::heartbeat const& beat, effe
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -13,6 +13,9 @@
 #include <quorate/types.hpp>
 #include <type_traits>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Leases: a leader that reads without asking anybody, after LeaseGuard (Davis et al., SIGMOD
 /// 2026), but without synchronised clocks. The log is the lease:
 ///
@@ -170,5 +173,7 @@ bool breaks_word(state<Rules> const& s, typename Rules::quorum const& next) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

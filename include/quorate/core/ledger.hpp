@@ -12,6 +12,9 @@
 #include <utility>
 #include <variant>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::core {
 
 /// The promise ledger (rule: promise-after-durable): which writes were asked of the disk, in the
@@ -90,5 +93,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -13,6 +13,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::core {
 
 /// A configuration entry in the log of this node, decoded.
@@ -181,5 +184,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

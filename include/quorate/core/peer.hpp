@@ -11,6 +11,9 @@
 #include <quorate/options.hpp>
 #include <quorate/types.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::core {
 
 /// The append requests that were sent to one follower in replicate mode and are not answered yet.
@@ -174,5 +177,7 @@ struct peer {
 };
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -36,6 +36,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::core {
 
 /// What a raft starts from: durable facts only, as recovered_log has them. On a fact that is not
@@ -447,5 +450,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

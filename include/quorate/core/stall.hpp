@@ -11,6 +11,9 @@
 #include <quorate/types.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// A leader whose own disk or machine stands still. Messages flow all the same, so nobody else
 /// notices, and every write waits for ever (Z68).
 namespace quorate::inline v1::core {
@@ -71,5 +74,7 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -27,6 +27,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::core {
 
 /// Follows a leader, or waits for one.
@@ -371,5 +374,7 @@ void reset_election_timer(state<Rules>& s, duration longer = {}) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

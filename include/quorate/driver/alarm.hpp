@@ -7,6 +7,9 @@
 #include <quorate/time.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// The node's one timer. Each heartbeat moves the deadline of the election further away; the timer
@@ -41,5 +44,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -8,6 +8,9 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Decides whether a node is far behind in applying (node_status::behind). It measures time and not
@@ -49,5 +52,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -31,6 +31,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// How a node comes to belong to a cluster, as decisions on values: bootstrap, join, open
 /// (rule: one-first-configuration).
 namespace quorate::inline v1::driver {
@@ -309,5 +312,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -14,6 +14,9 @@
 #include <quorate/work_progress.hpp>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 inline constexpr char const* changed_type_advice =
@@ -93,5 +96,7 @@ template <class Store>
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

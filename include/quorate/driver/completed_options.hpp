@@ -7,6 +7,9 @@
 #include <quorate/node/options.hpp>
 #include <quorate/time.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// The options with what follows from others, and with timeouts that cannot overflow a time.
@@ -23,5 +26,7 @@ node_options<Policies> completed(node_options<Policies> o) {
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -8,6 +8,9 @@
 #include <quorate/types.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// One line for the operator: which leader contradicts this store, at which entry, and what to do
@@ -34,5 +37,7 @@ namespace quorate::inline v1::driver {
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -15,6 +15,9 @@
 #include <quorate/types.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Entries that are wanted from the disk: for a follower, for a watcher or, without either, for
@@ -154,5 +157,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -21,6 +21,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 enum class disk_call : std::uint8_t { none, open, sync, read, maintain, close };
@@ -333,5 +336,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -22,6 +22,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Which types the commands in a data directory were written with (rule: types-checked-at-open).
 /// The record is a file of its own, which earlier releases ignore; doc/formats/wal.md describes it.
 namespace quorate::inline v1::driver {
@@ -179,5 +182,7 @@ auto make_type_record([[maybe_unused]] Options const& o,
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

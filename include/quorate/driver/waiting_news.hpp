@@ -11,6 +11,9 @@
 #include <string_view>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Decides when a node says that it waits for others: after five seconds, and again when it waits
@@ -52,5 +55,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -16,6 +16,9 @@
 #include <span>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// Stands in for direct_batch where the file policy has no direct writes.
@@ -174,5 +177,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -14,6 +14,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a store remembers of its log without the payloads.
 namespace quorate::inline v1::log_stores {
 
@@ -183,5 +186,7 @@ struct log_image : log_outline {
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

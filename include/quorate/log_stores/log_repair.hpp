@@ -22,6 +22,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What an opening finds in the segments, and with what it begins its own. If the log is damaged,
 /// that may be a log in repair: it ends before the damage, and the node gets the rest from the
 /// others (rule: lost-log-has-no-vote).
@@ -192,5 +195,7 @@ template <class Files>
 }
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

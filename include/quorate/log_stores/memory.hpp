@@ -12,6 +12,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// A log in memory, for tests and for clusters that may lose everything when power fails. Its
@@ -139,5 +142,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

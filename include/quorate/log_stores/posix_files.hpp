@@ -37,6 +37,9 @@
 #include <sys/vfs.h>
 #endif
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// The files of a POSIX system: pwritev, fdatasync, fsync of directories, flock. On macOS, a sync
@@ -461,5 +464,7 @@ inline std::uint64_t posix_files::next_data(file const& f, std::uint64_t offset)
 }
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

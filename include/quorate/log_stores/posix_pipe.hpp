@@ -18,6 +18,9 @@
 #include <system_error>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// A descriptor that somebody else has opened and closes, and that need not be able to seek: a
@@ -80,5 +83,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

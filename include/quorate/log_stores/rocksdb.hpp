@@ -24,6 +24,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// Opens a database. RocksDB 7 gives it by a plain pointer only, and RocksDB 11 by a unique_ptr.
@@ -326,5 +329,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -22,6 +22,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// The files of Windows. A path is UTF-8, whatever the code page of the process is, and may have
@@ -534,5 +537,7 @@ inline failure windows_files::size(file const& f, std::uint64_t& out) {
 }
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -13,6 +13,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::log_stores {
 
 /// A handle that somebody else has opened and closes, and that need not be able to seek: a pipe, or
@@ -69,5 +72,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -13,6 +13,9 @@
 #include <string>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Configurations as text for people.
 namespace quorate::inline v1::membership {
 
@@ -63,5 +66,7 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::membership
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -22,6 +22,9 @@
 #include <string_view>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The laws that a list of members and a quorum system must keep, or they may not stand in a log.
 namespace quorate::inline v1::membership {
 
@@ -113,5 +116,7 @@ law_report broken_laws(electorate<Quorum> const& i, electorate<Quorum> const& j)
 }
 
 }  // namespace quorate::inline v1::membership
+
+#include <quorate/macros/pop.hpp>
 
 #endif

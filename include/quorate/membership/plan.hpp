@@ -18,6 +18,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// How a membership becomes another one: through which configurations. That is decided on values,
 /// before anything is appended. Each configuration is one entry of the log. From each to the next
 /// the quorums of both must meet, as broken_laws() asks. Otherwise the next leader could miss what
@@ -147,5 +150,7 @@ template <term_policy Terms, class Quorum>
 }
 
 }  // namespace quorate::inline v1::membership
+
+#include <quorate/macros/pop.hpp>
 
 #endif

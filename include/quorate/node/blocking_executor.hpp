@@ -16,6 +16,9 @@
 #include <utility>
 #include <variant>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1 {
 
 /// Where calls may block: the executor of a thread_pool, or that of an io_context which a thread of
@@ -68,5 +71,7 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -30,6 +30,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Before an upgrade: the old and the new program apply a copy of a real log, and the first command
 /// that they take otherwise is shown (doc/upgrading.md).
 namespace quorate::inline v1 {
@@ -202,5 +205,7 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
 }
 
 }  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -12,6 +12,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::observers {
 
 /// A text without the ports of numeric addresses: each connection of a caller has another port.
@@ -84,5 +87,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
+
+#include <quorate/macros/pop.hpp>
 
 #endif

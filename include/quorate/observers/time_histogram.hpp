@@ -11,6 +11,9 @@
 #include <cstdint>
 #include <quorate/time.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::observers {
 
 /// One thread at a time may add; any thread may read at any time. So it costs no more than a plain
@@ -61,5 +64,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
+
+#include <quorate/macros/pop.hpp>
 
 #endif

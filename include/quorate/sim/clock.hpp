@@ -14,6 +14,9 @@
 #include <quorate/time.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// A node's monotonic clock: the world's time, with an offset and a drift of its own. Its timers
@@ -147,5 +150,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

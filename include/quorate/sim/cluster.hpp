@@ -41,6 +41,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// The parts from which a production node of the world is put together.
@@ -515,5 +518,7 @@ void basic_cluster<Subject>::check_end() {
 using cluster = basic_cluster<>;
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -19,6 +19,9 @@
 #include <string>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// Faults that a test asks of one disk.
@@ -136,5 +139,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -21,6 +21,9 @@
 #include <string_view>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// O14: a node's disk holds what doc/snapshots.md says, and no more. This looks at the names of the
@@ -108,5 +111,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

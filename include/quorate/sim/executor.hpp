@@ -13,6 +13,9 @@
 #include <quorate/time.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// What `execute` costs: each job starts after a time that is drawn. Jobs of a disk take long, so
@@ -88,5 +91,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -17,6 +17,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// The file policy of one run of a process: the production write-ahead log over a simulated disk.
@@ -234,5 +237,7 @@ private:
 static_assert(log_stores::files<files> && log_stores::direct_files<files>);
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -19,6 +19,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// What a crash takes away.
@@ -172,5 +175,7 @@ inline std::string what_is_held(node_status const& s) {
 }
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -27,6 +27,9 @@
 #include <quorate/types.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// The operator that changes the membership of a simulated cluster, and knows which nodes the
@@ -155,5 +158,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

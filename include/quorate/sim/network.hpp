@@ -23,6 +23,9 @@
 #include <string_view>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// A frame in flight: a parcel in the production encoding.
@@ -418,5 +421,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

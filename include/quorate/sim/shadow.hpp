@@ -18,6 +18,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// What the oracles keep of an entry.
@@ -268,5 +271,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

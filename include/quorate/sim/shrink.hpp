@@ -10,6 +10,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// The smallest run that it can find and that still fails. First settings become calm; then strikes
@@ -45,5 +48,7 @@ replay shrink(replay found, Fails&& fails, std::size_t runs = 400) {
 }
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

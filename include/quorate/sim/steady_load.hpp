@@ -17,6 +17,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::sim {
 
 /// O20: steady writes starve nothing (rule: disk-is-shared). A client writes several times in each
@@ -141,5 +144,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -23,6 +23,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::snapshot_stores {
 
 /// Snapshots in files, one file each, over the same file policy as the write-ahead log.
@@ -210,5 +213,7 @@ failure files<Files>::publish(draft const& d, snapshot_id const& id) {
 }
 
 }  // namespace quorate::inline v1::snapshot_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif

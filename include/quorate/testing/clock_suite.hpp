@@ -18,6 +18,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Checks what every clock must do. The result is a list of findings; an empty list is good. There
 /// is no test framework inside, so any framework can print the list.
 ///
@@ -363,5 +366,7 @@ std::vector<std::string> clock_suite(Clock clock, Advance advance = {}) {
 }
 
 }  // namespace quorate::inline v1::testing
+
+#include <quorate/macros/pop.hpp>
 
 #endif

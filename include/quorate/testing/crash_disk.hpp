@@ -17,6 +17,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// A disk for crash tests. It can die before or in the middle of any operation, let any operation
 /// fail, and lose any chosen subset of what was not synced. `crash_files` is the file policy over
 /// it. For one thread.
@@ -258,5 +261,7 @@ private:
 static_assert(log_stores::files<crash_files> && log_stores::direct_files<crash_files>);
 
 }  // namespace quorate::inline v1::testing
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -12,6 +12,9 @@
 #include <span>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What the crash kit of log stores does to a store, and what it may expect to find afterwards.
 namespace quorate::inline v1::testing {
 
@@ -222,5 +225,7 @@ bool play(Make& make, Alive alive, std::span<crash_step const> script, crash_his
 }
 
 }  // namespace quorate::inline v1::testing
+
+#include <quorate/macros/pop.hpp>
 
 #endif

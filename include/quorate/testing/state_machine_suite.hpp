@@ -18,6 +18,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Checks what every state machine must do. The result is a list of findings; an empty list is
 /// good. There is no test framework inside, so any framework can print the list.
 ///
@@ -300,5 +303,7 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
 }
 
 }  // namespace quorate::inline v1::testing
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -19,6 +19,9 @@
 #include <utility>
 #include <variant>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// What a machine gives whose result is void.
@@ -154,5 +157,7 @@ constexpr machine_traits traits_of() {
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -8,6 +8,9 @@
 #include <cstdint>
 #include <optional>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Which chunks of a snapshot to ask for next. A few are asked for ahead, so that the network does
@@ -63,5 +66,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -23,6 +23,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Fetches a snapshot from another node, chunk by chunk, and loads a fresh machine from it. One at
@@ -253,5 +256,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -21,6 +21,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// The two that a node needs: the newest one that its log reaches, and the one before it. Either is
@@ -269,5 +272,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -17,6 +17,9 @@
 #include <type_traits>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// What an operator asks of a running node: to hand over, to change the membership, to tell it. The
@@ -121,5 +124,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -16,6 +16,9 @@
 #include <quorate/types.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// How many writes, and how many bytes of commands, may be under way at this node. Callers take
@@ -228,5 +231,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

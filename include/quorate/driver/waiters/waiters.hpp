@@ -17,6 +17,9 @@
 #include <quorate/types.hpp>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// The writes and reads that callers wait for, and how they end when they are cancelled, when the
@@ -179,5 +182,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

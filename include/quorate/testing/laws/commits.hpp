@@ -13,6 +13,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What is owed to an entry once it is committed (laws/logs.hpp says what a law is).
 namespace quorate::inline v1::testing::laws {
 
@@ -100,5 +103,7 @@ inline std::string read_is_fresh(std::uint64_t sees, std::uint64_t known_when_as
 }
 
 }  // namespace quorate::inline v1::testing::laws
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -12,6 +12,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Which configuration decides, and what it owes the one before it (laws/logs.hpp says what a law
 /// is).
 namespace quorate::inline v1::testing::laws {
@@ -71,5 +74,7 @@ inline std::string change_is_due(change_facts const& is) {
 }
 
 }  // namespace quorate::inline v1::testing::laws
+
+#include <quorate/macros/pop.hpp>
 
 #endif
