@@ -51,6 +51,7 @@ struct test_disk {
     quorate::log_stores::memory kept;
     refusing_snapshots snapshots;
     quorate::failure sync_fails;
+    int syncs = 0;
     int syncs_failed = 0;
     bool sync_throws = false;
     std::uint64_t bytes_used = 0;  ///< what open says that the log takes
@@ -80,6 +81,7 @@ struct test_store {
     bool staged() const { return disk->kept.staged(); }
     void begin_sync() { disk->kept.begin_sync(); }
     quorate::failure sync() {
+        ++disk->syncs;
         if (disk->sync_throws) throw std::bad_alloc{};
         if (!disk->sync_fails) return disk->kept.sync();
         ++disk->syncs_failed;

@@ -252,6 +252,20 @@ BOOST_AUTO_TEST_CASE(nothing_new_comes_only_after_the_leader_has_confirmed_it) {
     BOOST_TEST(behind.value.commands.size() == 1U);
 }
 
+// Its timer must not be taken for a sign that the log is idle and needs a durable mark.
+BOOST_AUTO_TEST_CASE(a_polling_watcher_causes_no_syncs) {
+    world w{1};
+    int const before = w.disk(1).syncs;
+    for (int i = 0; i < 20; ++i) {
+        w.add(1, 1);
+        outcome_of_call<changes> polled;
+        w[1].async_changes(w[1].seen(), quorate::confirm_after{1ms}, polled.handler());
+        BOOST_REQUIRE(w.until([&] { return polled.calls != 0; }));
+        BOOST_REQUIRE(!polled.ec);
+    }
+    BOOST_TEST(w.disk(1).syncs - before <= 22);
+}
+
 BOOST_AUTO_TEST_CASE(entries_that_are_no_commands_do_not_end_a_wait_for_confirmation) {
     for (bool const from_disk : {false, true}) {
         world w{1};

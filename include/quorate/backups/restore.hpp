@@ -22,6 +22,7 @@
 #include <quorate/node/default_parts.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
@@ -298,6 +299,16 @@ std::pair<restored, failure> restore(stream& from, node_options<Policies> option
                                      quorum_of<Policies> const& alone, std::string const& address,
                                      work_progress& progress) {
     return restore_from<Machine>(from, "the backup", std::move(options), alone, address, progress);
+}
+
+/// A value of another quorum type: does not compile, and says what to do.
+template <class Machine, class Policies, class From,
+          quorums::other_kind_than<quorum_of<Policies>> Other>
+std::pair<restored, failure> restore(From const&, node_options<Policies> const&, Other const&,
+                                     std::string const&, work_progress&) {
+    quorum_of<Policies> needed;
+    quorums::refuse_kind<Other>(needed);
+    return {};
 }
 
 }  // namespace quorate::inline v1::backups

@@ -295,7 +295,7 @@ private:
 
 namespace quorate::inline v1::machines {
 
-/// The wrapper has no settings of its own, so it is renewed as its machine is.
+// The wrapper has no settings of its own, so it is renewed as its machine is.
 template <class M>
 struct renewal<sessions<M>> {
     static constexpr bool keeps_settings = renewal<M>::keeps_settings;

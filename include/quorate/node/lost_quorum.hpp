@@ -14,6 +14,7 @@
 #include <quorate/node/default_parts.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/node/quorum_of.hpp>
+#include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 
@@ -83,6 +84,21 @@ std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
         driver::seal_run({survivor.ballot.term, report.index}, entry_kind::configuration, one));
     store.save_joined(report.index);
     return {std::move(report), driver::sync_and_close(store)};
+}
+
+/// A value of another quorum type: these do not compile, and say what to do.
+template <class Policies, quorums::other_kind_than<quorum_of<Policies>> Other>
+std::pair<lost_quorum_report, failure> look_at_lost_quorum(
+    typename Policies::log_store::options const&, node_id, Other const&) {
+    quorum_of<Policies> needed;
+    quorums::refuse_kind<Other>(needed);
+    return {};
+}
+template <class Policies, quorums::other_kind_than<quorum_of<Policies>> Other>
+std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
+    typename Policies::log_store::options const& options, node_id id, Other const& alone,
+    cluster_id) {
+    return look_at_lost_quorum<Policies>(options, id, alone);
 }
 
 }  // namespace quorate::inline v1

@@ -1,0 +1,10 @@
+// error: quorum: this value has another type than the quorum system that is needed here
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <quorate.hpp>
+#include <quorate/node/lost_quorum.hpp>
+
+void recover() {
+    quorate::recover_from_lost_quorum<quorate::default_policies>({}, {1}, quorate::tie_break::of(1),
+                                                                 {1, 2});
+}

@@ -1,0 +1,12 @@
+// error: quorum: this value has another type than the quorum system that is needed here
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <quorate.hpp>
+#include <quorate/backups/restore.hpp>
+#include <support/counter.hpp>
+
+void restore(quorate::node_options<quorate::default_policies> const& options,
+             quorate::work_progress& progress) {
+    quorate::backups::restore<quorate_test::counter>("backup", options, quorate::tie_break::of(1),
+                                                     "127.0.0.1:0", progress);
+}
