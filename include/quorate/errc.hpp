@@ -60,7 +60,7 @@ enum class errc : std::uint8_t {
     frame_too_large,  ///< a length exceeds the bound
     wrong_cluster,    ///< the peer belongs to another cluster
     wrong_identity,   ///< the peer is not the node that was expected
-    wrong_policies,   ///< the peer was built with another term policy or codec
+    wrong_policies,   ///< a peer or a directory has another term policy or codec
     wrong_version,    ///< no protocol version in common
     wrong_quorum,     ///< the peer cannot decode this cluster's quorum system
     wrong_group,      ///< the frame is for another group

@@ -61,7 +61,8 @@ inline char const* to_string(errc e) {
         case errc::frame_too_large: return "a received length exceeds the bound";
         case errc::wrong_cluster: return "the peer belongs to another cluster";
         case errc::wrong_identity: return "the peer is not the node that was expected";
-        case errc::wrong_policies: return "the peer was built with another term policy or codec";
+        case errc::wrong_policies:
+            return "the peer or the data directory has another term policy or codec";
         case errc::wrong_version: return "the peer shares no protocol version with this node";
         case errc::wrong_quorum: return "the peer cannot decode this cluster's quorum system";
         case errc::wrong_group: return "the frame is for another group";

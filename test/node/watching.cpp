@@ -196,6 +196,31 @@ BOOST_AUTO_TEST_CASE(watchers_and_reads_by_position_fail_at_a_removed_node) {
     BOOST_TEST(status.calls == 0);
 }
 
+BOOST_AUTO_TEST_CASE(no_call_waits_for_a_leader_at_a_removed_node) {
+    world w;
+    auto const leader = w.leader();
+    auto const gone = w.follower();
+    w.destroy(gone);
+    w.settle();
+    w.keep({leader, 6 - leader - gone});
+    auto options = three::options(gone, w);
+    options.leader_wait = quorate::duration::max();
+    w.make(gone, options);
+    w[gone].async_open([](error_code, quorate::start_report const&) {});
+    w.settle();
+    for (bool const knows : {false, true}) {
+        BOOST_REQUIRE(w[gone].status().removed == knows);
+        outcome_of_call<std::int64_t> write, read;
+        w[gone].async_propose(1, write.handler());
+        w[gone].async_read([](counter const& c) { return c.value; }, read.handler());
+        BOOST_REQUIRE(w.until([&] { return write.calls + read.calls == 2; }));
+        for (auto const& ec : {write.ec, read.ec}) {
+            BOOST_TEST(ec == errc::no_leader);
+            BOOST_TEST(quorate::message_of(ec).find("removed") != std::string::npos);
+        }
+    }
+}
+
 BOOST_AUTO_TEST_CASE(a_position_that_no_leader_has_is_cut_and_one_that_is_on_its_way_waits) {
     world w;
     w.catch_up();

@@ -345,6 +345,7 @@ private:
         if (leader && options_.leader_wait < options_.core.election_timeout)
             waiters::give_time(g, now() + options_.core.election_timeout);
         if (!raft_->is_removed()) waiters_.await_leader(g);
+        else if (!leader) waiters_.refuse(g, waiters::removed());
     }
 
     /// Appends all writes that have gathered, own ones first. If the core refuses, all of them are

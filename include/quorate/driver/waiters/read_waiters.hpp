@@ -193,11 +193,15 @@ public:
     void fail_all(error_code const& why) {
         for (std::size_t i = 0; i < batches_.size(); ++i) fail(batches_[i], why);
         drop_ended();
+        fail_queued(why);
+        fail_positions(why);
+    }
+    /// Fails the reads that wait for a leader.
+    void fail_queued(error_code const& why) {
         for (auto& read : queue_.take_all()) {
             complete(read.op, why, nullptr);
             --size_;
         }
-        fail_positions(why);
     }
     bool awaits_positions() const { return !positions_.empty(); }
     /// Fails the reads that wait for a position.

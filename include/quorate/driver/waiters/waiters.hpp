@@ -75,13 +75,21 @@ public:
     }
     /// A removed node receives no more entries, so its watchers and reads by position would wait
     /// forever, or take old data for current (rule: nothing-new-is-confirmed).
+    /// Nor does it get another leader for the calls that wait for one.
     template <class Raft>
     void fail_if_removed(Raft const& raft) {
-        if ((watchers.empty() && !reads.awaits_positions()) || !raft.is_removed()) return;
-        auto const why =
-            as_error_code(errc::no_leader, "this node was removed from its cluster: ask a member");
+        if (watchers.empty() && !reads.awaits_positions() && !awaits_leader()) return;
+        if (!raft.is_removed()) return;
+        auto const why = removed();
         watchers.end_all(why);
         reads.fail_positions(why);
+        if (raft.leader()) return;
+        writes.fail_queued(why);
+        reads.fail_queued(why);
+    }
+    static error_code removed() {
+        return as_error_code(errc::no_leader,
+                             "this node was removed from its cluster: ask a member");
     }
 
     /// Takes the reads that need not ask the leader.

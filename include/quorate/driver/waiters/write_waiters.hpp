@@ -276,6 +276,10 @@ public:
     void end_waiting(error_code const& why) {
         for (auto& w : std::exchange(unplaced_, {}))
             w.write.end(budget_, error_code{}, {nullptr, w.result.view()});
+        fail_queued(why);
+    }
+    /// Fails the writes that wait for a leader.
+    void fail_queued(error_code const& why) {
         for (auto& write : queue_.take_all()) write.end(budget_, why);
     }
     bool cancel_waiting(std::uint64_t id) {
