@@ -36,7 +36,7 @@ struct plan {
 
 private:
     /// The weight of changes where nearly nothing else happens.
-    static constexpr std::uint32_t changes_only = 12;
+    static constexpr std::uint32_t changes_only = 18;
 
     void draw_settings(random& dice);
     void draw_faults(random& dice, std::size_t first_members);
