@@ -43,11 +43,8 @@ struct read_job {
 class read_queue {
 public:
     /// Precondition: the state machine and the watchers each have no other read in the queue.
-    void push(read_job r) {
-        readers_[r.load               ? followers
-                 : r.is_for_machine() ? machine
-                                      : watchers]
-            .jobs.push_back(std::move(r));
+    void push(read_job const& r) {
+        readers_[r.load ? followers : r.is_for_machine() ? machine : watchers].jobs.push_back(r);
         ++size_;
     }
     /// Takes the read that should begin now, if any. `sync_waits`: a sync begins otherwise.

@@ -72,7 +72,8 @@ public:
     /// Does not compile, and says what to do.
     template <quorums::other_kind_than<leased> Other>
     constexpr leased& operator=(Other const&) {
-        return quorums::refuse_kind<Other>(*this);
+        quorums::refuse_kind<Other>(*this);
+        return *this;
     }
 
     constexpr auto members() const { return rule_.members(); }

@@ -33,7 +33,7 @@ BOOST_FIXTURE_TEST_CASE(many_entries_in_flight_are_no_lag, lagging_node) {
     lag.on_leader_commit({1});
     BOOST_TEST(!is_behind(1, 1, 0));
     for (unsigned i = 1; i < 10; ++i)
-        BOOST_TEST(!is_behind(i * 1'000'000, (i + 1) * 1'000'000, static_cast<int>(100 + i)));
+        BOOST_TEST(!is_behind(i * 1'000'000ULL, (i + 1) * 1'000'000ULL, static_cast<int>(100 + i)));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_slow_node_is_behind_until_a_round_is_short_again, lagging_node) {
