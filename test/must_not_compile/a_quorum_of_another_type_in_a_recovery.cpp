@@ -5,6 +5,6 @@
 #include <quorate/node/lost_quorum.hpp>
 
 void recover() {
-    quorate::recover_from_lost_quorum<quorate::default_policies>({}, {1}, quorate::tie_break::of(1),
+    quorate::recover_from_lost_quorum<quorate::default_policies>({}, {1}, quorate::flexible{},
                                                                  {1, 2});
 }

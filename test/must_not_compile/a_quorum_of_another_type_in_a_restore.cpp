@@ -7,6 +7,6 @@
 
 void restore(quorate::node_options<quorate::default_policies> const& options,
              quorate::work_progress& progress) {
-    quorate::backups::restore<quorate_test::counter>("backup", options, quorate::tie_break::of(1),
+    quorate::backups::restore<quorate_test::counter>("backup", options, quorate::threshold_tree{},
                                                      "127.0.0.1:0", progress);
 }

@@ -59,6 +59,8 @@ def tidy(files: list[str]) -> list[str]:
     kinds: dict[str, list[str]] = {}
     for name in files:
         kind = "headers" if name.endswith(".hpp") else "units" if "/unit/" in name else "others"
+        if name == "test/devices/faulty_system.cpp":  # it replaces what a benchmark replaces, too
+            kind = "preloaded"
         lines = kinds.setdefault(kind, [])
         lines.append(f'#define main main_{len(lines)}\n#include "{ROOT / name}"\n#undef main\n')
     with tempfile.TemporaryDirectory() as folder:
