@@ -209,6 +209,7 @@ public:
     /// node can get the rest from the others (rule: lost-log-has-no-vote). Called where `run` was.
     /// Precondition: `opened`.
     void begin_anew(log_base const& base) {
+        assert(opened());
         call_.bad = guarded("the log store", [&] {
             auto const& found = call_.log;
             if (found.joined != in_repair)

@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_SYNC_SIGNAL_HPP
 #define QUORATE_DRIVER_SYNC_SIGNAL_HPP
 
+#include <cassert>
 #include <quorate/log_store.hpp>
 #include <type_traits>
 
@@ -50,6 +51,7 @@ public:
     /// Precondition: the signal is open, and not awaited.
     template <class Handler>
     void async_wait(Handler handler) {
+        assert(event_ && !is_awaited_);
         is_awaited_ = true;
         event_->async_read_some(boost::asio::buffer(&count_, sizeof count_),
                                 [this, handler = std::move(handler)](
