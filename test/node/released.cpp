@@ -3,6 +3,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
@@ -60,6 +61,47 @@ struct counter {
     std::int64_t value = 0;
 };
 
+struct opened {
+    std::size_t keys;  ///< 0 if an expected key is missing or has another value
+    std::uint32_t level;
+};
+
+/// Opens a copy of the directory that the server of this commit has written.
+opened open_released(std::string const& commit) {
+    wal_test::temporary_directory dir;
+    auto const released = QUORATE_TEST_DIR "/data/released/" + commit + "/kv-1";
+    std::filesystem::copy(released, dir.path(), std::filesystem::copy_options::recursive);
+    boost::asio::io_context context;
+    auto o = options<default_policies>();
+    o.store.directory = dir.path();
+    node<kv::store> n{context.get_executor(), o, kv::store{}};
+    auto const [bad, report] =
+        result_of<error_code, start_report>(context, [&](auto done) { n.async_open(done); });
+    BOOST_REQUIRE_MESSAGE(!bad, report.text);
+    result_of<error_code, node_status>(context,
+                                       [&](auto done) { n.async_wait(until::leader_known, done); });
+    std::map<std::string, std::string> expected;
+    std::ifstream lines{released + ".expected"};
+    for (std::string key, value; std::getline(lines, key, '\t') && std::getline(lines, value);)
+        expected[key] = value;
+    auto const look = [&](kv::store const& s) {
+        auto same = s.size();
+        for (auto const& [key, value] : expected) {
+            auto const found = s.find(key);
+            if (!found || *found != value) same = 0;
+        }
+        return same;
+    };
+    auto const [unread, same] =
+        result_of<error_code, std::size_t>(context, [&](auto done) { n.async_read(look, done); });
+    BOOST_TEST(!unread);
+    auto const [unknown, members] = result_of<error_code, membership_report<majority>>(
+        context, [&](auto done) { n.async_membership(done); });
+    BOOST_TEST(!unknown);
+    result_of<error_code>(context, [&](auto done) { n.async_stop(done); });
+    return {same, members.level};
+}
+
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_log_in_memory_needs_no_directory_for_snapshots) {
@@ -81,35 +123,13 @@ BOOST_AUTO_TEST_CASE(a_log_in_memory_needs_no_directory_for_snapshots) {
 }
 
 BOOST_AUTO_TEST_CASE(a_program_opens_the_log_that_the_one_of_2dab5b9_has_written) {
-    wal_test::temporary_directory dir;
-    auto const released = std::string{QUORATE_TEST_DIR "/data/released/2dab5b9/"};
-    std::filesystem::copy(released + "kv-1", dir.path());
-    boost::asio::io_context context;
-    auto o = options<default_policies>();
-    o.store.directory = dir.path();
-    node<kv::store> n{context.get_executor(), o, kv::store{}};
-    auto const [bad, report] =
-        result_of<error_code, start_report>(context, [&](auto done) { n.async_open(done); });
-    BOOST_REQUIRE_MESSAGE(!bad, report.text);
-    result_of<error_code, node_status>(context,
-                                       [&](auto done) { n.async_wait(until::leader_known, done); });
-    std::map<std::string, std::string> expected;
-    std::ifstream lines{released + "kv-1.expected"};
-    for (std::string key, value; std::getline(lines, key, '\t') && std::getline(lines, value);)
-        expected[key] = value;
-    auto const look = [&](kv::store const& s) {
-        auto same = s.size();
-        for (auto const& [key, value] : expected) {
-            auto const found = s.find(key);
-            if (!found || *found != value) same = 0;
-        }
-        return same;
-    };
-    auto const [unread, same] =
-        result_of<error_code, std::size_t>(context, [&](auto done) { n.async_read(look, done); });
-    BOOST_TEST(!unread);
-    BOOST_TEST(same == 200U);
-    result_of<error_code>(context, [&](auto done) { n.async_stop(done); });
+    BOOST_TEST(open_released("2dab5b9").keys == 200U);
+}
+
+BOOST_AUTO_TEST_CASE(a_program_opens_the_directory_of_7067f30f_at_its_level) {
+    auto const found = open_released("7067f30f");
+    BOOST_TEST(found.keys == 152U);
+    BOOST_TEST(found.level == 9U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
