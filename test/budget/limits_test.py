@@ -1,0 +1,67 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Tests limits.py: each figure is a finding when it is too high and when it is too low."""
+import unittest
+
+import limits
+
+RECORDED = {"a.cpp": (2.0, 1.0, 10.0), "large.hpp": (1.0,), "tiny.hpp": (0.001,)}
+
+
+def findings(measured: limits.Figures) -> str:
+    return "\n".join(limits.findings(RECORDED.keys(), measured, RECORDED))
+
+
+def scaled(column: int, factor: float) -> limits.Figures:
+    figures = list(RECORDED["a.cpp"])
+    figures[column] *= factor
+    return {"a.cpp": tuple(figures)}
+
+
+class Findings(unittest.TestCase):
+    def test_small_changes_pass(self) -> None:
+        self.assertEqual(findings(RECORDED), "")
+        for column in range(3):
+            self.assertEqual(findings(scaled(column, 1.025)), "")
+            self.assertEqual(findings(scaled(column, 0.975)), "")
+
+    def test_each_figure_of_a_program_fails_in_both_directions(self) -> None:
+        for column, name in enumerate(["work", "memory", "code"]):
+            self.assertRegex(findings(scaled(column, 1.031)),
+                             rf"^a.cpp: {name} .* above .* cheaper.* --write --programs`.$")
+            self.assertRegex(findings(scaled(column, 0.969)),
+                             rf"^a.cpp: {name} .* below .* gain .* --write --programs`.$")
+
+    def test_a_header_fails_in_both_directions(self) -> None:
+        self.assertRegex(findings({"large.hpp": (1.035,)}), "^large.hpp: text .* above .*--headers")
+        self.assertRegex(findings({"large.hpp": (0.965,)}), "^large.hpp: text .* below .*--headers")
+
+    def test_a_tiny_header_may_gain_lines_but_no_large_include(self) -> None:
+        self.assertEqual(findings({"tiny.hpp": (0.002,)}), "")
+        self.assertIn("above", findings({"tiny.hpp": (0.004,)}))
+
+    def test_a_line_without_a_file_fails_although_nothing_is_measured(self) -> None:
+        [found] = limits.findings(["a.cpp", "large.hpp"], {}, RECORDED)
+        self.assertRegex(found, "^tiny.hpp: it has a line, but")
+
+    def test_a_file_without_a_line_fails_once(self) -> None:
+        for measured in {}, {"new.hpp": (1.0,)}:
+            [found] = limits.findings([*RECORDED, "new.hpp"], measured, RECORDED)
+            self.assertRegex(found, "^new.hpp: it has no line")
+
+
+class Format(unittest.TestCase):
+    def test_what_is_written_is_read(self) -> None:
+        budget = limits.Budget("g++ 12.2.0, Boost 1_81", RECORDED)
+        self.assertEqual(limits.parse(limits.render(budget)), budget)
+
+    def test_a_damaged_file_is_refused(self) -> None:
+        for text in ("", "a.hpp 1\n", "measured with x\na.cpp 1 2\n", "measured with x\na.hpp b\n",
+                     "measured with x\na.hpp 1\na.hpp 2\n"):
+            with self.assertRaises(ValueError):
+                limits.parse(text)
+
+
+if __name__ == "__main__":
+    unittest.main()
