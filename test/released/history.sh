@@ -3,15 +3,61 @@
 #
 # shellcheck shell=bash
 # Sourced by the scripts here, in the root of the repository.
+#   releases                         the released commits, oldest first
 #   released_tree COMMIT DIRECTORY   the files of a released commit, out of the history
 #   released_build TREE TARGET...    the programs of such a tree, by its own build files, in
 #                                    TREE/build/demo/bin
+#   need_...                         each ends the script with a message if something is missing
+
+releases=(2dab5b9 9c4148f 7067f30f)
+
+is_release() { [[ " ${releases[*]} " == *" $1 "* ]]; }
+
+missing() {
+    echo "$0: $*" >&2
+    exit 1
+}
+
+need_history() { # COMMIT...: exit code 77 if the clone is too short to have them
+    local commit
+    [ ! -e .git ] || need_commands git
+    for commit; do
+        if [ -e .git ] && git cat-file -e "$commit^{commit}" 2>/dev/null; then continue; fi
+        if [ ! -e .git ] || ! git rev-parse --quiet --verify HEAD^ >/dev/null; then
+            echo "$0: skipped: this copy has no history, so no commit $commit. Use a full clone."
+            exit 77
+        elif [ "$(git rev-parse --is-shallow-repository)" = true ]; then
+            echo "$0: skipped: this clone is shallow and has no commit $commit." \
+                "Run git fetch --unshallow."
+            exit 77
+        fi
+        missing "the history has no commit $commit"
+    done
+}
+
+need_commands() { # COMMAND...
+    local name
+    for name; do
+        command -v "$name" >/dev/null || missing "the command $name is missing"
+    done
+}
+
+need_files() { # COMMIT PATH...
+    local path
+    for path in "${@:2}"; do
+        git cat-file -e "$1:$path" 2>/dev/null || missing "$1 has no $path"
+    done
+}
+
+need_texts() { # COMMIT PATH TEXT...: the commit '' is the work tree
+    local text
+    for text in "${@:3}"; do
+        git grep -qF -e "$text" ${1:+"$1"} -- "$2" ||
+            missing "$2 of ${1:-today} does not contain: $text"
+    done
+}
 
 released_tree() {
-    git cat-file -e "$1^{commit}" 2>/dev/null || {
-        echo "this clone has no commit $1. If it is a shallow one: git fetch --unshallow" >&2
-        return 1
-    }
     [ ! -e "$2/CMakeLists.txt" ] || return 0
     rm -rf "$2" "$2.part"
     mkdir -p "$2.part"
@@ -19,10 +65,12 @@ released_tree() {
     mv "$2.part" "$2"
 }
 
+# The build type is Release because the demo sets it anyway, and would build everything again.
+# $without lists the examples to leave out, separated by semicolons.
 released_build() {
-    local launcher=()
-    if command -v ccache >/dev/null; then launcher=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache); fi
-    cmake -S "$1" -B "$1/build/demo" -G Ninja -DCMAKE_BUILD_TYPE=Release \
-        -DQUORATE_BUILD_TESTS=OFF "${launcher[@]}" >/dev/null &&
+    cmake -S "$1" -B "$1/build/demo" -G Ninja --no-warn-unused-cli -DCMAKE_BUILD_TYPE=Release \
+        "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -Wno-deprecated-declarations" \
+        "-DCMAKE_CXX_COMPILER_LAUNCHER=$PWD/test/released/compile" \
+        -DQUORATE_BUILD_TESTS=OFF "-DQUORATE_WITHOUT=${without-}" >/dev/null &&
         cmake --build "$1/build/demo" --parallel "${QUORATE_JOBS:-$(nproc)}" --target "${@:2}"
 }
