@@ -4,6 +4,7 @@
 #define QUORATE_CORE_CHANGE_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -127,6 +128,7 @@ failure start_change(state<Rules>& s, membership::electorate<typename Rules::quo
 template <class Rules, class F>
 void for_each_new_voter(state<Rules> const& s, leader const& l,
                         membership::configuration<typename Rules::quorum> const& c, F f) {
+    assert(c.target);
     for (auto const& m : c.target->members)
         if (auto const at = s.voters.position(m.who);
             at && c.target->is_voter(m.who) && !c.current.is_voter(m.who))

@@ -4,6 +4,7 @@
 #define QUORATE_CORE_COMPACTION_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -25,6 +26,7 @@ namespace quorate::inline v1::core {
 /// (rule: base-keeps-its-configuration). Precondition: the log holds `at`, or it is the base.
 template <class Rules>
 log_base base_at(state<Rules> const& s, log_index at) {
+    assert(s.log.term_at(at));
     log_base base{{*s.log.term_at(at), at}, {}};
     for (auto const& c : s.log.configurations_at(at))
         base.configurations.push_back({c.at, payload_of<Rules>(c.value)});

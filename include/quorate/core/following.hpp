@@ -4,6 +4,7 @@
 #define QUORATE_CORE_FOLLOWING_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <optional>
 #include <quorate/core/commit.hpp>
@@ -150,6 +151,7 @@ void reject_append(state<Rules>& s, message const& m, messages::append const& a,
 /// first configuration in its log has arrived without being told (rule: arrived-before-campaign).
 template <class Rules>
 void note_joined(state<Rules>& s, log_index last, effects& out) {
+    assert(s.following() && last <= s.log.last_index());
     if (s.joined || s.log.term_at(last) != s.ballot.term) return;
     if (!s.log.configuration() || s.began) return;
     s.joined = last;

@@ -4,6 +4,7 @@
 #define QUORATE_CORE_LEDGER_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <quorate/core/effects.hpp>
 #include <quorate/core/ring.hpp>
@@ -39,14 +40,16 @@ public:
     }
 
     /// The disk says that everything up to `s` is durable. It may say so late, after a higher
-    /// number.
+    /// number. Precondition: that write was issued.
     void durable(sequence s) {
+        assert(s <= last_issued_);
         if (durable_ < s) durable_ = s;
     }
     /// May a promise go?
     bool has_due() const { return !held_.empty() && held_.front().after <= durable_; }
     /// The first promise that may go. Precondition: has_due().
     message take_due() {
+        assert(has_due());
         auto m = std::move(held_.front().promise);
         held_.pop_front();
         return m;

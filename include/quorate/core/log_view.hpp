@@ -157,6 +157,8 @@ public:
     }
     /// Precondition: its entry is in the log, behind the newest configuration.
     void add_configuration(logged_configuration<Quorum> c) {
+        assert(holds(c.at));
+        assert(configurations_.empty() || configurations_.back().at.index < c.at.index);
         configurations_.push_back(std::move(c));
     }
     /// Drops the entries behind `last`, and the configurations among them.

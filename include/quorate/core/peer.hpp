@@ -76,7 +76,7 @@ struct received_snapshot {
     friend bool operator==(received_snapshot const&, received_snapshot const&) = default;
 };
 
-/// What a leader knows of one member. Invariant: match < next.
+/// What a leader knows of one member. Invariant, except for the leader itself: match < next.
 struct peer {
     /// The session with this member; an answer that names another one is dropped whole (Z19).
     messages::session_number session;

@@ -15,6 +15,7 @@
 #include <quorate/core/election.hpp>
 #include <quorate/core/following.hpp>
 #include <quorate/core/installation.hpp>
+#include <quorate/core/invariants.hpp>
 #include <quorate/core/lease.hpp>
 #include <quorate/core/office.hpp>
 #include <quorate/core/read_index.hpp>
@@ -102,10 +103,12 @@ public:
         reset_election_timer(s_);
         // A node that needs no other vote campaigns at once: that disturbs nobody.
         if (s_.voters.elects([&](std::size_t at) { return s_.is_self(at); })) s_.election_at = now;
+        assert_invariants(s_);
     }
 
     /// Time passed. Must be called at `deadline()` or soon after it; an earlier call does no harm.
     void tick(instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         expire_asked_reads(s_, out);
         if (s_.transfer && s_.transfer->deadline <= now) {
@@ -132,6 +135,7 @@ public:
     void receive(message const& m, received_entries<Quorum> const& entries, instant now,
                  effects& out) {
         if (m.to != s_.self || m.from == s_.self || !has_lawful_terms(m)) return;
+        checked_step const step{s_};
         s_.now = now;
         dispatch(m, entries, out);
     }
@@ -140,6 +144,7 @@ public:
     /// the index of the first command, or why nothing was appended: no_leader, not_leader,
     /// transfer_in_progress (rule: transfer-after-catch-up).
     std::pair<log_index, errc> propose(std::uint32_t count, instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         if (!std::holds_alternative<core::leader>(s_.office))
             return {{}, leader() ? errc::not_leader : errc::no_leader};
@@ -157,6 +162,8 @@ public:
     /// node is a member of `c`. All first members do this with the same `c`
     /// (rule: one-first-configuration).
     void bootstrap(membership::configuration<Quorum> c, instant now, effects& out) {
+        assert(c.find(s_.self));
+        checked_step const step{s_};
         s_.now = now;
         auto const first = Terms::next({}, c.find(s_.self)->number);
         // A bootstrapping node that lost power may find the ballot of its first attempt and no
@@ -178,6 +185,8 @@ public:
     /// all members must know its level.
     failure change(membership::electorate<Quorum> const& next, instant now, effects& out,
                    membership::era const& era = {}) {
+        assert(std::ranges::is_sorted(next.members, {}, [](auto const& m) { return m.who.id; }));
+        checked_step const step{s_};
         s_.now = now;
         return start_change(s_, next, era, out);
     }
@@ -185,6 +194,7 @@ public:
     /// Asks for a read index. The answer comes as effects::reads with this token; a refusal
     /// (no_leader, queue_full) comes at once. Tokens must differ within a run of this node.
     void read(std::uint64_t token, instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         if (auto* l = std::get_if<core::leader>(&s_.office))
             take_read(s_, *l,
@@ -198,6 +208,7 @@ public:
     /// end comes as effects::transfer_ended, unless this gives an error: not_leader,
     /// transfer_in_progress, unknown_node.
     errc transfer(node_id to, instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         return start_transfer(s_, to, out);
     }
@@ -209,6 +220,7 @@ public:
     std::optional<instant> lead_alone_until(duration least, instant now, effects& out)
         requires has_leases<rules_type>
     {
+        checked_step const step{s_};
         s_.now = now;
         if (!std::holds_alternative<core::leader>(s_.office)) return std::nullopt;
         auto end = lease_end(s_);
@@ -231,6 +243,7 @@ public:
 
     /// All writes up to `s` are durable: sends the promises that waited for them.
     void durable(sequence s, instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         s_.ledger.durable(s);
         note_stored(s_, s);
@@ -249,14 +262,19 @@ public:
         }
     }
 
-    /// The state machine of this node has applied the log up to `upto`.
-    void applied(log_index upto) { s_.applied = upto; }
+    /// The state machine of this node has applied the log up to `upto`. Precondition: that
+    /// entry is committed.
+    void applied(log_index upto) {
+        assert(upto <= s_.commit);
+        s_.applied = upto;
+    }
     /// It has saved this state. A leader is told of that, and compares (effects::saved).
     void saved(messages::state_report const& what) { s_.saved = what; }
 
     /// The connection to a node broke, so what was on its way may be lost. A leader looks again for
     /// the last entry that both logs hold. A follower fails the reads that it asked of this leader.
     void unreachable(node_id node, effects& out) {
+        checked_step const step{s_};
         if (auto* l = std::get_if<core::leader>(&s_.office)) {
             for (std::size_t at = 0; at < l->peers.size(); ++at) {
                 if (s_.voters.members()[at].id != node || s_.is_self(at)) continue;
@@ -277,6 +295,7 @@ public:
     /// wanted any more.
     std::optional<message> loaded(load_request const& load, std::uint32_t count,
                                   std::uint64_t bytes) {
+        checked_step const step{s_};
         auto* l = std::get_if<core::leader>(&s_.office);
         return l ? on_loaded(s_, *l, load, count, bytes) : std::nullopt;
     }
@@ -286,6 +305,7 @@ public:
     /// more than the newest snapshot covers: base() says how much. May be called again at any time
     /// with the same snapshot. One of an index above stable_index() does not count.
     void snapshot_taken(snapshot_id const& newest, log_index upto, instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         note_snapshot(s_, newest, upto, out);
     }
@@ -310,12 +330,14 @@ public:
     /// are the configurations in its head. The result says what to do with that machine.
     installation installed(snapshot_id const& what, std::vector<logged_configuration<Quorum>> there,
                            instant now, effects& out) {
+        checked_step const step{s_};
         s_.now = now;
         return install(s_, what, std::move(there), out);
     }
 
     /// This node has sent the snapshot of `at` to a member.
     void snapshot_sent(member_id to, log_id at) {
+        checked_step const step{s_};
         if (auto* l = std::get_if<core::leader>(&s_.office)) on_snapshot_sent(s_, *l, to, at);
     }
 
@@ -326,6 +348,7 @@ public:
     /// the reads that came, and asks for the loads that the followers' windows allow. Entries take
     /// the commit index along; `commit_may_wait` for the next one, if you call this again soon.
     void replicate(effects& out, bool commit_may_wait = false) {
+        checked_step const step{s_};
         if (auto* l = std::get_if<core::leader>(&s_.office)) go_on_with_change(s_, *l, out);
         if (auto* l = std::get_if<core::leader>(&s_.office))
             core::replicate(s_, *l, commit_may_wait, out);
@@ -372,7 +395,10 @@ public:
     log_index stable_index() const { return core::stable_index(s_); }
     /// What belongs to a snapshot of `at`, beside the state of the machine. Precondition: the log
     /// holds `at`, or it is the base.
-    log_base base_at(log_index at) const { return core::base_at(s_, at); }
+    log_base base_at(log_index at) const {
+        assert(term_at(at));
+        return core::base_at(s_, at);
+    }
     /// Nothing if compacted or beyond the end (rule: unknown-is-not-term-zero; Z20).
     std::optional<term> term_at(log_index i) const { return s_.log.term_at(i); }
     /// The newest configuration in the log, committed or not; none in an empty log.

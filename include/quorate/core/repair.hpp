@@ -3,6 +3,7 @@
 #ifndef QUORATE_CORE_REPAIR_HPP
 #define QUORATE_CORE_REPAIR_HPP
 
+#include <cassert>
 #include <quorate/core/state.hpp>
 #include <quorate/message.hpp>
 #include <quorate/quorum_system.hpp>
@@ -23,6 +24,7 @@ namespace quorate::inline v1::core {
 /// takes the vote before it takes an entry.
 template <class Rules>
 void end_repair(state<Rules>& s, messages::repair_goal const& goal, log_index last, effects& out) {
+    assert(last <= s.log.last_index());
     if (!s.is_repairing() || goal.of != s.start || last < goal.upto) return;
     s.joined = last;
     ask_write(s, out, writes::save_joined{last});

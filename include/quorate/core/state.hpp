@@ -3,6 +3,7 @@
 #ifndef QUORATE_CORE_STATE_HPP
 #define QUORATE_CORE_STATE_HPP
 
+#include <cassert>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/splitmix64.hpp>
@@ -183,7 +184,7 @@ struct state {
     log_index joined;
     log_index commit;   ///< base <= commit <= last; never falls
     stored_log stored;  ///< how much of the log is durable here
-    /// The newest snapshot that this node has; base <= its index <= commit. A leader offers it.
+    /// The newest snapshot of this node, if any; base <= its index <= commit. A leader offers it.
     snapshot_id snapshot;
     std::optional<incoming_snapshot> incoming;
     std::variant<follower, candidate, leader> office;  ///< the role, and what only this role knows
@@ -257,7 +258,10 @@ struct state {
     /// It must also have arrived, and not know that it has no vote.
     bool may_campaign() const { return may_ask() && has_arrived() && !is_retired(); }
     /// The term in which this node campaigns next. Precondition: it has a number.
-    term next_term() const { return Rules::terms::next(ballot.term, number); }
+    term next_term() const {
+        assert(number);
+        return Rules::terms::next(ballot.term, number);
+    }
 };
 
 /// A leader knows nothing of a member that it follows from now on: answers to an earlier session do

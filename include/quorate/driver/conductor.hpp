@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_CONDUCTOR_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/match.hpp>
@@ -297,6 +298,7 @@ private:
     bool runs() const { return life_.state() == run_state::running; }
     /// Why the node does nothing for a caller. Precondition: the node does not run.
     error_code why_not() const {
+        assert(!runs());
         if (pump_.bad()) return not_running(pump_.bad());
         switch (life_.state()) {
             case run_state::idle:

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_MACHINE_LANE_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -38,6 +39,7 @@ public:
 
     /// The entries up to `upto`, so many bytes of the log, were applied.
     void advance(log_index upto, std::uint64_t bytes) {
+        assert(applied_ <= upto);
         applied_ = upto;
         if (bytes != 0) retained_.push_back({applied_, bytes}), retained_bytes_ += bytes;
     }
@@ -89,7 +91,10 @@ public:
     }
     log_index applied() const { return cursor_.applied(); }
     /// What the log says up to there. Precondition: not busy.
-    log_past const& past() const { return turn_.past; }
+    log_past const& past() const {
+        assert(!busy_);
+        return turn_.past;
+    }
     seen_index const& seen() const { return turn_.seen; }
     /// All that was applied since the node started, in bytes of the log, with its marks.
     std::uint64_t applied_bytes() const { return applied_bytes_; }
@@ -112,6 +117,7 @@ public:
     /// Another machine takes the place of this one: it has applied the log up to `at`. What was
     /// fetched for the old one is dropped. Precondition: not busy.
     void restart_at(log_index at, log_past const& past) {
+        assert(!busy_);
         cursor_.restart_at(at);
         turn_.past = past;
         point_ = never;
@@ -144,6 +150,7 @@ public:
 
     /// Takes what the turn gave. Its failure ends the node.
     failure end(read_waiters& reads) {
+        assert(busy_);
         busy_ = false;
         reached_point_ = is_at_point();
         applied_bytes_ += turn_.bytes;

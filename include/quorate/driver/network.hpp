@@ -132,9 +132,10 @@ public:
         return endpoint_ ? std::string{endpoint_->local_address()} : std::string{};
     }
 
-    // Which nodes it dials. Precondition: it listens.
+    // Which nodes it dials. Precondition of the calls that reach the endpoint: it listens.
 
     void bind_cluster(cluster_id c) {
+        assert(is_open());
         endpoint_->bind_cluster(c);
         peers_.bind_cluster(c);
         settle();
@@ -158,9 +159,15 @@ public:
         settle();
     }
     /// Later handshakes say this of the node.
-    void introduce(local_identity const& self) { endpoint_->introduce(self); }
+    void introduce(local_identity const& self) {
+        assert(is_open());
+        endpoint_->introduce(self);
+    }
     /// Asks who answers there as node `id`, beside any connection. The receiver gets the answer.
-    void ask(node_id id, std::string const& address) { endpoint_->ask(id, address); }
+    void ask(node_id id, std::string const& address) {
+        assert(is_open());
+        endpoint_->ask(id, address);
+    }
     /// Gives what is worth telling of that; mostly empty.
     std::string meet(peer_identity const& peer) {
         auto text = peers_.meet(peer);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cassert>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -44,6 +45,7 @@ class read_queue {
 public:
     /// Precondition: the state machine and the watchers each have no other read in the queue.
     void push(read_job const& r) {
+        assert(r.load || readers_[r.is_for_machine() ? machine : watchers].jobs.empty());
         readers_[r.load ? followers : r.is_for_machine() ? machine : watchers].jobs.push_back(r);
         ++size_;
     }

@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_WAITING_NEWS_HPP
 #define QUORATE_DRIVER_WAITING_NEWS_HPP
 
+#include <cassert>
 #include <chrono>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/time.hpp>
@@ -31,6 +32,7 @@ public:
     bool is_due(instant now) const { return due_ <= now; }
     /// Gives `text` if it is news, else nothing. Precondition: it is due.
     std::string take(std::string text, instant now) {
+        assert(is_due(now));
         due_ = now + told_after;
         if (told_ == text) return "";
         return told_ = std::move(text);

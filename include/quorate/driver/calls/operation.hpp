@@ -8,6 +8,7 @@
 #include <boost/asio/associated_executor.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/recycling_allocator.hpp>
+#include <cassert>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -69,11 +70,13 @@ using operation_ptr = std::unique_ptr<operation<Args...>, operation_destroyer>;
 /// Completes the operation, which empties the pointer. Precondition: the pointer is not empty.
 template <class... Args, class... Values>
 void complete(operation_ptr<Args...>& o, Values&&... values) {
+    assert(o);
     o.release()->complete(nullptr, std::forward<Values>(values)...);
 }
 /// Likewise, with others that are due at the same time.
 template <class... Args, class... Values>
 void complete_with(due_handlers& others, operation_ptr<Args...>& o, Values&&... values) {
+    assert(o);
     o.release()->complete(&others, std::forward<Values>(values)...);
 }
 

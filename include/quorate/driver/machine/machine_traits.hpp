@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_MACHINE_MACHINE_TRAITS_HPP
 
 #include <array>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
@@ -50,8 +51,7 @@ struct machine_traits {
     /// ok, or why these bytes must not get into the log as a command.
     errc (*judge)(bytes_view command);
     bool (*decodes)(bytes_view command);
-    /// The structure of an alternative of the command, for messages. Precondition: `alternative`
-    /// is less than `commands.count()`.
+    /// The structure of an alternative of the command, for messages. See driver::command_text.
     std::string (*command_text)(std::uint32_t alternative);
     /// Of the bytes that the machine saves at this level.
     std::uint32_t (*snapshot_version)(std::uint32_t level);
@@ -117,8 +117,10 @@ std::uint32_t level_of(bytes_view command) {
     else return 1;
 }
 
+/// Precondition: the command has this alternative; a command that is no variant has only the first.
 template <class Command>
 std::string command_text([[maybe_unused]] std::uint32_t alternative) {
+    assert(alternative < fingerprints<Command>.size());
     if constexpr (is_variant<Command>)
         return [&]<class... T>(codecs::type_list<T...>) {
             std::array<codecs::text_function, sizeof...(T)> const texts{&codecs::type_text<T>...};

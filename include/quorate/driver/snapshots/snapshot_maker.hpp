@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_MAKER_HPP
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_MAKER_HPP
 
+#include <cassert>
 #include <cstdint>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
@@ -35,9 +36,10 @@ public:
     /// Must the machine rest?
     bool uses_machine() const { return job_ == job::freeze || (job_ == job::save && !freezes_); }
 
-    /// The next job is the first one for this snapshot. Precondition: the machine is not busy.
-    /// `before` is the one before this, if there is one.
+    /// The next job is the first one for this snapshot. Preconditions: no other snapshot is being
+    /// made, and the machine is not busy. `before` is the one before this, if there is one.
     void begin(snapshot_head head, instant now, snapshot_id const& before = {}) {
+        assert(!is_busy());
         head_ = std::move(head);
         before_ = before;
         since_ = now;

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_QUEUE_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/driver/snapshots/chunk_window.hpp>
@@ -37,6 +38,7 @@ public:
     std::vector<place> const& places() const { return places_; }
     /// Precondition: that member has a place.
     bool has_turn(member_id who) const {
+        assert(std::ranges::find(places_, who, &place::who) != places_.end());
         return std::ranges::find(places_, who, &place::who) - places_.begin() < turns_max_;
     }
     bool is_fetched(snapshot_id const& what) const {
@@ -68,6 +70,7 @@ public:
     bool has_question() const { return next() != questions_.end(); }
     /// Takes the oldest of these. Precondition: has_question().
     message take_question() {
+        assert(has_question());
         auto const at = next();
         auto const m = *at;
         questions_.erase(at);

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_WAITERS_CHANGE_WAITERS_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -42,6 +43,7 @@ public:
     /// Precondition: the node runs. It asks until `give_up`.
     void change(wanted_membership<quorum> w, change_operation op, std::uint64_t id, instant now,
                 instant give_up) {
+        assert(pump_.raft());
         if (op_)
             return refuse(op, errc::change_in_progress,
                           "change: another one was asked for at this node");
@@ -108,6 +110,7 @@ public:
 
     /// What this node knows of the membership. Precondition: it knows a configuration.
     membership_report<quorum> report() const {
+        assert(pump_.raft() && pump_.raft()->configuration());
         auto const& raft = *pump_.raft();
         membership_report<quorum> r{.configuration = *raft.configuration(),
                                     .at = raft.configuration_id(),

@@ -95,6 +95,7 @@ struct pending_write {
 
     /// Gives back what the write took, and completes it. Precondition: it has not ended yet.
     void end(write_budget& budget, error_code const& why, write_result result = {}) {
+        assert(op);
         budget.give_back(bytes);
         budget.note_end(why);
         answer(why, result);
