@@ -20,6 +20,9 @@ MEMBERS_MAX = 12            # data members of a class (those of a struct are a l
                             # is reported, and no problem
 LONE_LINK = r"\s*([-*] )?!?\[[^\]]*\]\(\S*\)[.,:]?"    # nothing to wrap
 
+# Here each stated precondition is asserted.
+ASSERTING_FOLDERS = ("include/quorate/core/", "include/quorate/driver/")
+
 # word -> (why not, files of include/ that may use it)
 BANNED = {
     r"\bvirtual\b": ("parts are composed at compile time", {"quorate/error_category.hpp"}),
@@ -157,6 +160,29 @@ def check_functions(name, code, problems):
                             f"{FUNCTION_LINES_MAX}")
 
 
+def first_body(code):
+    """The body of the first declaration of the code; empty if that has none."""
+    depth, start = 0, None
+    for at, char in enumerate(code):
+        if depth == 0 and char == ";":
+            break
+        if depth == 0 and char == "{":
+            start = at
+        depth += (char in "({") - (char in ")}")
+        if depth == 0 and start is not None:
+            return code[start:at]
+    return ""
+
+
+def check_preconditions(name, lines, code, problems):
+    """The function that follows a comment with a precondition must have an assertion."""
+    code_lines = code.splitlines()
+    for number, line in enumerate(lines, 1):
+        if re.search(r"//.*\bprecondition", line, re.I) \
+                and not re.search(r"\bassert\(", first_body("\n".join(code_lines[number:]))):
+            problems.append(f"{name}:{number}: a precondition without an assertion in its function")
+
+
 def classes(code):
     """(line, name, number of data members) of each class: members end with an underscore."""
     stack, start = [], 0
@@ -203,6 +229,8 @@ def check_file(path, problems, reports):
     if public:
         report_size(name, lines, code, reports)
         check_mutants(name, lines, problems)
+    if name.startswith(ASSERTING_FOLDERS):
+        check_preconditions(name, lines, code, problems)
     if path.suffix == ".hpp":
         guarded = name if public else None
         if guarded:
