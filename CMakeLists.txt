@@ -203,7 +203,7 @@ endif()
 # The tests start real servers. Those of a release build are what users run, and need not be
 # compiled twice.
 set(QUORATE_SERVERS_FROM "" CACHE PATH
-    "The bin/ of another build: kv, kv_client, kv_ctl and simulate are not built but taken from it")
+    "The bin/ of another build: kv, kv_client and kv_ctl are not built but taken from it")
 
 set(QUORATE_WITHOUT "" CACHE STRING "The programs that are not built, by name")
 
@@ -226,6 +226,27 @@ endfunction()
 quorate_compile(quorate_compiled)
 quorate_calls_only(quorate_compiled)
 
+# quorate_optimized(target): seeds or states per second decide how much it finds. -O2 would make it
+# 3 % faster and a third longer to compile. With a sanitizer even -O1 costs more than it saves.
+function(quorate_optimized target)
+    if(NOT QUORATE_SANITIZE)
+        target_compile_options(${target} PRIVATE -O1)
+        set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+    endif()
+endfunction()
+
+# The engine of simulated nodes that decide by a majority, for the tests and examples that run them.
+file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/simulated-engine.cpp" CONTENT [=[
+#include <quorate/driver/engine.hpp>
+#include <quorate/sim/policies.hpp>
+#include <quorate/sim/subject.hpp>
+template class quorate::driver::engine<quorate::sim::policies<quorate::sim::default_subject>>;
+]=])
+add_library(quorate_simulated STATIC EXCLUDE_FROM_ALL "${PROJECT_BINARY_DIR}/simulated-engine.cpp")
+quorate_compile(quorate_simulated)
+quorate_calls_only(quorate_simulated)
+quorate_optimized(quorate_simulated)
+
 # quorate_program(name file...): an executable of ours.
 function(quorate_program name)
     add_executable(${name} ${ARGN})
@@ -234,7 +255,14 @@ function(quorate_program name)
         RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endfunction()
 
+set(quorate_servers kv kv_client kv_ctl)
 find_library(QUORATE_ROCKSDB rocksdb)  # optional
+if(QUORATE_ROCKSDB)
+    add_library(quorate_rocksdb INTERFACE)
+    target_link_libraries(quorate_rocksdb INTERFACE "${QUORATE_ROCKSDB}")
+    target_compile_definitions(quorate_rocksdb INTERFACE QUORATE_KV_ROCKSDB)
+    list(APPEND quorate_servers kv_rocksdb)
+endif()
 
 # kv and the tests speak TLS. The library itself needs this only for transports/tls.hpp.
 find_package(OpenSSL 3.0 QUIET)

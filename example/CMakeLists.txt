@@ -5,7 +5,7 @@
 set(names backup billing check_history conformance counter grow inspect kv kv_client kv_ctl
     own_machine own_quorum quorum_lab simulate three_nodes tls_cluster)
 if(QUORATE_SERVERS_FROM)
-    list(REMOVE_ITEM names kv kv_client kv_ctl simulate)
+    list(REMOVE_ITEM names ${quorate_servers})
 endif()
 if(QUORATE_WITHOUT)
     list(REMOVE_ITEM names ${QUORATE_WITHOUT})
@@ -56,17 +56,15 @@ set_source_files_properties(kv/metrics_port.cpp kv_client/main.cpp kv_ctl/main.c
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # The same server with its values in RocksDB. What does not depend on that is compiled once.
-if(TARGET kv AND QUORATE_ROCKSDB AND QUORATE_SANITIZE STREQUAL "")
+if(TARGET kv AND QUORATE_ROCKSDB)
     quorate_program(kv_rocksdb kv/main.cpp
         $<FILTER:$<TARGET_OBJECTS:kv>,INCLUDE,engine|metrics_port>)
-    target_compile_definitions(kv_rocksdb PRIVATE QUORATE_KV_ROCKSDB)
-    quorate_calls_only(kv_rocksdb)
-    target_link_libraries(kv_rocksdb PRIVATE "${QUORATE_ROCKSDB}" OpenSSL::SSL quorate_crypt)
+    quorate_calls_only(kv_rocksdb quorate_rocksdb OpenSSL::SSL quorate_crypt)
 endif()
 
 # What the tests of whole processes start.
 add_custom_target(servers)
-foreach(name kv kv_client kv_ctl kv_rocksdb simulate)
+foreach(name IN LISTS quorate_servers)
     if(TARGET ${name})
         add_dependencies(servers ${name})
     endif()
@@ -82,10 +80,14 @@ if(TARGET inspect)
     set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
 endif()
 
-# These are optimized, because seeds per second decide how much they find. -O2 would be no faster
-# and takes a fifth longer to compile.
+# These run seeds, and two of them simulate nodes.
 foreach(name conformance simulate own_machine)
-    if(TARGET ${name} AND QUORATE_SANITIZE STREQUAL "")
-        target_compile_options(${name} PRIVATE -O1)
+    if(TARGET ${name})
+        quorate_optimized(${name})
+    endif()
+endforeach()
+foreach(name simulate own_machine)
+    if(TARGET ${name})
+        quorate_calls_only(${name} quorate_simulated)
     endif()
 endforeach()

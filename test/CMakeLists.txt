@@ -1,418 +1,167 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-include(boost_test.cmake)
+# A new file in the folder of a suite needs no line here. Any other test is one line:
+#     quorate_suite(name seconds folder)        a Boost.Test program of all files in a folder
+#     quorate_check(name seconds command...)    a command; <kv> is the file of the program kv
+# functions.cmake has their options.
+include(functions.cmake)
+set(here "${CMAKE_CURRENT_SOURCE_DIR}")
+set(tls OpenSSL::SSL $<TARGET_NAME_IF_EXISTS:quorate_crypt>)
 
-# The test files of one folder can be one file to the compiler: they instantiate the same large
-# templates, and once takes a third of the time. Each test file is a namespace of its own for that:
-# its suite begins right behind its includes. Files that open other namespaces or replace operator
-# new stay apart.
-#
-# The small folders of `unit` are two files, one with Asio and one without: each further file would
-# read Boost.Test and the standard library again, which takes 3 to 6 seconds. The large folders,
-# quorums and testing, stay apart, because a compiler would need more than 1.8 GB for all.
-option(QUORATE_TESTS_BY_FOLDER "Compile the test files of a folder as one" OFF)
-function(quorate_by_folder target)
-    if(NOT QUORATE_TESTS_BY_FOLDER)
-        return()
-    endif()
-    foreach(source IN LISTS ARGN)
-        file(STRINGS "${source}" apart REGEX
-            "^(namespace [a-z_:]+ {|#define|void\\*? operator)")
-        cmake_path(GET source PARENT_PATH folder)
-        file(RELATIVE_PATH folder "${CMAKE_CURRENT_SOURCE_DIR}" "${folder}")
-        if(folder MATCHES "^unit(/(clocks|driver(/[a-z]+)?|example_kv|transports))?$")
-            set(folder unit/with_asio)
-        elseif(folder MATCHES "^unit/(codecs|core|laws|log_stores|membership)$"
-                OR folder MATCHES "^unit/(observers|sim|snapshot_stores)$")
-            set(folder unit/without_asio)
-        elseif(folder MATCHES "^unit/testing/")
-            set(folder unit/testing)
-        endif()
-        string(MAKE_C_IDENTIFIER "${folder}" group)
-        if(NOT apart)
-            set_source_files_properties("${source}" PROPERTIES UNITY_GROUP ${group})
-        endif()
-    endforeach()
-    set_target_properties(${target} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
-    # To g++ all but the first of these files are headers, where a base without linkage is a risk.
-    target_compile_options(${target} PRIVATE
-        $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-endfunction()
-
-# quorate_test_program(name glob... !folder...): one Boost.Test program of all files that match, but
-# those of a folder that is named with a '!'.
-function(quorate_test_program name)
-    if(name IN_LIST QUORATE_WITHOUT)
-        return()
-    endif()
-    set(patterns ${ARGN})
-    list(FILTER patterns EXCLUDE REGEX "^!")
-    list(TRANSFORM patterns PREPEND "${CMAKE_CURRENT_SOURCE_DIR}/")
-    file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${patterns})
-    foreach(pattern IN LISTS ARGN)
-        if(pattern MATCHES "^!(.*)")
-            list(FILTER sources EXCLUDE REGEX "/test/${CMAKE_MATCH_1}")
-        endif()
-    endforeach()
-    if(NOT sources)
-        return()
-    endif()
-    quorate_program(${name} ${sources})
-    quorate_by_folder(${name} ${sources})
-    target_link_libraries(${name} PRIVATE quorate_test_main)
-    # Tests include helpers as <support/...> and examples as <kv/...>. They find their data by this
-    # path.
-    target_include_directories(${name} PRIVATE
-        "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/example")
-    target_compile_definitions(${name} PRIVATE "QUORATE_TEST_DIR=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
-endfunction()
-
-# quorate_run(name seconds program option...): a ctest entry of such a program.
-function(quorate_run name seconds program)
-    add_test(NAME ${name} COMMAND ${program} --report_level=short --color_output=no ${ARGN})
-    # ctest starts the longest first, so that no long one runs alone at the end.
-    set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds} LABELS ${name})
-endfunction()
-
-# quorate_test(name seconds glob...): such a program, and an entry for all of it.
-function(quorate_test name seconds)
-    quorate_test_program(${name} ${ARGN})
-    if(TARGET ${name})
-        quorate_run(${name} ${seconds} ${name})
-    endif()
-endfunction()
-
-# A sanitizer looks for other faults than the tests do, and takes ten times as long. So it gets what
-# reads bytes of others, what has threads, and whole nodes. All else computes on values, or is run
-# by whole nodes, too.
-option(QUORATE_SANITIZE_ALL "Sanitize the tests as well that have little for a sanitizer" OFF)
-
-# What other systems lack: the calls of POSIX, and what kv needs.
-set(elsewhere !unit/log_stores/rocksdb.cpp)
-if(WIN32)
-    # These use calls of POSIX. (There are no holes in the files of Windows.)
-    list(APPEND elsewhere !unit/log_stores/posix_ !unit/log_stores/holes !unit/backups/stream
-        !unit/transports/tls_ !unit/observers/metrics !unit/testing/state_machine_suite
-        !unit/testing/codec_suite !crash/allocations !node/allocations)
+# --- what this system cannot build ----------------------------------------------------------------
+set(elsewhere unit/log_stores/rocksdb.cpp)
+if(WIN32)  # these use calls of POSIX
+    list(APPEND elsewhere unit/log_stores/posix_*.cpp unit/log_stores/holes*.cpp
+        unit/backups/stream*.cpp unit/transports/tls_*.cpp unit/observers/metrics*.cpp
+        unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp crash/allocations.cpp
+        node/allocations.cpp)
 endif()
 if(NOT TARGET quorate_crypt)
-    list(APPEND elsewhere !unit/example_kv/)
+    list(APPEND elsewhere unit/example_kv)
 endif()
 
-# What takes longest to compile stands first: ninja begins there, and no large file is left alone on
-# one processor at the end.
-if(QUORATE_SANITIZE MATCHES "thread")
-    # Only what has threads; everything else runs in one.
-    quorate_test(node_tests 300 node/instantiation.cpp node/real.cpp node/tokens.cpp)
-    quorate_test(unit 300 unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
-        unit/transports/in_process.cpp unit/example_kv/frozen_store.cpp)
-    quorate_test(net 300 net/*.cpp)
-else()
-    if(QUORATE_SANITIZE STREQUAL "")
-        quorate_test(exhaustive 1500 exhaustive/*.cpp)
-    endif()
-    quorate_test(node_tests 180 node/*.cpp ${elsewhere})
-    if(QUORATE_SANITIZE STREQUAL "" OR QUORATE_SANITIZE_ALL)
-        quorate_test(simulation 1800 sim/*.cpp)
-        quorate_test(unit 600 unit/*.cpp contract/*.cpp ${elsewhere})
-        quorate_test(crash 600 crash/*.cpp ${elsewhere})
-        quorate_test(cores 300 cores/*.cpp)
-    else()
-        quorate_test(unit 600 unit/codecs/*.cpp unit/log_stores/*.cpp unit/snapshot_stores/*.cpp
-            unit/transports/*.cpp unit/example_kv/*.cpp !unit/log_stores/rocksdb.cpp)
-    endif()
-    # A library that is needed for nothing else, so this test is there only if the library is.
-    if(QUORATE_ROCKSDB)
-        quorate_test(rocksdb 120 rocksdb/*.cpp unit/log_stores/rocksdb.cpp)
-    endif()
-    if(TARGET rocksdb)
-        target_compile_definitions(rocksdb PRIVATE QUORATE_KV_ROCKSDB)
-        target_link_libraries(rocksdb PRIVATE "${QUORATE_ROCKSDB}")
-    endif()
-    quorate_test(net 180 net/*.cpp)
-    # It mostly waits, so these suites run beside the others.
-    quorate_test_program(process process/*.cpp)
-    set(restarts process_kill_and_restart process_start_errors)
-    set(limits process_client_limits process_faults_below)
-    set(clusters process_membership process_howto process_waiting_for_a_leader process_sessions
-        process_dead_ways process_client_tls process_peer_tls)
-    if(TARGET process)
-        foreach(part restarts limits clusters)
-            list(JOIN ${part} "," those)
-            quorate_run(process_${part} 1200 process --run_test=${those})
-        endforeach()
-        list(TRANSFORM restarts PREPEND "--run_test=!")
-        list(TRANSFORM limits PREPEND "--run_test=!")
-        list(TRANSFORM clusters PREPEND "--run_test=!")
-        quorate_run(process 1200 process ${restarts} ${limits} ${clusters})
-        # They wait for two minutes.
-        set_tests_properties(process process_clusters PROPERTIES COST 2000)
-        # The same attacks through TLS. A client for whom there is no place cannot read why. (With a
-        # sanitizer, what OpenSSL frees counts as memory for a while.)
-        if(QUORATE_SANITIZE STREQUAL "")
-            quorate_run(process_limits_over_tls 1200 process
-                --run_test=process_client_limits,process_redis_protocol
-                --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*)
-            set_tests_properties(process_limits_over_tls PROPERTIES
-                ENVIRONMENT QUORATE_CLIENT_TLS=1)
-        endif()
-    endif()
+# --- which files are compiled together, if not by folder ------------------------------------------
+# Each unit reads Boost anew, and none may take more than 2.5 GB.
+quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores unit/machines
+    unit/membership unit/observers unit/sim unit/snapshot_stores)
+quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/quorum_kind.cpp
+    unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node)
+quorate_unit(network unit/example_kv unit/transports)
+quorate_unit(quorums unit/analysis unit/quorums)
+quorate_unit(kits unit/testing)
+quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
+    node/released.cpp node/rolling.cpp node/slow_snapshots.cpp)
+quorate_unit(sim_engines sim/engines.cpp)
+
+# --- suites ---------------------------------------------------------------------------------------
+# The longest come first, so that no large unit is left alone on one processor at the end. ASan gets
+# what reads bytes of others and whole nodes, and TSan gets what has threads.
+quorate_suite(simulation 1800 sim OPTIMIZED CALLS_ONLY LINK quorate_simulated)
+quorate_suite(node_tests 300 node EXCEPT ${elsewhere}
+    ASAN node TSAN node/instantiation.cpp node/real.cpp node/tokens.cpp)
+quorate_suite(unit 600 unit contract EXCEPT ${elsewhere} LINK ${tls}
+    ASAN unit/codecs unit/example_kv unit/log_stores unit/snapshot_stores unit/transports
+    TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
+         unit/transports/in_process.cpp)
+quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
+    ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
+quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
+quorate_suite(cores 300 cores OPTIMIZED)
+if(QUORATE_ROCKSDB)
+    quorate_suite(rocksdb 300 rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb
+        ASAN rocksdb unit/log_stores/rocksdb.cpp)
+endif()
+if(WIN32)
+    quorate_suite(windows 300 platforms/windows_*.cpp)
 endif()
 
-# The golden interactions: every script in scripts/.
-if(QUORATE_SANITIZE STREQUAL "" OR QUORATE_SANITIZE_ALL)
-    quorate_program(scripts scripts/runner.cpp)
-    target_include_directories(scripts PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-    add_test(NAME scripts COMMAND scripts "${CMAKE_CURRENT_SOURCE_DIR}/scripts")
-    set_tests_properties(scripts PROPERTIES TIMEOUT 120 LABELS scripts)
+if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
+    quorate_test_program(scripts scripts/runner.cpp)
+    quorate_check(scripts 120 <scripts> "${here}/scripts")
+endif()
+if(NOT QUORATE_SANITIZE)
+    quorate_suite(exhaustive 1500 exhaustive OPTIMIZED STARTS scripts)
 endif()
 
-# What a search finds is a script, and the program that runs scripts must find the same.
-if(TARGET exhaustive)
-    add_dependencies(exhaustive scripts)
-    target_compile_definitions(exhaustive PRIVATE
-        "QUORATE_SCRIPTS_BINARY=\"$<TARGET_FILE:scripts>\"")
-endif()
-
-# These are always optimized, because seeds and states per second decide how much they find. -O2
-# would make them 3 % faster and a third longer to compile. With a sanitizer even -O1 would take
-# longer to compile than it saves.
-if(QUORATE_SANITIZE STREQUAL "")
-    foreach(program simulation exhaustive cores)
-        if(TARGET ${program})
-            target_compile_options(${program} PRIVATE -O1)
-            set_target_properties(${program} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-        endif()
-    endforeach()
-endif()
-if(TARGET crash)
-    target_compile_options(crash PRIVATE -O1)  # it would take a minute without
-    set_target_properties(crash PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-endif()
-
-# These speak TLS, and `unit` hashes passwords as kv does.
-foreach(program unit net process)
-    if(TARGET ${program})
-        target_link_libraries(${program} PRIVATE
-            OpenSSL::SSL $<TARGET_NAME_IF_EXISTS:quorate_crypt>)
-    endif()
-endforeach()
-
-# These start real servers.
-foreach(program kv kv_client kv_ctl kv_rocksdb simulate)
-    if(TARGET ${program})
-        set(${program} "$<TARGET_FILE:${program}>")
-    elseif(QUORATE_SERVERS_FROM)
-        set(${program} "${QUORATE_SERVERS_FROM}/${program}")
-    endif()
-    if(program STREQUAL "kv_rocksdb" AND NOT QUORATE_ROCKSDB)
-        set(kv_rocksdb "")
-    endif()
-    if(TARGET process AND ${program} AND NOT program STREQUAL "simulate")
-        if(TARGET ${program})
-            add_dependencies(process ${program})
-        endif()
-        string(TOUPPER QUORATE_${program}_BINARY macro)
-        target_compile_definitions(process PRIVATE "${macro}=\"${${program}}\"")
-    endif()
-endforeach()
-
-# A released page, with the servers of today.
-if(kv AND kv_ctl AND kv_client AND QUORATE_SANITIZE STREQUAL "")
-    add_test(NAME released_commands COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/released/commands"
-        "${CMAKE_CURRENT_SOURCE_DIR}/released/2dab5b9/membership_howto.md"
-        "${kv}" "${kv_ctl}" "${kv_client}")
-    set_tests_properties(released_commands PROPERTIES TIMEOUT 150 LABELS released)
-endif()
-
-# Both get a disk and a name server that tests control: `net` has them inside, and the servers that
-# `process` starts have them preloaded.
-if(TARGET net)
-    target_sources(net PRIVATE support/preloaded.cpp)
-    target_link_libraries(net PRIVATE ${CMAKE_DL_LIBS})
-endif()
-if(TARGET process)
-    add_library(preloaded MODULE support/preloaded.cpp)
-    target_compile_features(preloaded PRIVATE cxx_std_20)
-    target_link_libraries(preloaded PRIVATE ${CMAKE_DL_LIBS})
+# --- real servers ---------------------------------------------------------------------------------
+# These tests mostly wait, so they start first and run side by side.
+quorate_suite(process 2000 process LINK ${tls} STARTS kv kv_client kv_ctl kv_rocksdb ASAN process)
+quorate_beside(process process_clusters 2000 process_membership process_howto process_sessions
+    process_waiting_for_a_leader process_dead_ways process_client_tls process_peer_tls)
+quorate_beside(process process_limits 1200 process_client_limits process_faults_below)
+quorate_beside(process process_restarts 1200 process_kill_and_restart process_start_errors)
+if(TARGET process)  # the servers get a disk and a name server that the tests control
+    quorate_preloaded_library(preloaded support/preloaded.cpp)
     add_dependencies(process preloaded)
-    target_compile_definitions(process PRIVATE
-        "QUORATE_PRELOADED=\"$<TARGET_FILE:preloaded>\"")
+    target_compile_definitions(process PRIVATE "QUORATE_PRELOADED=\"$<TARGET_FILE:preloaded>\"")
 endif()
 
-# Power cuts and stalled disks, on loop devices. It needs root, and skips itself without.
-if(kv AND CMAKE_SYSTEM_NAME STREQUAL "Linux" AND QUORATE_SANITIZE STREQUAL "")
-    add_library(faulty_system MODULE devices/faulty_system.cpp)
-    target_compile_features(faulty_system PRIVATE cxx_std_20)
-    target_include_directories(faulty_system PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-    target_link_libraries(faulty_system PRIVATE ${CMAKE_DL_LIBS})
-    add_test(NAME devices COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/devices/run"
-        "${kv}" "$<TARGET_FILE:faulty_system>")
-    set_tests_properties(devices PROPERTIES TIMEOUT 600 SKIP_RETURN_CODE 77 LABELS devices)
+if(NOT QUORATE_SANITIZE)  # with ASan, what OpenSSL frees counts as memory for a while
+    # A client for which there is no room cannot read the reason through TLS.
+    quorate_check(process_limits_over_tls 1200 <process> ${quorate_report}
+        --run_test=process_client_limits,process_redis_protocol
+        --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*
+        ENVIRONMENT QUORATE_CLIENT_TLS=1)
+    quorate_check(released_commands 150 "${here}/released/commands"
+        "${here}/released/2dab5b9/membership_howto.md" <kv> <kv_ctl> <kv_client>)
+    if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+        quorate_preloaded_library(faulty_system devices/faulty_system.cpp)
+        quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)
+    endif()
 endif()
 
-# These check the pictures of doc/quorums.md, and what the documents show of the examples.
-if(TARGET quorum_lab)
-    add_test(NAME quorum_lab
-        COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/quorum_lab/run" "$<TARGET_FILE:quorum_lab>")
-    set_tests_properties(quorum_lab PROPERTIES TIMEOUT 60 LABELS quorum_lab)
-endif()
-if(TARGET inspect)
-    add_test(NAME inspect
-        COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/inspect/run" "$<TARGET_FILE:inspect>")
-    set_tests_properties(inspect PROPERTIES TIMEOUT 60 LABELS inspect)
-endif()
-if(TARGET check_history)
-    add_test(NAME check_history
-        COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/check_history/run" "$<TARGET_FILE:check_history>")
-    set_tests_properties(check_history PROPERTIES TIMEOUT 60 LABELS check_history)
-endif()
-if(TARGET conformance)
-    add_test(NAME conformance COMMAND conformance)
-    string(CONCAT expected "state machine: findings\n"
-        " +load: the machine goes on like one that saw every command\nclock: nothing")
-    set_tests_properties(conformance PROPERTIES TIMEOUT 120 COST 120 LABELS conformance
-        PASS_REGULAR_EXPRESSION "${expected}")
-endif()
-if(TARGET own_quorum)
-    add_test(NAME own_quorum COMMAND own_quorum)
-    set_tests_properties(own_quorum PROPERTIES TIMEOUT 60 LABELS own_quorum
-        PASS_REGULAR_EXPRESSION "now 5")
-endif()
-# The other steps of the tutorial, by what they say at their end.
-set(three_nodes_says "is back and reads 12")
-set(grow_says "node 3 votes, lags [0-9]+\nadded 7: [^\n]*, now 12")
-set(backup_says "by mistake: -995\nrestored: 5")
-set(billing_says "200 orders and 200 bills, none twice")
-foreach(name three_nodes grow backup billing)
-    if(TARGET ${name})
-        add_test(NAME ${name} COMMAND ${name})
-        set_tests_properties(${name} PROPERTIES TIMEOUT 60 LABELS ${name}
-            PASS_REGULAR_EXPRESSION "${${name}_says}")
-    endif()
-endforeach()
-# The examples of a released commit compile and run as they stand (released/README.md).
-if(TARGET counter)
-    set(released_counter_says "read back: [0-9]+")
-    set(released_grow_says "added 7: [^\n]*, now 12")
-    set(released_own_quorum_says "now 5")
-    foreach(name counter grow own_quorum)
-        quorate_program(released_${name} released/2dab5b9/${name}.cpp)
-        target_compile_options(released_${name} PRIVATE -Wno-deprecated-declarations)
-        add_test(NAME released_${name} COMMAND released_${name})
-        set_tests_properties(released_${name} PROPERTIES TIMEOUT 60 LABELS released
-            PASS_REGULAR_EXPRESSION "${released_${name}_says}"
-            ENVIRONMENT "TMPDIR=${CMAKE_CURRENT_BINARY_DIR}")
-    endforeach()
-    quorate_calls_only(released_counter quorate::compiled)
-endif()
-if(TARGET tls_cluster)
-    add_test(NAME tls_cluster
-        COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tls_cluster/run" "$<TARGET_FILE:tls_cluster>")
-    set_tests_properties(tls_cluster PROPERTIES TIMEOUT 90 LABELS tls_cluster)
-endif()
-# A seed means the same in every build: with -O0 and -O3, with assertions and without, with g++,
-# clang and sanitizers, which take ten times as long.
-if(simulate)
-    add_test(NAME traces COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/tools/traces.sh" "${simulate}")
-    set_tests_properties(traces PROPERTIES TIMEOUT 900 COST 500 LABELS traces)
-    if(QUORATE_SANITIZE)
-        set_tests_properties(traces PROPERTIES ENVIRONMENT QUORATE_TRACES=8)
-    else()
-        add_test(NAME simulate COMMAND "${simulate}" --seeds 300)
-        add_test(NAME simulate_sessions COMMAND "${simulate}" --seeds 200 --sessions)
-        set_tests_properties(simulate simulate_sessions PROPERTIES
-            TIMEOUT 900 COST 500 LABELS simulate)
-    endif()
-endif()
-if(TARGET own_machine)
-    set(seeds "")
-    if(QUORATE_SANITIZE)
-        set(seeds 1)
-    endif()
-    add_test(NAME own_machine COMMAND own_machine ${seeds})
-    set_tests_properties(own_machine PROPERTIES TIMEOUT 900 COST 500 LABELS own_machine)
-endif()
-
-# The example in the README runs as it stands, and a second time on the data of the first run.
-if(TARGET counter)
-    foreach(run first second)
-        add_test(NAME counter_${run} COMMAND counter "${CMAKE_CURRENT_BINARY_DIR}/counter")
-        set_tests_properties(counter_${run} PROPERTIES TIMEOUT 60 LABELS counter
-            RESOURCE_LOCK counter)
-    endforeach()
+# --- examples, and what the manual shows of them --------------------------------------------------
+quorate_check(check_history 60 "${here}/check_history/run" <check_history>)
+quorate_check(inspect 60 "${here}/inspect/run" <inspect>)
+quorate_check(quorum_lab 60 "${here}/quorum_lab/run" <quorum_lab>)
+quorate_check(tls_cluster 90 "${here}/tls_cluster/run" <tls_cluster>)
+quorate_check(backup 60 <backup> SAYS "by mistake: -995\nrestored: 5")
+quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, none twice")
+quorate_check(grow 60 <grow> SAYS "node 3 votes, lags [0-9]+\nadded 7: [^\n]*, now 12")
+quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
+quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
+quorate_check(conformance 120 <conformance> SAYS "state machine: findings
+ +load: the machine goes on like one that saw every command\nclock: nothing")
+quorate_check(counter_first 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")
+quorate_check(counter_second 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")
+if(TARGET counter)  # the second run opens the data of the first
     set_tests_properties(counter_second PROPERTIES DEPENDS counter_first)
 endif()
 
-# Fuzz targets need Clang's own fuzzer and a sanitizer; test/fuzz/run runs them. They are always
-# optimized, because executions per second decide how much they find.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND QUORATE_SANITIZE MATCHES "address")
-    add_custom_target(fuzz)
-    set(targets frame handshake resp)  # what strangers send; these compile soon
-    if(QUORATE_SANITIZE_ALL)
-        list(APPEND targets codec core recovery)
-    endif()
-    foreach(target IN LISTS targets)
-        quorate_program(fuzz_${target} fuzz/${target}.cpp)
-        target_include_directories(fuzz_${target} PRIVATE
-            "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/example")
-        target_compile_options(fuzz_${target} PRIVATE -O1 -UNDEBUG -fsanitize=fuzzer)
-        set_target_properties(fuzz_${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-        target_link_options(fuzz_${target} PRIVATE -fsanitize=fuzzer)
-        add_dependencies(fuzz fuzz_${target})
-    endforeach()
+# A seed means the same in every build. Sanitizers take ten times as long, so they run few seeds.
+if(QUORATE_SANITIZE)
+    quorate_check(traces 900 "${here}/tools/traces.sh" <simulate> ENVIRONMENT QUORATE_TRACES=8)
+    quorate_check(own_machine 900 <own_machine> 1)
+else()
+    quorate_check(traces 500 "${here}/tools/traces.sh" <simulate>)
+    quorate_check(own_machine 500 <own_machine>)
+    quorate_check(simulate 500 <simulate> --seeds 300)
+    quorate_check(simulate_sessions 500 <simulate> --seeds 200 --sessions)
 endif()
-# fuzz_record writes their corpora; test/fuzz/record builds and runs it.
-quorate_program(fuzz_record EXCLUDE_FROM_ALL fuzz/record.cpp)
-target_include_directories(fuzz_record PRIVATE
-    "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/example")
 
-# What is for one other system has its name. test/platforms/run builds and runs the others there.
-if(WIN32)
-    quorate_test_program(windows platforms/windows_*.cpp)
-elseif(NOT APPLE AND QUORATE_SANITIZE STREQUAL "")
-    quorate_program(apple_calls platforms/apple_calls.cpp)
-    add_test(NAME apple_calls COMMAND apple_calls)
-    set_tests_properties(apple_calls PROPERTIES TIMEOUT 30 LABELS platforms)
+quorate_released(2dab5b9 counter "read back: [0-9]+")
+quorate_released(2dab5b9 grow "added 7: [^\n]*, now 12")
+quorate_released(2dab5b9 own_quorum "now 5")
+if(TARGET released_counter)
+    quorate_calls_only(released_counter quorate::compiled)
 endif()
-quorate_program(kill_leader EXCLUDE_FROM_ALL platforms/kill_leader.cpp)
-target_include_directories(kill_leader PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
+
+# --- other programs -------------------------------------------------------------------------------
+if(NOT QUORATE_SANITIZE AND NOT "link" IN_LIST QUORATE_WITHOUT)
+    # Two units include all headers, so a definition that is not inline does not link.
+    quorate_program(link link/one.cpp link/two.cpp)
+    target_link_libraries(link PRIVATE $<LINK_ONLY:quorate::compiled>)
+    quorate_check(link 30 <link>)
+endif()
+if(NOT QUORATE_SANITIZE AND NOT WIN32 AND NOT APPLE)
+    quorate_check(embedding 1400 "${here}/embedding/run" "${CMAKE_CXX_COMPILER}")
+    quorate_program(apple_calls platforms/apple_calls.cpp)
+    quorate_check(apple_calls 30 <apple_calls>)
+endif()
+
+# test/platforms/run builds and runs it.
+quorate_test_program(kill_leader EXCLUDE_FROM_ALL platforms/kill_leader.cpp)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)
 quorate_calls_only(kill_leader quorate::compiled)
 
-# Two translation units include all headers. A definition that is not inline is there twice, and the
-# program does not link.
-file(GLOB link_sources CONFIGURE_DEPENDS link/*.cpp)
-if(link_sources AND NOT "link" IN_LIST QUORATE_WITHOUT AND NOT QUORATE_SANITIZE MATCHES "thread")
-    quorate_program(link ${link_sources})
-    add_test(NAME link COMMAND link)
-    set_tests_properties(link PROPERTIES TIMEOUT 30 LABELS link)
-endif()
+quorate_fuzz(frame)
+quorate_fuzz(handshake)
+quorate_fuzz(resp)
+quorate_fuzz(codec LONG)
+quorate_fuzz(core LONG)
+quorate_fuzz(recovery LONG)
+quorate_test_program(fuzz_record EXCLUDE_FROM_ALL fuzz/record.cpp)  # for test/fuzz/record
 
-# Benchmarks are run by hand, and never with a sanitizer. The target `bench` builds them; so does
-# test/run --long, lest they rot.
-add_custom_target(bench)
-if(QUORATE_SANITIZE STREQUAL "")
-    file(GLOB bench_sources CONFIGURE_DEPENDS bench/*.cpp)
-endif()
-# One of them runs another library, if that is there.
+quorate_bench(bench)
+quorate_bench(catch_up)
+quorate_bench(commit_index)
+quorate_bench(frozen_store)
+quorate_bench(growth)
+quorate_bench(restart)
+quorate_bench(tls OpenSSL::SSL)
 find_library(QUORATE_COWSQL_RAFT raft)
 find_library(QUORATE_UV uv)
-if(NOT QUORATE_COWSQL_RAFT OR NOT QUORATE_UV)
-    list(FILTER bench_sources EXCLUDE REGEX cowsql)
-endif()
-foreach(source IN LISTS bench_sources)
-    cmake_path(GET source STEM stem)
-    quorate_program(bench_${stem} EXCLUDE_FROM_ALL ${source})
-    target_include_directories(bench_${stem} PRIVATE
-        "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/example")
-    add_dependencies(bench bench_${stem})
-endforeach()
-if(TARGET bench_cowsql)
-    target_link_libraries(bench_cowsql PRIVATE "${QUORATE_COWSQL_RAFT}" "${QUORATE_UV}")
-endif()
-if(TARGET bench_tls)
-    target_link_libraries(bench_tls PRIVATE OpenSSL::SSL)
-    target_compile_definitions(bench_tls PRIVATE "QUORATE_TEST_DIR=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
+if(QUORATE_COWSQL_RAFT AND QUORATE_UV)
+    quorate_bench(cowsql "${QUORATE_COWSQL_RAFT}" "${QUORATE_UV}")
 endif()

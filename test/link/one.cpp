@@ -16,10 +16,6 @@ static_assert(
     std::is_same_v<quorate::node<machine>, quorate::node<machine, quorate::default_policies>>,
     "the forward declaration names the default policies");
 
-// All nodes with these policies are compiled here, also those of the other file
-// (doc/compile_time.md).
-template class quorate::driver::engine<quorate::default_policies>;
-
 // A function that uses what the other file uses too: two definitions of a thing that is not inline
 // do not link.
 char const* other_message() {

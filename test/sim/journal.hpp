@@ -6,10 +6,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
-#include <quorate/quorums/flexible.hpp>
 #include <quorate/sim/subject.hpp>
 #include <quorate/term_policy.hpp>
 #include <string>
+#include <support/kinds.hpp>
 #include <utility>
 #include <vector>
 
@@ -33,11 +33,11 @@ struct journal_workload {
         return {std::to_string(number) + std::string(size, '.')};
     }
 };
-/// With thresholds, and with terms that no two nodes share.
+/// With any quorum system, and with terms that no two nodes share.
 struct journal_subject : quorate::sim::default_subject {
     using machine = journal;
     using workload = journal_workload;
-    using quorum = quorate::flexible;
+    using quorum = any_kind<quorate::distinct_terms>;
     using terms = quorate::distinct_terms;
 };
 
