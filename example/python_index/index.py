@@ -47,7 +47,7 @@ class Index:
             return self.begin(server)
         for key in keys:
             self.look(server, key)
-        is_new = position != self.position
+        is_new: bool = position != self.position
         self.position = position
         if is_new:
             self.save()
@@ -67,7 +67,7 @@ class Index:
     def look(self, server: redis.Redis, key: str) -> None:
         text = server.get(key)
         self.words.pop(key, None)
-        if text is not None:
+        if isinstance(text, str):  # None if the key is gone
             self.words[key] = sorted(set(text.split()))
 
 

@@ -96,7 +96,8 @@ class Session:
         last: redis.RedisError | None = None
         while time.monotonic() < until:
             try:
-                return self.servers[0].execute_command(*words)
+                answer: bytes = self.servers[0].execute_command(*words)
+                return answer
             except redis.AuthenticationError:  # a ConnectionError, but waiting does not help
                 raise
             except (redis.ConnectionError, redis.TimeoutError, redis.InvalidResponse) as error:

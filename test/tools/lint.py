@@ -2,13 +2,14 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Runs the usual linters on the files that are new since not_linted.txt was written: clang-tidy on
-headers and sources (.clang-tidy has the checks), shellcheck on shell scripts, ruff on Python.
+headers and sources (.clang-tidy has the checks), shellcheck on shell scripts, ruff on Python, and
+mypy on Python outside test/.
 
     test/tools/lint.py [FILE...]    all new files, or these
 
 New files are read together, as few sources that include them: each source would read Boost.Asio
-anew, which takes longer than to check what is new. ruff is not in Debian 12: it is installed to
-build/ruff."""
+anew, which takes longer than to check what is new. ruff is not in Debian 12, and its mypy
+does not know the types of a current redis-py: they are installed to build/ruff and build/mypy."""
 import os
 import pathlib
 import subprocess
@@ -19,6 +20,7 @@ from concurrent.futures import ThreadPoolExecutor
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDER = ROOT / "test/tools/not_linted.txt"
 RUFF = ROOT / "build/ruff"
+MYPY = ROOT / "build/mypy"
 # Paths that the build gives to tests.
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "SCRIPTS_BINARY", "PRELOADED"]
@@ -71,6 +73,16 @@ def tidy(files: list[str]) -> list[str]:
                 lambda kind: run([*command, f"{folder}/{kind}.cpp", "--", *FLAGS]), kinds))
 
 
+def check_types(files: list[str]) -> list[str]:
+    """What mypy says of each. They are programs of their own, and may have equal names."""
+    if files and not (MYPY / "mypy").exists():  # newer releases may find more, so they are named
+        run([sys.executable, "-m", "pip", "install", "--quiet", "--target", str(MYPY),
+             "mypy==2.5.0", "redis==8.2.1"])
+    return [run(["env", f"PYTHONPATH={MYPY}", sys.executable, "-m", "mypy", "--strict",
+                 "--untyped-calls-exclude=redis", f"--cache-dir={MYPY}/cache", name])
+            for name in files]
+
+
 def main() -> int:
     names = sys.argv[1:] or new_files()
     kinds = {name: interpreter_of(name) for name in names}
@@ -89,6 +101,7 @@ def main() -> int:
             run([sys.executable, "-m", "pip", "install", "--quiet", "--target", str(RUFF), "ruff"])
         objections.append(run([str(RUFF / "bin/ruff"), "check", "--line-length=100",
                                "--select=E,F,W,B,ANN,UP", *python]))
+        objections += check_types([name for name in python if not name.startswith("test/")])
     print("".join(objections), end="")
     print(f"lint: {len(sources)} C++ files, {len(shell) + len(python)} scripts, "
           f"{sum(map(bool, objections))} objections")
