@@ -1,23 +1,29 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# Sourced by test/run --all: the checks that read the code and build nothing.
+# Sourced by test/run: the checks that read the code and need no build.
 
-begin "budget: what it costs to compile" test/budget/run
-check "tidy: the rules of style" python3 test/tools/tidy.py
-check "packages: none is removed for another one" test/tools/packages_test.sh
-check "format: clang-format changes nothing" test/tools/fix --check
-check "layers: the arrows of doc/design.md" python3 test/tools/layers.py
-check "macros: headers hide those of other libraries" python3 test/tools/macros.py
-check "names: the public ones are those of the list" python3 test/tools/names.py
-check "citations: each leads to a rule or a bug of the documents" python3 test/tools/citations.py
-check "readme: the C++ of the documents is code that is built" python3 test/tools/readme.py
-check "mutants: each bug has its place" python3 test/mutants/apply_test.py
-check "mirrors: each header has its unit test or its line" python3 test/tools/mirrors.py
-check "headers: each public one compiles alone" \
-    python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
-check "must_not_compile: misuse is refused in our words" \
-    python3 test/tools/must_not_compile.py g++ clang++-16
-finish
-# Alone, because the budget counts seconds.
-check "lint: the usual linters, on new files" python3 test/tools/lint.py
+check_code() {
+    check "tidy: the rules of style" python3 test/tools/tidy.py
+    check "packages: none is removed for another one" test/tools/packages_test.sh
+    check "results: test/run notices what fails" test/tools/results_test.sh
+    check "format: clang-format changes nothing" test/tools/fix --check
+    check "layers: the arrows of doc/design.md" python3 test/tools/layers.py
+    check "macros: headers hide those of other libraries" python3 test/tools/macros.py
+    check "names: the public ones are those of the list" python3 test/tools/names.py
+    check "citations: each leads to a rule or a bug of the documents" \
+        python3 test/tools/citations.py
+    check "readme: the C++ of the documents is code that is built" python3 test/tools/readme.py
+    check "mutants: each bug has its place" python3 test/mutants/apply_test.py
+    check "mirrors: each header has its unit test or its line" python3 test/tools/mirrors.py
+
+    later "lint: the usual linters and mypy, on new files" python3 test/tools/lint.py
+    later "budget: what it costs to compile" test/budget/run
+    later "headers: each public one compiles alone" \
+        python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
+    later "must_not_compile: misuse is refused in our words" \
+        python3 test/tools/must_not_compile.py g++ clang++-16
+    later "install: the ways of doc/vendoring.md that take seconds" test/install/run
+    later "install: the program of doc/vendoring.md, with the one header" \
+        test/install/run "One header"
+}

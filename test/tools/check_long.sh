@@ -1,63 +1,230 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# Sourced by test/run --long, after all that --all does: the checks that find more the longer they
-# run. (The minute of each fuzz target runs beside the sanitizers, in check_builds.sh.)
+# Sourced by test/run: the parts of --long. A part has a line in this table and two functions:
+# run_NAME builds what it needs and runs in at most 30 minutes on two cores; start_NAME proves in
+# seconds, after the builds of CI, that it still compiles and starts.
 
-check "fuzz: the corpora are what the recorder gives" test/fuzz/record --check
-check "headers: each at all compiles alone" \
-    python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
-check "budget: what each public header costs" test/budget/run --headers
-check "install: all ways of doc/vendoring.md, from a bare machine" test/install/run --long
-check "embedding: each group of flags alone, with both compilers" \
-    test/embedding/run --long g++ clang++-16
-check "b2: all that it knows" b2 -q -d1 "-j$jobs" toolset=gcc warnings-as-errors=on
-if test/platforms/install; then
-    check "platforms: macOS, Windows and arm64" test/platforms/run
-else
-    say "going on without the package ziglang, so without macOS, Windows and arm64"
-fi
-# Go brings 450 MB, and compiles its library for a minute or two.
-check "clients: one written in Go" build/gcc/bin/process \
-    --run_test=process_real_clients/redigo --log_level=message --color_output=no
-if [ -e /usr/bin/redis-check-rdb ]; then
-    check "redis: kv answers random commands as Redis does" \
-        python3 test/process/compare_with_redis.py build/demo/bin/kv 120
-fi
-if prometheus_unpack; then
-    check "monitoring: Prometheus watches a cluster, and every panel has data" \
-        test/monitoring/run build/demo/bin --scrape
-fi
-check "a slow machine costs no office: 6000 writes of 5 ms" \
-    env QUORATE_SLOW_WRITES=6000 build/gcc/bin/node_tests --run_test=node_real/a_slow_machine*
-if compile mutants "${clang[@]}" -DQUORATE_MUTANTS=ON; then
-    check "mutants: the tools that find bugs find them" \
-        build/mutants/bin/searching --run_test="mutants_and_*" --report_level=short
-else
-    count 1 "mutants: build"
-fi
-check "book: it is built, and each link in it leads somewhere" doc/build
-check "tutorial: its pages lead from an empty directory to its end" test/tutorial/run
-check "released: what released commits show compiles and runs as it did" test/released/programs
-check "released: old servers become new ones, one by one and under load" \
-    test/released/upgrade build/demo/bin
-check "service: doc/running_under_systemd.md, on three machines with systemd" \
-    test/service/run build/demo/bin
-if cmake --build build/demo --target quorum_lab; then
-    check "quoracle: strategies agree with SciPy's, and searches find as much as quoracle's" \
-        test/quoracle/run build/demo/bin/quorum_lab
-else
-    count 1 "quorum_lab: build"
-fi
-packages_install devices || say "going on without them"
-power_cuts() { # 77: it has skipped itself, and said why
-    test/devices/run build/demo/bin/kv build/gcc/test/libfaulty_system.so --long || [ $? = 77 ]
+long_table="\
+simulation    twenty times the seeds, and other ones
+exhaustive    the larger scopes
+sanitizers    all tests and examples with ASan and UBSan
+fuzz          a minute of each target; the corpora are current
+mutants       the simulator, the search and the crash kit find known bugs by themselves
+servers       a client in Go, Redis, Prometheus, a slow machine, power cuts on more file systems
+upgrade       released servers become today's, one by one and under load
+released      the examples, demos and tutorials of the releases, with today's headers
+manual        the book is built, and the tutorial leads to its end
+install       all ways of doc/vendoring.md, on a bare Debian
+service       doc/running_under_systemd.md, on three machines
+headers       each header compiles alone, and within its budget
+embedding     each group of compiler flags alone, with both compilers
+newest        all tests with the newest g++, Boost and OpenSSL of conda-forge
+windows       programs for Windows, under Wine
+macos         programs for macOS, built only
+arm64         programs for Linux on arm64, under qemu
+b2_units      the unit tests, built by B2 file by file
+b2_nodes      the other tests, built by B2 file by file
+quoracle      strategies and searches agree with those of SciPy and quoracle
+bench         the benchmarks build"
+mapfile -t long_parts < <(cut -d' ' -f1 <<<"$long_table")
+
+list_long_parts() { echo "$long_table"; }
+is_long_part() { [[ " ${long_parts[*]} " = *" $1 "* && $1 != *' '* ]]; }
+
+run_long_part() {
+    local began=$SECONDS failed_before=$failed passed_before=$passed result=passed
+    say "long part $1"
+    packages_install build demo all || exit 1
+    "run_$1"
+    if [ "$passed" = "$passed_before" ]; then result=skipped; fi
+    if [ "$failed" != "$failed_before" ]; then result=FAILED; fi
+    remarks+=("long part $1: $result, $(((SECONDS - began + 59) / 60)) minutes")
 }
-check "devices: power cuts on ext4, XFS and Btrfs, and under gVisor" power_cuts
-check "bench: it is built" cmake --build build/gcc --target bench
-check "exhaustive: the larger scopes" \
-    env QUORATE_LONG=1 build/gcc/bin/exhaustive --report_level=short
-# Other seeds than those that ran above, ten times as many.
-check "simulation: more seeds" \
-    env QUORATE_FIRST_SEED=2001 QUORATE_SEEDS="${QUORATE_LONG_SEEDS:-70000}" \
-    build/gcc/bin/simulation --report_level=short
+
+start_long_parts() {
+    local part
+    if ! test/platforms/install --compilers; then skip platforms "ziglang cannot be installed"; fi
+    for part in "${long_parts[@]}"; do later "long part $part: it starts" "start_$part"; done
+    begin
+    finish
+}
+
+# keeps_running SECONDS COMMAND...: it has not failed after so long.
+keeps_running() {
+    timeout "$@" || [ $? = 124 ]
+}
+
+# side_by_side COMMAND... -- COMMAND...: both at once; fails if one of them does.
+side_by_side() {
+    local first=()
+    while [ "$1" != -- ]; do first+=("$1") && shift; done
+    "${first[@]}" &
+    local other=$! status=0
+    "${@:2}" || status=1
+    wait "$other" && return "$status"
+}
+
+boost_test=(--report_level=short --color_output=no)
+long_seeds=${QUORATE_LONG_SEEDS:-20000}
+seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
+    QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" build/gcc/bin/simulation \
+        "${boost_test[@]}" --run_test=sim_random,sim_leases,sim_quorum_systems
+}
+start_simulation() { seeds 2001 keeps_running 2; }
+run_simulation() {
+    built gcc simulation && check "simulation: $long_seeds more seeds" \
+        side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
+}
+
+start_exhaustive() { QUORATE_LONG=1 keeps_running 2 build/gcc/bin/exhaustive; }
+run_exhaustive() {
+    built gcc exhaustive && check "exhaustive: the larger scopes" \
+        env QUORATE_LONG=1 build/gcc/bin/exhaustive "${boost_test[@]}"
+}
+
+start_sanitizers() { # g++ has compiled all its files
+    configure clang-asan-ubsan-all && ninja -C build/clang-asan-ubsan-all -t commands >/dev/null
+}
+run_sanitizers() { built clang-asan-ubsan-all && run_tests clang-asan-ubsan-all; }
+
+start_fuzz() { compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_recovery fuzz_record; }
+run_fuzz() {
+    check "fuzz: the corpora are what the recorder gives" test/fuzz/record --check
+    built clang-asan-ubsan fuzz &&
+        check "fuzz: 60 s of each target" test/fuzz/run build/clang-asan-ubsan/bin 60
+}
+
+start_mutants() { compiles mutants searching; }
+run_mutants() {
+    built mutants searching && check "mutants: the tools that find bugs find them" \
+        build/mutants/bin/searching --run_test="mutants_and_*" "${boost_test[@]}"
+}
+
+compare_with_redis() { # compare_with_redis SECONDS
+    [ -e /usr/bin/redis-check-rdb ] || { echo "there is no Redis server" && return 77; }
+    python3 test/process/compare_with_redis.py build/demo/bin/kv "$1"
+}
+start_servers() { # CI runs the short forms of the others
+    build/gcc/bin/process --list_content 2>&1 | grep -q redigo && packages_exist go devices &&
+        compare_with_redis 1
+}
+run_servers() {
+    packages_install go || skip "the client in Go" "it cannot be installed"
+    packages_install devices || skip "XFS, Btrfs and gVisor" "they cannot be installed"
+    built demo servers && built gcc process node_tests faulty_system || return
+    check "clients: one written in Go" build/gcc/bin/process \
+        --run_test=process_real_clients/redigo --log_level=message --color_output=no
+    check "redis: kv answers random commands as Redis does" compare_with_redis 120
+    if prometheus_unpack; then
+        check "monitoring: Prometheus watches a cluster, and every panel has data" \
+            test/monitoring/run build/demo/bin --scrape
+    else
+        skip monitoring "Prometheus cannot be downloaded"
+    fi
+    check "a slow state machine deposes no leader: 6000 writes of 5 ms" env \
+        QUORATE_SLOW_WRITES=6000 build/gcc/bin/node_tests --run_test='node_real/a_slow_machine*'
+    check "devices: power cuts on ext4, XFS and Btrfs, and under gVisor" \
+        test/devices/run build/demo/bin/kv build/gcc/test/libfaulty_system.so --long
+}
+
+start_upgrade() { test/released/upgrade --check; }
+run_upgrade() {
+    built demo kv kv_client kv_ctl &&
+        check "upgrade: old servers become new ones" test/released/upgrade build/demo/bin
+}
+
+start_released() { test/released/programs --check; }
+run_released() { check "released: their programs compile and run" test/released/programs; }
+
+start_manual() { # the pages of the book are made, but Sphinx does not read them
+    test/tutorial/run --check && PYTHONPATH=doc/site python3 -B -c \
+        'import pages, pathlib; pages.make(pathlib.Path("build/site/pages"))' && packages_exist book
+}
+run_manual() {
+    later "book: it is built, and each link in it leads somewhere" doc/build
+    begin
+    check "tutorial: its pages lead from an empty directory to its end" test/tutorial/run
+    finish
+}
+
+start_install() { packages_exist ways; } # CI takes the ways that need no bare machine
+run_install() {
+    check "packages: a bare Debian and libc++" packages_install ways &&
+        check "install: all ways, from a bare machine" test/install/run --long
+}
+
+start_service() { test/service/run --check; }
+run_service() {
+    check "packages: containers" packages_install ways service && built demo kv kv_ctl &&
+        check "service: three machines with systemd" test/service/run build/demo/bin
+}
+
+start_headers() { python3 test/tools/headers.py --all --compiler true; }
+run_headers() {
+    check "headers: each compiles alone" \
+        python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
+    check "budget: what each public header costs" test/budget/run --headers
+}
+
+start_embedding() { bash -n test/embedding/run; } # CI has run its short form
+run_embedding() {
+    check "embedding: each group of flags alone" \
+        side_by_side test/embedding/run --long g++ -- test/embedding/run --long clang++-16
+}
+
+newest_tools() { # newest_tools [OPTION]: installs them; 77 if they cannot be had
+    command -v micromamba >/dev/null || { echo "micromamba is not installed" && return 77; }
+    micromamba create --yes --quiet --prefix "$newest" --override-channels --channel conda-forge \
+        "$@" gxx libboost-headers openssl libxcrypt >/dev/null || return 77
+}
+start_newest() { [ -x "$newest/bin/g++" ] || newest_tools --dry-run; }
+run_newest() {
+    if [ ! -x "$newest/bin/g++" ] && ! newest_tools; then
+        skip newest "g++, Boost and OpenSSL of conda-forge cannot be had"
+        return
+    fi
+    micromamba list --prefix "$newest" | grep -E '^ *(gxx|libboost-headers|openssl) '
+    built newest && run_tests newest
+}
+
+start_platform() {
+    [ -x "build/platforms/$1/clang++" ] || return 77
+    test/platforms/run --quick "$1"
+}
+run_platforms() {
+    if test/platforms/install; then
+        check "platforms: $*" test/platforms/run "$@"
+    else
+        skip "platforms: $*" "ziglang cannot be installed"
+    fi
+}
+start_windows() { start_platform windows-x86_64; }
+start_macos() { start_platform macos-arm64; }
+start_arm64() { packages_exist others && compiles clang-asan-ubsan kill_leader; }
+run_windows() { run_platforms windows-x86_64; }
+run_macos() { run_platforms macos-arm64 macos-x86_64; }
+run_arm64() { run_platforms linux-arm64; }
+
+with_b2() { b2 -q -d1 "-j$jobs" toolset=gcc warnings-as-errors=on "$@"; }
+b2_nodes=(simulation node_tests net cores crash scripts)
+start_b2_units() { with_b2 -n unit >/dev/null && with_b2 one_file; }
+start_b2_nodes() { with_b2 -n "${b2_nodes[@]}" >/dev/null; }
+run_b2_units() { check "b2: unit" with_b2 unit; }
+run_b2_nodes() { check "b2: ${b2_nodes[*]}" with_b2 "${b2_nodes[@]}"; }
+
+start_quoracle() { test/quoracle/run build/gcc/bin/quorum_lab programs 10; }
+run_quoracle() {
+    built demo quorum_lab && check "quoracle: strategies and searches" \
+        test/quoracle/run build/demo/bin/quorum_lab
+}
+
+start_bench() {
+    local targets
+    mapfile -t targets < <(ninja -C build/clang-asan-ubsan -t targets all | grep -o '^bench_\w*')
+    [ ${#targets[@]} -gt 0 ] && compiles clang-asan-ubsan "${targets[@]}"
+}
+run_bench() {
+    packages_install peers || skip "the benchmark of cowsql/raft" "it cannot be installed"
+    built gcc bench
+}

@@ -82,9 +82,11 @@ boost_new_enough() { # boost_new_enough ROOT: whether ROOT/include has it
     [ "${version:-0}" -ge 108100 ]
 }
 
-# CMakeLists.txt looks in BOOST_ROOT first.
+# CMakeLists.txt looks in BOOST_ROOT first. Some scripts call the compiler themselves.
 boost_use_unpacked() {
-    boost_new_enough "$packages_beside/usr" && export BOOST_ROOT="$packages_beside/usr"
+    boost_new_enough "$packages_beside/usr" || return 1
+    export BOOST_ROOT="$packages_beside/usr"
+    export CPLUS_INCLUDE_PATH="$BOOST_ROOT/include${CPLUS_INCLUDE_PATH:+:$CPLUS_INCLUDE_PATH}"
 }
 
 package_unpack() { # package_unpack NAME DIRECTORY: its files, without installing it
@@ -114,6 +116,17 @@ redis_py_install() {
 # packages_removed_for NAME...: what apt-get would remove to install them
 packages_removed_for() {
     apt-get install -s --no-install-recommends "$@" | awk '$1 == "Remv" { print $2 }' | xargs
+}
+
+# packages_exist GROUP...: whether apt knows their packages; 77 if it knows none at all.
+packages_exist() {
+    local group name
+    apt-cache show debootstrap >/dev/null 2>&1 || { echo "apt has no lists" && return 77; }
+    for group in "$@"; do
+        for name in $(packages_of_group "$group"); do
+            apt-cache show "$name" >/dev/null || return 1
+        done
+    done
 }
 
 packages_install() {

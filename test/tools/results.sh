@@ -1,0 +1,101 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#
+# Sourced by test/run: runs checks, and counts their results.
+# shellcheck shell=bash
+
+passed=0
+failed=0
+remarks=() # printed at the end
+queued=()
+worker=''
+
+say() { printf '[%4ds] %s\n' "$SECONDS" "$*"; }
+
+skip() { # skip NAME REASON
+    say "skipped: $1: $2"
+    remarks+=("skipped: $1: $2")
+}
+
+count() { # count STATUS NAME. The status 77 means that the check has skipped itself.
+    case $1 in
+    0) passed=$((passed + 1)) ;;
+    77) skip "$2" "see above" ;;
+    *)
+        failed=$((failed + 1))
+        remarks+=("failed: $2")
+        say "FAILED: $2"
+        ;;
+    esac
+    [ "$1" = 0 ]
+}
+
+check() { # check NAME COMMAND...
+    say "$1"
+    "${@:2}"
+    count $? "$1"
+}
+
+# later NAME COMMAND...: a check that runs between `begin` and `finish`, whenever a processor is
+# idle. It may stand still for minutes, so it must have no time limit.
+later() { queued+=("$(printf '%q ' "$@")"); }
+
+work_off_queue() {
+    local i words
+    renice -n 19 -p "$BASHPID" >/dev/null
+    for i in "${!queued[@]}"; do
+        [ "$i" -lt 2 ] || wait -n
+        eval "words=(${queued[i]})"
+        { "${words[@]:1}"; echo $? >"build/later/$i.status"; } >"build/later/$i.log" 2>&1 &
+    done
+    wait
+}
+
+begin() {
+    rm -rf build/later && mkdir build/later
+    work_off_queue &
+    worker=$!
+}
+
+finish() {
+    local i words
+    wait "$worker"
+    for i in "${!queued[@]}"; do
+        eval "words=(${queued[i]})"
+        say "${words[0]}"
+        cat "build/later/$i.log"
+        count "$(cat "build/later/$i.status" 2>/dev/null || echo 1)" "${words[0]}"
+    done
+    queued=()
+}
+
+# count_test_cases NAME CTEST-OUTPUT CTEST-LOG: counts the cases that each Boost.Test program
+# reports, and one for any other test.
+count_test_cases() {
+    local test good bad
+    while read -r test good bad; do
+        passed=$((passed + good))
+        failed=$((failed + bad))
+        if [ "$bad" -gt 0 ]; then remarks+=("failed: $1: $test"); fi
+        if [ "$good$bad" = 00 ]; then skip "$1: $test" "see $3"; fi
+    done < <(awk '
+        FNR == NR && /^[0-9]+\/[0-9]+ Test: / { test = $3 }
+        FNR == NR && /test cases? out of [0-9]+ passed/ { good[test] = $1 }
+        FNR == NR && /test cases? out of [0-9]+ failed/ { bad[test] = $1 }
+        FNR != NR && /^ *[0-9]+\/[0-9]+ Test +#/ {
+            test = $0
+            sub(/^[^:]*: /, "", test)
+            sub(/ .*/, "", test)
+            if ($0 ~ / Passed /) print test, good[test] ? good[test] : 1, 0
+            else if ($0 ~ /\*\*\*Skipped /) print test, 0, 0
+            else print test, good[test] + 0, bad[test] ? bad[test] : 1
+        }' "$3" "$2")
+    grep -q '^ *[0-9]*/[0-9]* Test' "$2" || count 1 "$1: no test ran"
+}
+
+summary() {
+    [ ${#remarks[@]} = 0 ] || printf '%s\n' "${remarks[@]}"
+    say "done"
+    echo "$passed passed, $failed failed"
+    [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
+}

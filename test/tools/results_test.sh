@@ -1,0 +1,82 @@
+#!/usr/bin/env bash
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#
+# Tests that test/run counts every failure, wherever it happens, and names what it skips.
+#
+# shellcheck disable=SC2317  # functions are called by name
+set -uo pipefail
+tools=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+scratch=$(mktemp -d)
+trap 'rm -rf "$scratch"' EXIT
+cd "$scratch" && mkdir build || exit 1
+problems=0
+problem() { echo "$1" && problems=$((problems + 1)); }
+
+# expect CASE STATUS LINE...: after the function CASE, the summary has this status and these lines.
+expect() {
+    local said status line
+    said=$(
+        # shellcheck source=/dev/null
+        source "$tools/results.sh" && source "$tools/check_long.sh"
+        "$1"
+        summary
+    )
+    status=$?
+    [ "$status" = "$2" ] || problem "$1: the status is $status"
+    for line in "${@:3}"; do
+        grep -qxF "$line" <<<"$said" || problem "$1: no line '$line'"
+    done
+}
+ends_with() { return "$1"; }
+packages_install() { :; }
+
+nothing() { :; }
+expect nothing 1 "0 passed, 0 failed"
+
+one_skips() { check a true && check b ends_with 77; }
+expect one_skips 0 "skipped: b: see above" "1 passed, 0 failed"
+
+queued_checks() {
+    later "a b" true && later c false && later d test "x y" = "x y" && later e kill_itself
+    begin && finish
+}
+kill_itself() { kill -9 "$BASHPID"; }
+expect queued_checks 1 "failed: c" "failed: e" "2 passed, 2 failed" 2>/dev/null
+
+one_side_fails() {
+    check a side_by_side false -- true
+    check b side_by_side true -- false
+    check c side_by_side true -- true
+}
+expect one_side_fails 1 "failed: a" "failed: b" "1 passed, 2 failed"
+
+long_starts() {
+    check a keeps_running 0.1 tail -f /dev/null
+    check b keeps_running 60 false
+    check c keeps_running 60 true
+}
+expect long_starts 1 "failed: b" "2 passed, 1 failed"
+
+run_broken() { check a true && check b false; }
+a_long_part() { run_long_part broken; }
+expect a_long_part 1 "failed: b" "1 passed, 1 failed"
+
+ctest_results() {
+    printf '%s\n' "1/4 Test #1: a ...   Passed 1 sec" "2/4 Test #2: b ...***Failed 1 sec" \
+        "3/4 Test #3: c ...***Skipped 1 sec" "4/4 Test #4: d ...***Timeout 1 sec" >output
+    printf '%s\n' "1/4 Test: a" "5 test cases out of 5 passed" "2/4 Test: b" \
+        "3 test cases out of 5 passed" "2 test cases out of 5 failed" >log
+    count_test_cases g output log
+}
+expect ctest_results 1 "failed: g: b" "skipped: g: c: see log" "failed: g: d" "8 passed, 3 failed"
+
+each_part_is_whole() {
+    local part
+    # shellcheck disable=SC2154  # check_long.sh sets it
+    for part in "${long_parts[@]}"; do check "$part" declare -F "run_$part" "start_$part"; done
+}
+expect each_part_is_whole 0
+
+echo "results: $problems problems"
+[ "$problems" = 0 ]
