@@ -108,8 +108,8 @@ BOOST_AUTO_TEST_CASE(a_large_log_reopens_in_little_memory) {
     BOOST_REQUIRE(!f);
     BOOST_TEST(r.last.value == entries);
     // 48 MiB of log; the window, the index of 32 bytes per 64 KiB.
-    BOOST_TEST(peak - before < 512U * 1024);
-    BOOST_TEST(live - before < 256U * 1024);
+    BOOST_TEST(peak - before < 96U * 1024);
+    BOOST_TEST(live - before < 96U * 1024);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

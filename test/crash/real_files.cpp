@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_CASE(the_write_ahead_log_passes_the_kit) {
     scope.script = script;
     for (auto const& finding : log_store_crash_suite(make, scope, &counts)) BOOST_ERROR(finding);
     std::cout << "wal on real files: " << counts.states() << " crash states\n";
-    BOOST_TEST(counts.states() > 100U);
+    BOOST_TEST(counts.states() > 950U);
 }
 
 BOOST_AUTO_TEST_CASE(the_snapshots_pass_the_kit) {
@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(the_snapshots_pass_the_kit) {
          snapshot_store_crash_suite(make, few_states<strike_scope>(), &counts))
         BOOST_ERROR(finding);
     std::cout << "snapshots on real files: " << counts.states() << " crash states\n";
-    BOOST_TEST(counts.states() > 100U);
+    BOOST_TEST(counts.states() > 540U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(snapshots_in_files_pass_the_kit) {
     crash_counts counts;
     for (auto const& finding : snapshot_store_crash_suite(make_store{}, {}, &counts))
         BOOST_ERROR(finding);
-    BOOST_TEST(counts.states() > 500U);
+    BOOST_TEST(counts.states() > 830U);
     std::cout << "snapshots: " << counts.states() << " crash states: " << counts.power_losses
               << " power losses at " << counts.changes << " changes (" << counts.sampled_points
               << " with more subsets than were tried), " << counts.kills << " kills, "

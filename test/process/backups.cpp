@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <fstream>
 #include <string>
+#include <support/seeds.hpp>
 #include <vector>
 #include "servers.hpp"
 
@@ -121,7 +122,8 @@ BOOST_FIXTURE_TEST_CASE(a_stranger_gets_a_line_and_takes_no_memory, with_state) 
     BOOST_TEST(client.send_raw(requests));
     auto other = connect(leader());
     for (int i = 0; i < 20; ++i) BOOST_TEST(other.call({"SET", "n", "1"})->text == "OK");
-    BOOST_TEST(resident_kilobytes((*this)[leader()].pid()) < 400U << 10U);
+    BOOST_TEST(resident_kilobytes((*this)[leader()].pid()) <
+               (test::sanitized ? 250'000U : 100'000U));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -7,6 +7,7 @@
 #include <random>
 #include <set>
 #include <string>
+#include <support/seeds.hpp>
 #include <thread>
 #include <vector>
 #include "servers.hpp"
@@ -14,6 +15,9 @@
 namespace {
 
 using namespace process;
+
+/// A server takes up to 16 MB in these tests, and 104 MB with AddressSanitizer.
+constexpr std::size_t kilobytes_max = test::sanitized ? 200'000 : 64'000;
 
 struct one_server {
     one_server() { nodes.start_all(); }
@@ -39,7 +43,7 @@ BOOST_AUTO_TEST_CASE(an_announced_600_mb_argument_is_refused_and_the_connection_
     BOOST_REQUIRE(r);
     BOOST_TEST(r->text == "ERR Protocol error: invalid bulk length");
     BOOST_TEST(c.wait_closed());
-    BOOST_TEST(resident_kilobytes(nodes[1].pid()) < 300000U);
+    BOOST_TEST(resident_kilobytes(nodes[1].pid()) < kilobytes_max);
 }
 
 BOOST_AUTO_TEST_CASE(a_broken_frame_closes_after_the_replies_before_it) {
@@ -238,7 +242,7 @@ BOOST_AUTO_TEST_CASE(a_client_that_does_not_read_costs_bounded_memory) {
     auto other = nodes.connect(1);
     // Time for the server to go astray.
     for (int i = 0; i < 200; ++i) BOOST_REQUIRE(other.call({"INCR", "n"}));
-    BOOST_TEST(resident_kilobytes(nodes[1].pid()) < 300000U);
+    BOOST_TEST(resident_kilobytes(nodes[1].pid()) < kilobytes_max);
     for (int i = 0; i < 10; ++i) BOOST_REQUIRE(c.receive()->text.size() == 1U << 20U);
 }
 

@@ -67,6 +67,9 @@ BOOST_AUTO_TEST_CASE(no_read_is_stale_and_no_two_nodes_are_in_office_that_was_to
     BOOST_TEST(c.passed());
     BOOST_TEST(sum.elections >= 2 * seeds);
     BOOST_TEST(sum.clients.reads >= 10 * seeds);
+    if (seeds < 100) return;  // too few for bounds near the mean
+    BOOST_TEST(sum.elections >= 3 * seeds);
+    BOOST_TEST(sum.clients.reads >= 100 * seeds);
 }
 
 // Each read may renew the lease by an entry, and nobody writes anything else.

@@ -54,9 +54,9 @@ void run_all() {
         // A run that did nothing proves nothing.
         BOOST_TEST(c.passed(), name << ": " << sum.counted << " of " << sum.runs << " did enough");
         BOOST_TEST(sum.elections >= 2 * seeds, kind.name << ": " << sum.elections << " elections");
-        BOOST_TEST(sum.clients.acknowledged >= 20 * seeds,
+        BOOST_TEST(sum.clients.acknowledged >= 70 * seeds,
                    kind.name << ": " << sum.clients.acknowledged << " writes");
-        BOOST_TEST(sum.clients.reads >= 5 * seeds,
+        BOOST_TEST(sum.clients.reads >= 70 * seeds,
                    kind.name << ": " << sum.clients.reads << " reads");
         BOOST_TEST(sum.changes.done >= seeds / 3,
                    kind.name << ": " << sum.changes.done << " changes");

@@ -159,9 +159,10 @@ BOOST_AUTO_TEST_CASE(a_store_has_what_was_finished_and_nothing_that_is_not_whole
     }
     BOOST_TEST_MESSAGE(seeds << " seeds: " << finished << " finished, " << failures << " failures, "
                              << continued << " received in several runs");
-    BOOST_TEST(finished >= seeds * 5);
-    BOOST_TEST(failures >= seeds);
-    BOOST_TEST(continued >= seeds);
+    if (seeds < 20) return;  // too few for bounds near the mean
+    BOOST_TEST(finished >= seeds * 14);
+    BOOST_TEST(failures >= seeds * 5);
+    BOOST_TEST(continued >= seeds * 6);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

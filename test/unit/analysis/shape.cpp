@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(moves_keep_the_nodes_and_the_normal_form_keeps_the_rule) {
         normalize(weighed);
         BOOST_REQUIRE(answers(weighed, kinds) == before);
     }
-    BOOST_TEST(seen.size() > 500U);
+    BOOST_TEST(seen.size() > 900U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

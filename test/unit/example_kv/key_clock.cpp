@@ -211,7 +211,7 @@ BOOST_AUTO_TEST_CASE(a_server_that_writes_nothing_costs_the_log_next_to_nothing)
     world w{3};
     w.machines[1].wall_is_ahead = -10'000;
     w.pass(5'000);
-    BOOST_TEST(w.log.size() <= 12);
+    BOOST_TEST(w.log.size() <= 5);
     auto const before = w.log.size();
     w.pass(600'000);
     BOOST_TEST(w.log.size() == before);

@@ -26,7 +26,7 @@ BOOST_AUTO_TEST_CASE(a_reply_copies_no_large_value_before_it_leaves_and_then_a_p
     store.apply(kv::set_value{"k", std::string(8'000'000, 'x')});
     auto reply = ask(store, {"MGET", "k", "k", "k", "k", "k", "k", "k", "k"});
     BOOST_TEST(reply.size() > 64'000'000U);
-    BOOST_TEST(reply.text().size() < 1000U);
+    BOOST_TEST(reply.text().size() < 128U);
     std::string piece;
     reply.take(piece, 65536);
     BOOST_TEST(piece.size() == 65536U);

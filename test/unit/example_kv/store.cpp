@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(unknown_words_and_wrong_arity_are_answered_in_redis_words) 
     BOOST_TEST(run({"get", "a", "b"}) == "-ERR wrong number of arguments for 'get' command\r\n");
     BOOST_TEST(run({"mget"}) == "-ERR wrong number of arguments for 'mget' command\r\n");
     BOOST_TEST(run({"ping", "a", "b"}) == "-ERR wrong number of arguments for 'ping' command\r\n");
-    BOOST_TEST(run({std::string(100000, 'x')}).size() < 1000U);
+    BOOST_TEST(run({std::string(100000, 'x')}).size() < 200U);
 }
 
 BOOST_AUTO_TEST_CASE(the_stock_tools_get_the_answers_they_start_with) {

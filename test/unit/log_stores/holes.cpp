@@ -61,7 +61,7 @@ struct long_log {
         auto const [log, bad] = s.open(request);
         BOOST_TEST(bad.text == "");
         BOOST_TEST((log.joined == joined));
-        BOOST_TEST(counting_files::reads < 1000U);
+        BOOST_TEST(counting_files::reads < 256U);
     }
 };
 

@@ -315,7 +315,7 @@ BOOST_AUTO_TEST_CASE(a_crash_leaves_the_damaged_log_or_one_in_repair) {
         }
         if (ended) break;
     }
-    BOOST_TEST(repaired > 10);
+    BOOST_TEST(repaired > 35);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -461,8 +461,8 @@ BOOST_AUTO_TEST_CASE(every_later_segment_repeats_the_ballot_and_where_the_node_j
             ++(start == 1 ? rolled : replaced);
         }
     }
-    BOOST_TEST(rolled > 1U);
-    BOOST_TEST(replaced > 1U);
+    BOOST_TEST(rolled >= 5U);
+    BOOST_TEST(replaced >= 20U);
 }
 
 // Recovery reads through a window of 64 KiB. Wherever a record crosses its end, it means the same.

@@ -207,7 +207,7 @@ BOOST_AUTO_TEST_CASE(read_once_trees_agree_with_enumeration) {
         BOOST_TEST(agrees(tree, {tree.gates.dual(), n}));
         covered += agrees(tree, {any_tree(n, 1), n}) ? 1 : 0;
     }
-    BOOST_TEST(covered > rounds / 6);
+    BOOST_TEST(covered > rounds / 2);
 }
 
 BOOST_AUTO_TEST_CASE(repeated_members_are_answered_exactly_or_not_at_all) {
@@ -217,7 +217,7 @@ BOOST_AUTO_TEST_CASE(repeated_members_are_answered_exactly_or_not_at_all) {
         auto const n = 2 + draw(6);
         covered += agrees(any_tree(n, 2), any_tree(n, 1 + draw(2)), n) ? 1 : 0;
     }
-    BOOST_TEST(covered > rounds / 8);
+    BOOST_TEST(covered > rounds / 2);
 }
 
 BOOST_AUTO_TEST_CASE(explicit_sets_are_decided_whatever_they_meet) {

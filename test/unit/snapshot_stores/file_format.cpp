@@ -130,7 +130,7 @@ BOOST_AUTO_TEST_CASE(any_bytes_are_one_head_or_none) {
         h->encode(again);
         BOOST_TEST(std::ranges::equal(again.view(), altered));
     }
-    BOOST_TEST(heads > 1000U);
+    BOOST_TEST(heads > 4500U);
 }
 
 BOOST_AUTO_TEST_CASE(a_chunk_comes_back_and_no_damaged_one_does) {

@@ -184,8 +184,8 @@ BOOST_AUTO_TEST_CASE(it_says_what_the_definition_says_of_small_histories) {
         BOOST_REQUIRE(((check(h).is == verdict::linearizable) == expected));
         ++(expected ? good : bad);
     }
-    BOOST_TEST(good > 500);
-    BOOST_TEST(bad > 500);
+    BOOST_TEST(good > 1100);
+    BOOST_TEST(bad > 1600);
 }
 
 BOOST_AUTO_TEST_CASE(a_long_lawful_history_passes_and_one_changed_read_is_found) {
@@ -218,7 +218,7 @@ BOOST_AUTO_TEST_CASE(a_violation_is_found_beside_keys_that_are_too_hard) {
     };
     auto const easy = check(refuted_slowly(5, 9));
     BOOST_TEST((easy.is == verdict::not_linearizable));
-    BOOST_TEST(easy.steps > 2'000U);
+    BOOST_TEST(easy.steps > 10'000U);
     std::uint64_t const steps = test::sanitized ? 10'000 : 100'000;
     for (auto const& hard : {std::vector{1}, {9}, {1, 2, 8, 9}}) {
         auto h = refuted_slowly(5, 9);
