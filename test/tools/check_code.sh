@@ -15,6 +15,7 @@ check_code() {
         python3 test/tools/citations.py
     check "readme: the C++ of the documents is code that is built" python3 test/tools/readme.py
     check "mutants: each bug has its place" python3 test/mutants/apply_test.py
+    check "budget: its limits hold in both directions" python3 test/budget/limits_test.py
     check "mirrors: each header has its unit test or its line" python3 test/tools/mirrors.py
 
     later "lint: the usual linters and mypy, on new files" python3 test/tools/lint.py
