@@ -12,7 +12,6 @@
 #include <support/aborts.hpp>
 #include <utility>
 #include <variant>
-
 #include "electorate.hpp"
 
 BOOST_AUTO_TEST_SUITE(core_invariants)
