@@ -86,12 +86,14 @@ BOOST_AUTO_TEST_CASE(idle_clients_are_closed_if_told_to_and_busy_ones_are_not) {
     server.wait_for_leader();
     auto busy = server.admitted();
     auto idle = server.admitted();
-    for (int i = 0; i < 15; ++i) {
-        std::this_thread::sleep_for(std::chrono::milliseconds{200});
-        auto const r = busy.call({"PING"});
+    // The busy client came first, so it would be closed first if its requests did not count.
+    BOOST_TEST(eventually([&] {
+        auto const r = busy.call({"INFO"});
         BOOST_REQUIRE(r);
-    }
+        return kv_client::info_field(r->text, "connected_clients") == "1";
+    }));
     BOOST_TEST(idle.wait_closed());
+    BOOST_TEST(busy.call({"PING"}).has_value());
 }
 
 // Z71. Each value of 8 MiB makes the log open a new file.

@@ -142,10 +142,13 @@ BOOST_AUTO_TEST_CASE(a_clock_that_leaps_after_the_state_was_saved_ends_no_key) {
         nodes.start_all();
         auto c = nodes.connect(1);
         BOOST_TEST(servers::say(c, {"SET", "stays", "x", "EX", "60"}) == "OK");
-        auto const written = nodes.field(1, "commit");
+        auto const written = std::stoll(nodes.field(1, "commit"));
         BOOST_TEST(servers::say(c, {"SAVE"}) == "OK");
-        // It says the time again, behind the state that was saved.
-        BOOST_REQUIRE(eventually([&] { return nodes.field(1, "commit") != written; }));
+        // The server writes the time again after the snapshot. An entry before it does not count.
+        BOOST_REQUIRE(eventually([&] {
+            auto const saved = std::stoll(nodes.field(1, "snapshot_index"));
+            return written <= saved && saved < std::stoll(nodes.field(1, "commit"));
+        }));
         nodes[1].kill();
         nodes.set_clock(1, ten_years);
         nodes.start(1);

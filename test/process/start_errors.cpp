@@ -28,11 +28,12 @@ std::vector<std::string> replaced(std::vector<std::string> words, std::string co
     return words;
 }
 
-/// The start fails with code 1 and one line that has all of these in it.
+/// The start fails with code 1 and one line that has all of these in it. On a busy host a warning
+/// about a slow disk may come first.
 void check_fails(ending const& e, std::vector<std::string> const& texts) {
     BOOST_TEST_CONTEXT(e.text) {
         BOOST_TEST(e.code == 1);
-        BOOST_TEST(e.lines() == 1);
+        BOOST_TEST(e.lines() == (e.says(" ms for one open\n") ? 2 : 1));
         for (auto const& text : texts) BOOST_TEST(e.says(text), "says " << text);
     }
 }
