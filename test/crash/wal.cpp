@@ -65,7 +65,8 @@ BOOST_AUTO_TEST_CASE(a_sync_that_spans_segments_claims_no_batch_that_was_not_syn
                                      crash_steps::append(1, 1, store_batch_bytes),
                                      crash_steps::sync};
     std::uint64_t dice = 3;
-    for (std::uint64_t n = 0;; ++n) {
+    std::uint64_t n = 0;
+    for (;; ++n) {
         crash_disk d;
         d.crash_at = n;
         crash_history h;
@@ -79,6 +80,7 @@ BOOST_AUTO_TEST_CASE(a_sync_that_spans_segments_claims_no_batch_that_was_not_syn
                 d.clone(), h, [&](std::size_t) { return (codecs::splitmix64(dice) & 1U) != 0; },
                 where);
     }
+    BOOST_TEST(n >= 4U);  // at least a write and a sync of each batch were interrupted
 }
 
 // (rule: cut-tail-stays-cut)

@@ -621,7 +621,10 @@ BOOST_AUTO_TEST_CASE(an_endpoint_may_die_at_any_time) {
         a.reset();
         if (turns % 2 == 0) ctx.poll();
         b.reset();
-        if (turns % 3 == 0) ctx.poll();
+        if (turns % 3 != 0) continue;
+        ctx.restart();
+        ctx.run_for(20s);
+        BOOST_REQUIRE_MESSAGE(ctx.stopped(), "an operation is left after " << turns << " turns");
     }
 }
 

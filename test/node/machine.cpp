@@ -139,14 +139,25 @@ BOOST_AUTO_TEST_CASE(a_node_has_stopped_when_its_machine_has) {
     BOOST_REQUIRE(c.until([&] { return c.run_machine(), stop.calls != 0; }));
 }
 
-// Nothing is called for a node whose context is gone, and nothing is touched of it.
+// The node is destroyed while its machine has a command to apply. The callers get their answers at
+// once, and the rest of the node stays until the machine is done.
 BOOST_AUTO_TEST_CASE(a_machine_may_outlive_the_node_that_it_works_for) {
     with_a_slow_machine c{1};
     outcome_of_call<std::int64_t> write;
     c[1].async_propose(5, write.handler());
     c.pass(100ms);
     c.destroy(1);
+    c.pass(1s);
+    BOOST_TEST(write.calls == 1);
+    BOOST_TEST(write.ec == errc::outcome_unknown);
+    BOOST_TEST(c.lines.back() == "stopping");
+    BOOST_TEST(!c.context.stopped());
+
+    c.run_machine();
     c.settle();
+    BOOST_TEST(c.lines.back() == "stopped");
+    BOOST_TEST(c.context.stopped());  // it has no work left
+    BOOST_TEST(write.calls == 1);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -215,6 +215,7 @@ BOOST_AUTO_TEST_CASE(limits_are_met_and_not_passed) {
 
 BOOST_AUTO_TEST_CASE(no_text_crashes_the_parser) {
     std::string const alphabet = "2 of (a,b:{}c)allnymjority commit elect 19\n\t_-";
+    int accepted = 0;
     for (int round = 0; round < 20000; ++round) {
         std::string text =
             draw(2) == 0 ? "commit 2 of (a,b,2 of (c,d:2)) elect {a,b}" : any_rule(2);
@@ -227,8 +228,12 @@ BOOST_AUTO_TEST_CASE(no_text_crashes_the_parser) {
             else text.insert(at, 1, alphabet[draw(alphabet.size())]);
             if (text.empty()) text = "(";
         }
-        static_cast<void>(parse_error(text));
+        if (!parse_error(text).empty()) continue;
+        ++accepted;
+        auto const tree = parsed(text);
+        BOOST_TEST_REQUIRE((parsed(tree.text()) == tree), text << " -> " << tree.text());
     }
+    BOOST_TEST((0 < accepted && accepted < 10000), accepted << " texts were accepted");
 }
 
 BOOST_AUTO_TEST_CASE(rules_from_outside_are_checked) {

@@ -328,23 +328,26 @@ BOOST_AUTO_TEST_CASE(a_piece_with_more_than_its_frame_ends_the_stream) {
 BOOST_AUTO_TEST_CASE(random_bytes_never_do_more_than_fail) {
     auto const seed = std::random_device{}();
     BOOST_TEST_MESSAGE("seed " << seed);
-    BOOST_TEST_INFO("seed " << seed);
+    BOOST_TEST_INFO_SCOPE("seed " << seed);
     draw d{std::mt19937_64{seed}};
     for (int i = 0; i < 3000; ++i) {
         // Half of them begin as a frame does, so that the later checks are reached as well.
-        auto bytes = bytes_of(draw_parcel(d, d.below(12)));
+        auto const sent = bytes_of(draw_parcel(d, d.below(12)));
+        auto bytes = sent;
         if (i % 2 == 0) bytes = d.bytes(d.below(300));
         for (auto flips = d.below(4); flips != 0 && !bytes.empty(); --flips)
             bytes[d.below(bytes.size())] = static_cast<std::byte>(d());
         frame_reader reader{{.group = group, .read_bytes = 512}};
+        int parcels = 0;
         for (bytes_view rest{bytes}; !rest.empty() && reader.error() == errc::ok;) {
             auto const room = reader.prepare();
             auto const size = std::min<std::size_t>({room.size(), rest.size(), 1 + d.below(200)});
             std::memcpy(room.data(), rest.data(), size);
             reader.commit(size);
             rest = rest.subspan(size);
-            while (auto f = reader.next()) (void)to_parcel(std::move(*f));
+            while (auto f = reader.next()) parcels += to_parcel(std::move(*f)).has_value();
         }
+        BOOST_REQUIRE_MESSAGE(parcels == (bytes == sent ? 1 : 0), "round " << i);
     }
 }
 
