@@ -92,6 +92,7 @@ private:
             stage();
             if (!dice().chance(1, 3)) continue;
             store_->begin_sync();
+            store_->submit_sync(-1);
             // What is staged while a sync runs goes into the next.
             if (dice().chance(1, 4)) stage();
             auto const why = store_->sync();
@@ -183,9 +184,7 @@ BOOST_AUTO_TEST_CASE(a_log_gives_back_what_was_synced_and_a_prefix_of_the_rest) 
                                             << seed << " simulation --run_test=sim_store)");
         crashes += run.crashes;
         entries += run.entries;
-        direct.confirmed += run.direct().confirmed;
-        direct.refused += run.direct().refused;
-        direct.cut_short += run.direct().cut_short;
+        direct += run.direct();
         if (!violation.empty()) break;
     }
     BOOST_TEST_MESSAGE(seeds << " seeds: " << crashes << " crashes, " << entries << " entries");
@@ -195,6 +194,7 @@ BOOST_AUTO_TEST_CASE(a_log_gives_back_what_was_synced_and_a_prefix_of_the_rest) 
     BOOST_TEST(direct.confirmed >= seeds);
     BOOST_TEST(direct.refused > 0U);
     BOOST_TEST(direct.cut_short > 0U);
+    BOOST_TEST(direct.rejected > 0U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <iterator>
 #include <memory>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -84,6 +85,8 @@ struct assembly {
     template <class Host>
     node_options<policies_type> node_of(node_id id, Host& on) const {
         auto& p = *on.process;
+        p.disk = &on.disk;
+        on.disk.speed = &on.disk_latency;
         auto const drift = static_cast<std::uint64_t>(options.drift_ppm_most);
         auto const ppm =
             static_cast<std::int32_t>(world.dice().below(2 * drift + 1)) - options.drift_ppm_most;
@@ -99,6 +102,7 @@ struct assembly {
             .observer = {&oracle.snapshots},
             .disk = sim::executor{world, p, executor::kind::disk, on.disk_latency},
         };
+        if (!options.has_disk_executor) o.disk.reset();
         if (options.machine)
             o.machine = sim::executor{world, p, executor::kind::cpu, on.machine_latency};
         on.clock = o.clock;
@@ -203,6 +207,16 @@ public:
         hosts_[n].disk.faults.crash_after = changes;
         hosts_[n].armed = kind;
     }
+    /// Asks node n, which must be alive, to stop. `gave_up` is true once it has stopped.
+    void stop(std::size_t n) {
+        hosts_[n].was_asked_to_stop = true;
+        hosts_[n].node->async_stop([](error_code) {});
+    }
+    /// The same as soon as the node has a direct write in flight, unless `calm` comes first.
+    void stop_in_write(std::size_t n) { hosts_[n].stops_in_write = true; }
+    /// Node n crashes as soon as it has a direct write in flight, unless `calm` comes first.
+    void crash_in_write(std::size_t n, crash kind) { hosts_[n].crashes_in_write = kind; }
+    std::uint64_t stops_in_write() const { return stops_in_write_; }
     /// Ends the process; its disk stays as it is.
     void end_process(std::size_t n);
     /// Is the process of node n stopped in the middle of its work, or has it ended while another
@@ -256,7 +270,7 @@ public:
     /// Whether no other node can give back what the disk of node n has lost, so that the node
     /// cannot start again.
     bool lost(std::size_t n) const { return hosts_[n].lost; }
-    /// Whether node n stopped by itself. Without a fault of its disk it must not.
+    /// Whether node n has stopped. It must not, unless its disk had a fault or `stop` was called.
     bool gave_up(std::size_t n) {
         if (stopped(n).empty()) return false;
         if (!hosts_[n].may_stop()) oracle_.fail_at(n, "stopped by itself: " + stopped(n));
@@ -287,6 +301,12 @@ public:
     /// The same `at_least` from a position, or `within` a time: it must see so many commands.
     template <class Condition>
     std::uint64_t read(std::size_t n, Condition const& c, std::uint64_t floor);
+    /// How many commands any client had been told of at that time.
+    std::uint64_t known_at(instant when) const {
+        auto const after = std::ranges::partition_point(
+            known_, [when](auto const& rise) { return rise.first <= when; });
+        return after == known_.begin() ? 0 : std::prev(after)->second;
+    }
     /// That of node n's last process.
     sim::clock const& clock_of(std::size_t n) const { return *hosts_[n].clock; }
     /// The run of node n's process, which must be alive.
@@ -337,6 +357,8 @@ public:
     void calm(slot_set among) {
         network_.calm(among);
         for (std::size_t n = 1; n <= size(); ++n) {
+            hosts_[n].stops_in_write = false;
+            hosts_[n].crashes_in_write.reset();
             if (!among.contains(n - 1)) continue;
             hosts_[n].disk.faults = {};
             hosts_[n].cpu_latency = options_.cpu;
@@ -366,11 +388,28 @@ private:
 
     void step() {
         world_.step();
-        for (std::size_t n = 1; n < hosts_.size(); ++n)
-            if (hosts_[n].process && hosts_[n].process->dead) {
-                ++disk_deaths_[static_cast<std::size_t>(hosts_[n].armed)];
-                crash_now(n, hosts_[n].armed);
+        for (std::size_t n = 1; n < hosts_.size(); ++n) {
+            auto& h = hosts_[n];
+            if (!h.process) continue;
+            if (h.process->dead) {
+                ++disk_deaths_[static_cast<std::size_t>(h.armed)];
+                crash_now(n, h.armed);
+            } else if (h.started && h.process->writes_in_flight != 0) {
+                interrupt_write(n);
             }
+        }
+    }
+    void interrupt_write(std::size_t n) {
+        if (auto const kind = std::exchange(hosts_[n].crashes_in_write, {}))
+            return crash_now(n, *kind);
+        if (!std::exchange(hosts_[n].stops_in_write, false)) return;
+        ++stops_in_write_;
+        stop(n);
+    }
+    /// A client has got an answer.
+    void note_known() {
+        if (history_.known() != (known_.empty() ? 0 : known_.back().second))
+            known_.emplace_back(world_.now(), history_.known());
     }
     assembly<Subject> parts() { return {options_, world_, network_, oracle_}; }
 
@@ -384,6 +423,8 @@ private:
     membership_operator<basic_cluster> changes_{*this};
     std::uint64_t crashes_[2] = {0, 0};      ///< by kind
     std::uint64_t disk_deaths_[2] = {0, 0};  ///< those in the middle of a disk's work
+    std::uint64_t stops_in_write_ = 0;
+    std::vector<std::pair<instant, std::uint64_t>> known_;  ///< each rise of `history_.known()`
 };
 
 template <class Subject>
@@ -419,6 +460,7 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     if (auto const much = h.use(oracle_.at(n)).excess(); h.started && !much.empty())
         oracle_.fail_at(n, "O14: its disk holds " + much);
     network_.process_ended(n);
+    if (h.process->writes_in_flight != 0) ++h.disk.direct.crashes;
     // Sometimes the node is destroyed before its executor, sometimes after it: programs do both.
     h.process->dead = true;
     bool const node_first = world_.dice().chance(1, 2);
@@ -429,7 +471,7 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     changes_.on_end_of_run(n);
     h.disk.faults.crash_after = disk_faults::never;
     h.process = nullptr;
-    h.started = false;
+    h.started = h.was_asked_to_stop = false;
     h.stopped.clear();
     h.reason = {};
 }
@@ -445,6 +487,7 @@ std::uint64_t basic_cluster<Subject>::write_command(std::size_t n,
         [this, number, told = std::move(told)](error_code ec, result const& r) mutable {
             world_.fold(number + static_cast<std::uint64_t>(ec.value()));
             history_.end_write(number, ec, r);
+            note_known();
             told(ec, r.told);
         });
     return number;
@@ -474,6 +517,7 @@ std::uint64_t basic_cluster<Subject>::read(std::size_t n,
     hosts_[n].node->async_read(look, c, [this, number](error_code ec, seen const& told) {
         world_.fold(number + static_cast<std::uint64_t>(ec.value()));
         history_.end_read(number, ec, told.first, told.second);
+        note_known();
     });
     return number;
 }

@@ -36,6 +36,8 @@ struct cluster_options {
     /// At one of so many looks at a clock the process stops for a while; 0: at none.
     std::uint64_t looks_per_stop = 0;
     bool direct_writes = false;  ///< syncs are submitted, if the store can (log_submitter)
+    /// False: nodes have no `disk` executor. Their blocking jobs then take the latency of `cpu`.
+    bool has_disk_executor = true;
 };
 
 /// The ids of the first nodes of a cluster: 1, 2, 3, ...

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SIM_DISK_HPP
 #define QUORATE_SIM_DISK_HPP
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -11,18 +12,33 @@
 #include <quorate/entry.hpp>
 #include <quorate/log_stores/segment.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/sim/executor.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/world.hpp>
 #include <quorate/testing/memory_disk.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::sim {
+
+/// What can happen to one direct write.
+enum class write_fault : std::uint8_t {
+    none,
+    refused,       ///< the device does not take it
+    cut_short,     ///< only its first blocks are written
+    rejected,      ///< it fails with an error that concerns only direct writes
+    io_error,      ///< it fails as a sync does
+    late,          ///< it takes up to 20 ms longer
+    early_signal,  ///< a signal comes before its completion, and another one after it
+    late_signal,   ///< its signal comes up to 20 ms after its completion
+};
 
 /// Faults that a test asks of one disk.
 struct disk_faults {
@@ -33,6 +49,9 @@ struct disk_faults {
     bool short_of_files = false;              ///< no file or directory can be opened
     /// So many more changes happen; the process dies in the next one.
     std::uint64_t crash_after = never;
+    /// What happens to the next direct write; if empty, the dice decide.
+    std::optional<write_fault> next_write{};
+    bool next_wait_fails = false;  ///< the next wait for a signal ends with an error
 };
 
 /// How often a disk has reported such a fault to a process. A fault that was not reported has
@@ -44,11 +63,40 @@ struct disk_errors {
     std::uint64_t shortages = 0;
 };
 
-/// How the direct writes to a disk have ended, but for errors and deaths.
+/// What has happened to the direct writes to a disk, and to their signals.
 struct direct_writes {
     std::uint64_t confirmed = 0;
     std::uint64_t refused = 0;
     std::uint64_t cut_short = 0;
+    std::uint64_t rejected = 0;
+    std::uint64_t failed = 0;  ///< with an input/output error
+    std::uint64_t late = 0;
+    std::uint64_t early_signals = 0;  ///< a node woke up while its write was in flight
+    std::uint64_t late_signals = 0;
+    std::uint64_t refused_signals = 0;  ///< a node got no descriptor for its signal
+    std::uint64_t failed_waits = 0;
+    std::uint64_t without_signal = 0;  ///< a job waited for the write
+    std::uint64_t crashes = 0;         ///< of a process with a write in flight
+
+    using counter = std::pair<std::string_view, std::uint64_t direct_writes::*>;
+    static constexpr std::array<counter, 12> counters() {
+        return {{{"confirmed", &direct_writes::confirmed},
+                 {"refused", &direct_writes::refused},
+                 {"cut_short", &direct_writes::cut_short},
+                 {"rejected", &direct_writes::rejected},
+                 {"failed", &direct_writes::failed},
+                 {"late", &direct_writes::late},
+                 {"early_signals", &direct_writes::early_signals},
+                 {"late_signals", &direct_writes::late_signals},
+                 {"refused_signals", &direct_writes::refused_signals},
+                 {"failed_waits", &direct_writes::failed_waits},
+                 {"without_signal", &direct_writes::without_signal},
+                 {"crashes", &direct_writes::crashes}}};
+    }
+    direct_writes& operator+=(direct_writes const& other) {
+        for (auto const& c : counters()) this->*c.second += other.*c.second;
+        return *this;
+    }
 };
 
 /// One node's disk. It outlives the processes on it; `sim::files` is the view of one process.
@@ -57,6 +105,7 @@ public:
     disk_faults faults;
     disk_errors told;
     direct_writes direct;
+    latency const* speed = nullptr;  ///< of direct writes; null: they take no time
 
     /// The process died: its bytes stay in the cache, its locks are gone.
     void process_ended() { locks_.clear(); }

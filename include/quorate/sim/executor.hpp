@@ -24,7 +24,15 @@ struct latency {
     duration least{};
     duration most{};
     instant hangs_until{};  ///< nothing is done before
+
+    /// The time until work that begins now is done.
+    duration draw(world& w) const {
+        auto const takes = most == duration{0} ? duration{0} : w.dice().between(least, most);
+        return std::max(takes, hangs_until - w.now());
+    }
 };
+
+class sync_event;
 
 /// An Asio executor of one run of a simulated process. A job becomes an event of the world. If the
 /// process is dead by then, the job is destroyed and not run, as in a crash. `blocking.possibly` is
@@ -32,6 +40,8 @@ struct latency {
 class executor {
 public:
     enum class kind : std::uint8_t { cpu, disk };
+    /// Replaces the eventfd of a node (driver/sync_signal.hpp).
+    using sync_event = sim::sync_event;
 
     executor(world& w, process& p, kind k, latency const& cost)
         : world_{&w}, process_{&p}, cost_{&cost}, kind_{k} {}
@@ -39,7 +49,7 @@ public:
     template <class F>
     void execute(F&& f) const {
         if (process_->dead) return;
-        auto delay = draw();
+        auto delay = cost_->draw(*world_);
         if (kind_ == kind::cpu) {
             // A disk job posts its completion. That may come long after the bytes are durable.
             if (process_->in_disk_job)
@@ -71,16 +81,12 @@ public:
     friend bool operator!=(executor const& a, executor const& b) noexcept { return !(a == b); }
 
 private:
+    friend sync_event;
+
     executor with(bool never) const {
         auto e = *this;
         e.never_ = never;
         return e;
-    }
-    duration draw() const {
-        auto const takes = cost_->most == duration{0}
-                               ? duration{0}
-                               : world_->dice().between(cost_->least, cost_->most);
-        return std::max(takes, cost_->hangs_until - world_->now());
     }
 
     world* world_;

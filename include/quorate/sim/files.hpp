@@ -4,7 +4,10 @@
 #define QUORATE_SIM_FILES_HPP
 
 #include <algorithm>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cassert>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/failure.hpp>
@@ -12,6 +15,7 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/disk.hpp>
 #include <quorate/sim/world.hpp>
+#include <quorate/time.hpp>
 #include <span>
 #include <string>
 #include <utility>
@@ -195,43 +199,144 @@ private:
     bool dying_ = false;
 };
 
-/// Direct writes. Of sixteen, one is refused and one is short. The sectors of the others are not
-/// durable until the answer is collected, and all that can strike a sync can strike that answer.
+/// Direct writes. A write with a signal completes in an event of its own, after the latency of the
+/// disk, or earlier if a job waits for it. Its sectors are not durable before that, and whatever
+/// can strike a sync can strike its completion. One write in four meets a `write_fault`.
 class files::direct_writer {
 public:
     using files = sim::files;
 
     explicit direct_writer(files const& on) : files_{on} {}
+    direct_writer(direct_writer&&) = default;
+    direct_writer& operator=(direct_writer&&) = default;
+    ~direct_writer() { close(); }
     static std::size_t block_bytes() { return testing::file_body::sector; }
 
     bool prepare(file&) const { return !files_.process_->dead; }
     bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
-        if (files_.process_->dead || 0 <= signal) return false;  // nobody here would give a signal
-        auto& dice = files_.world_->dice();
-        auto const lot = dice.below(16);
-        if (lot == 0) return ++files_.disk_->direct.refused, false;
-        is_short_ = lot == 1;
-        if (is_short_)
-            blocks = blocks.first(dice.below(blocks.size() / block_bytes()) * block_bytes());
-        offset_ = offset;
-        size_ = blocks.size();
-        return !files_.write(f, offset, {&blocks, 1});
+        assert(!request_);
+        if (files_.process_->dead) return false;
+        auto const fault = draw_fault();
+        if (fault == write_fault::refused) {
+            ++counts().refused;
+            return false;
+        }
+        if (fault == write_fault::cut_short || fault == write_fault::rejected)
+            blocks = blocks.first(dice().below(blocks.size() / block_bytes()) * block_bytes());
+        request_ = new request{files_, f, offset, blocks, fault};
+        // The device reads the buffer now or last, so a crash may leave all of a write or nothing.
+        if (dice().chance(1, 2)) request_->transfer();
+        if (signal < 0) ++counts().without_signal;
+        else schedule(fault, signal);
+        return true;
     }
-    failure collect(file& f, std::size_t& written) {
-        written = size_;
-        if (is_short_) return ++files_.disk_->direct.cut_short, failure{};
-        if (auto bad = files_.sync_fault(f)) return bad;
-        f.body_->sync(offset_, size_);
-        ++files_.disk_->direct.confirmed;
-        return {};
+    bool has_ended() const {
+        if (!request_ || request_->has_ended) return true;
+        ++counts().early_signals;
+        return false;
     }
-    static void close() {}
+    failure collect(file&, std::size_t& written) {
+        assert(request_);
+        auto const done = std::exchange(request_, {});
+        done->complete();
+        written = done->written;
+        return done->error;
+    }
+    void close() {
+        if (auto const done = std::exchange(request_, {})) done->complete();
+    }
 
 private:
+    /// One write. The events of the world share it, because they may outlive the writer.
+    class request : public boost::intrusive_ref_counter<request, boost::thread_unsafe_counter> {
+    public:
+        request(files const& on, file const& f, std::uint64_t offset, bytes_view blocks,
+                write_fault fault)
+            : files_{on}, offset_{offset}, blocks_{blocks}, fault_{fault} {
+            file_.body_ = f.body_;
+            file_.path_ = f.path_;
+            ++files_.process_->writes_submitted;
+            ++files_.process_->writes_in_flight;
+        }
+        void transfer() {
+            if (!std::exchange(is_transferred_, true))
+                error = files_.write(file_, offset_, {&blocks_, 1});
+        }
+        /// The write of a process that dies first stays in flight.
+        void complete() {
+            if (std::exchange(has_ended, true)) return;
+            transfer();
+            if (!error) finish();
+            if (files_.process_->dead) error = dead();
+            else --files_.process_->writes_in_flight;
+        }
+
+        bool has_ended = false;
+        std::size_t written = 0;
+        failure error;
+
+    private:
+        void finish() {
+            if (files_.process_->dead) return;
+            auto& device = *files_.disk_;
+            if (fault_ != write_fault::rejected) written = blocks_.size();
+            if (fault_ == write_fault::rejected || fault_ == write_fault::cut_short) {
+                ++(fault_ == write_fault::rejected ? device.direct.rejected
+                                                   : device.direct.cut_short);
+                return;
+            }
+            if (fault_ == write_fault::io_error) device.faults.syncs_until_error = 0;
+            error = files_.sync_fault(file_);
+            if (files_.process_->dead) return;
+            if (!error) file_.body_->sync(offset_, written);
+            ++(error ? device.direct.failed : device.direct.confirmed);
+        }
+
+        files files_;
+        file file_;
+        std::uint64_t offset_;
+        bytes_view blocks_;
+        write_fault fault_;
+        bool is_transferred_ = false;
+    };
+
+    random& dice() const { return files_.world_->dice(); }
+    direct_writes& counts() const { return files_.disk_->direct; }
+    /// An input/output error stops the node, so it strikes only where a test or a plan asks for it.
+    write_fault draw_fault() {
+        if (auto const asked = std::exchange(files_.disk_->faults.next_write, {})) return *asked;
+        auto const lot = dice().below(64);
+        if (lot < 3) return write_fault::refused;
+        if (lot < 6) return write_fault::cut_short;
+        if (lot < 9) return write_fault::rejected;
+        if (lot < 14) return write_fault::early_signal;
+        if (lot == 14) return write_fault::late;
+        return lot == 15 ? write_fault::late_signal : write_fault::none;
+    }
+    void schedule(write_fault fault, int signal) {
+        auto& w = *files_.world_;
+        auto* const owner = files_.process_;
+        auto const raise = [owner, signal] {
+            if (!owner->dead) owner->signal.raise(signal);
+        };
+        auto const lateness = [&](write_fault kind, std::uint64_t& count) {
+            if (fault != kind) return duration{0};
+            ++count;
+            return dice().between(duration{0}, std::chrono::milliseconds{20});
+        };
+        auto takes = files_.disk_->speed ? files_.disk_->speed->draw(w) : duration{0};
+        takes += lateness(write_fault::late, counts().late);
+        if (fault == write_fault::early_signal) w.after(takes / 4, owner, raise);
+        auto const delay = lateness(write_fault::late_signal, counts().late_signals);
+        w.after(takes, owner, [&w, r = request_, owner, delay, raise] {
+            r->complete();
+            if (delay == duration{0}) raise();
+            else w.after(delay, owner, raise);
+        });
+    }
+
     files files_;
-    std::uint64_t offset_ = 0;
-    std::size_t size_ = 0;
-    bool is_short_ = false;
+    boost::intrusive_ptr<request> request_;  ///< from `submit` until `collect` or `close`
 };
 
 static_assert(log_stores::files<files> && log_stores::direct_files<files>);

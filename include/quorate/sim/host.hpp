@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/node/status.hpp>
@@ -56,11 +57,16 @@ struct host {
     spoilt_snapshots spoilt;
     /// The disk was replaced by an empty one. This is another node, which must be admitted.
     bool wiped = false;
+    /// What happens during the next direct write: the node is asked to stop, or it crashes.
+    bool stops_in_write = false;
+    std::optional<crash> crashes_in_write;
+    bool was_asked_to_stop = false;
     bool alive() const { return process && !process->dead; }
     /// Whether the node may stop by itself for this reason, after what its disk told this process,
     /// or holds.
     bool may_stop() const {
         auto const& told = disk.told;
+        if (!reason) return was_asked_to_stop;
         if (reason == errc::store_full) return told.full != told_before.full;
         if (reason == errc::store_shortage) return told.shortages != told_before.shortages;
         if (reason == errc::store_io)

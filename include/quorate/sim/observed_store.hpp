@@ -23,10 +23,9 @@ public:
         typename Store::options inner;
         witness* oracle = nullptr;
         process* owner = nullptr;
-        /// A sync is submitted when it begins, and confirmed when the disk's job runs. That job
-        /// stands for the time of the device, and for the signal at its end.
-        bool submits = false;
+        bool submits = false;  ///< syncs may be submitted, if `Store` is a log_submitter
     };
+    using submitter = observed_store;
     static constexpr bool blocking = Store::blocking;
 
     explicit observed_store(options const& o)
@@ -119,13 +118,39 @@ public:
     void begin_sync() {
         if (!owner_->dead) oracle_->on_begin_sync(owner_->node);
         inner_.begin_sync();
-        if constexpr (log_stores::log_submitter<Store>)
-            is_submitted_ = submits_ && inner_.submit_sync(-1);
     }
     failure sync() {
-        auto result = confirm() ? failure{} : inner_.sync();
-        if (!result && !owner_->dead) oracle_->on_synced(owner_->node);
+        auto result = inner_.sync();
+        if (!result) note_synced();
         return result;
+    }
+    bool submits() {
+        if constexpr (log_stores::log_submitter<Store>) return submits_ && inner_.submits();
+        else return false;
+    }
+    bool submit_sync([[maybe_unused]] int signal) {
+        if constexpr (log_stores::log_submitter<Store>) {
+            auto const before = owner_->writes_submitted;
+            if (!submits() || !inner_.submit_sync(signal)) return false;
+            // A store that does not use files::direct_writer cannot reach the simulated signal.
+            if (owner_->writes_submitted == before) owner_->signal.raise(signal);
+            return true;
+        } else {
+            return false;
+        }
+    }
+    bool has_sync_ended() const {
+        if constexpr (requires { inner_.has_sync_ended(); }) return inner_.has_sync_ended();
+        else return owner_->writes_in_flight == 0;
+    }
+    bool confirm_sync() {
+        if (is_writing()) fail("O21: waits for a direct write on its strand");
+        if constexpr (log_stores::log_submitter<Store>)
+            if (inner_.confirm_sync()) {
+                note_synced();
+                return true;
+            }
+        return false;
     }
     void end_sync() { inner_.end_sync(); }
     bool is_maintenance_due()
@@ -149,10 +174,11 @@ public:
     void release(log_index i) { inner_.release(i); }
 
 private:
-    bool confirm() {
-        if constexpr (log_stores::log_submitter<Store>)
-            return std::exchange(is_submitted_, false) && inner_.confirm_sync();
-        else return false;
+    bool is_writing() const { return !owner_->dead && owner_->writes_in_flight != 0; }
+    void fail(char const* what) { oracle_->fail_at(owner_->node, what); }
+    void note_synced() {
+        if (is_writing()) fail("O21: a sync has succeeded while its direct write is in flight");
+        if (!owner_->dead) oracle_->on_synced(owner_->node);
     }
     stamp stamp_of(entry_view const& e) {
         stamp s{e.header.term, e.header.crc, 0, 0, e.header.encoded_size()};

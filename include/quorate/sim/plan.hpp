@@ -41,6 +41,7 @@ private:
     void draw_settings(random& dice);
     void draw_faults(random& dice, std::size_t first_members);
     void draw_apart(fault what, random dice);
+    void draw_direct_writes(random dice);
     template <class... T>
     static auto pick(random& dice, T... choices) {
         std::common_type_t<T...> const all[] = {choices...};
@@ -65,7 +66,7 @@ inline plan plan::draw(std::uint64_t seed, std::size_t nodes) {
     if (p.weights[static_cast<std::size_t>(fault::change)] != changes_only)
         p.draw_apart(fault::expire, random{seed ^ 0xCE47U});
     p.has_services = random{seed ^ 0x0FF1CEU}.chance(1, 3);
-    p.cluster.direct_writes = random{seed ^ 0xD1EC7U}.chance(1, 2);
+    p.draw_direct_writes(random{seed ^ 0xD1EC7U});
     return p;
 }
 
@@ -142,6 +143,18 @@ inline void plan::draw_apart(fault what, random dice) {
         draw_strikes(dice, only, cluster.nodes, milliseconds{500}, chaos, milliseconds{2000});
     strikes.insert(strikes.end(), drawn.begin(), drawn.end());
     std::ranges::sort(strikes, {}, [](strike const& s) { return std::pair{s.at, s.what}; });
+}
+
+/// Half of the runs write directly, as a node does by default. The others use the cache only.
+inline void plan::draw_direct_writes(random dice) {
+    cluster.direct_writes = dice.chance(1, 2);
+    if (!cluster.direct_writes) return;
+    cluster.has_disk_executor = dice.chance(7, 8);
+    // Few changes would reach their end with these faults on top.
+    if (weights[static_cast<std::size_t>(fault::change)] == changes_only) return;
+    for (auto const what :
+         {fault::stop_in_write, fault::crash_in_write, fault::break_write, fault::break_signal})
+        draw_apart(what, dice.split());
 }
 
 /// Clocks that run up to a tenth too fast or too slow, and in steps, and processes that stop
@@ -227,6 +240,7 @@ inline std::string describe(plan const& p) {
                std::to_string(c.core.inflight_bytes_max >> 10U) + " KiB under way, " +
                std::to_string(c.core.message_bytes_max >> 10U) + " a message";
     if (c.direct_writes) out += "; direct writes";
+    if (!c.has_disk_executor) out += "; no executor for the disk";
     out += "\nfaults:";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         if (p.weights[i] != 0) {

@@ -17,6 +17,7 @@
 #include <quorate/sim/ledger.hpp>
 #include <quorate/sim/observed_store.hpp>
 #include <quorate/sim/random.hpp>
+#include <quorate/sim/sync_event.hpp>
 #include <quorate/sim/transport.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 

@@ -6,9 +6,11 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/sim/disk.hpp>
 #include <quorate/sim/history.hpp>
 #include <quorate/sim/network.hpp>
 #include <quorate/sim/oracles.hpp>
+#include <quorate/sim/services.hpp>
 #include <quorate/sim/session_clients.hpp>
 #include <quorate/sim/shadow.hpp>
 #include <quorate/sim/strike.hpp>
@@ -44,6 +46,8 @@ struct report {
     duration virtual_time{};
     std::uint64_t runs = 1;
     std::uint64_t counted = 0;  ///< runs that did enough to count
+    direct_writes direct{};
+    aged_read_counts aged_reads{};
 
     /// Why this run proves little; empty if it counts.
     std::string too_little() const {
@@ -86,6 +90,9 @@ struct report {
         repairs.begun += r.repairs.begun;
         repairs.ended += r.repairs.ended;
         repairs.refused += r.repairs.refused;
+        direct += r.direct;
+        aged_reads.all += r.aged_reads.all;
+        aged_reads.unchecked += r.aged_reads.unchecked;
         virtual_time += r.virtual_time;
         runs += r.runs;
         counted += r.counted;
@@ -109,24 +116,29 @@ inline std::string oracle_of(std::string const& violation) {
 /// A few lines for people.
 inline std::string describe(report const& r) {
     auto const n = [](std::uint64_t v) { return std::to_string(v); };
-    auto out = "runs " + n(r.runs) + ", did enough to count " + n(r.counted) + "; events " +
-               n(r.events) + ", seconds of virtual time " +
-               n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) +
-               "\n  elections " + n(r.elections) + ", process kills " + n(r.kills) +
-               ", power losses " + n(r.power_losses) + ", connections " + n(r.network.connections) +
-               ", refused " + n(r.network.refused) + "\n  messages sent " + n(r.network.sent) +
-               ", lost " + n(r.network.lost) + ", doubled " + n(r.network.duplicated) + ", late " +
-               n(r.network.straggled) + "\n  writes acknowledged " + n(r.clients.acknowledged) +
-               ", rejected " + n(r.clients.rejected) + ", unknown " + n(r.clients.unknown) +
-               "; reads " + n(r.clients.reads) + ", failed " + n(r.clients.reads_failed) +
-               (r.sessions.tries == 0 ? ""
-                                      : "; in sessions " + n(r.sessions.writes) + " by " +
-                                            n(r.sessions.tries) + " tries") +
-               "\n  changes done " + n(r.changes.done) + ", given up " + n(r.changes.given_up) +
-               ", unknown " + n(r.changes.unknown) + ", refused " + n(r.changes.refused) +
-               "; snapshots made " + n(r.snapshots.made) + ", received " +
-               n(r.snapshots.installed) + "\n  damaged logs repaired " + n(r.repairs.ended) +
-               " of " + n(r.repairs.begun) + ", refused " + n(r.repairs.refused) + "\n  faults:";
+    auto out =
+        "runs " + n(r.runs) + ", did enough to count " + n(r.counted) + "; events " + n(r.events) +
+        ", seconds of virtual time " +
+        n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) + "\n  elections " +
+        n(r.elections) + ", process kills " + n(r.kills) + ", power losses " + n(r.power_losses) +
+        ", connections " + n(r.network.connections) + ", refused " + n(r.network.refused) +
+        "\n  messages sent " + n(r.network.sent) + ", lost " + n(r.network.lost) + ", doubled " +
+        n(r.network.duplicated) + ", late " + n(r.network.straggled) + "\n  writes acknowledged " +
+        n(r.clients.acknowledged) + ", rejected " + n(r.clients.rejected) + ", unknown " +
+        n(r.clients.unknown) + "; reads " + n(r.clients.reads) + ", failed " +
+        n(r.clients.reads_failed) +
+        (r.sessions.tries == 0
+             ? ""
+             : "; in sessions " + n(r.sessions.writes) + " by " + n(r.sessions.tries) + " tries") +
+        "\n  changes done " + n(r.changes.done) + ", given up " + n(r.changes.given_up) +
+        ", unknown " + n(r.changes.unknown) + ", refused " + n(r.changes.refused) +
+        "; snapshots made " + n(r.snapshots.made) + ", received " + n(r.snapshots.installed) +
+        "\n  damaged logs repaired " + n(r.repairs.ended) + " of " + n(r.repairs.begun) +
+        ", refused " + n(r.repairs.refused) + "\n  reads by age " + n(r.aged_reads.all) +
+        ", before any write was old enough " + n(r.aged_reads.unchecked) + "\n  direct writes:";
+    for (auto const& [name, count] : direct_writes::counters())
+        out += " " + std::string{name} + " " + n(r.direct.*count);
+    out += "\n  faults:";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         out += " " + std::string{fault_names[i].name} + " " + n(r.struck[i]);
     return out;

@@ -6,7 +6,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
@@ -26,6 +25,12 @@
 
 namespace quorate::inline v1::sim {
 
+/// How many reads by age were begun.
+struct aged_read_counts {
+    std::uint64_t all = 0;
+    std::uint64_t unchecked = 0;  ///< nothing was acknowledged that long ago, so any state passes
+};
+
 /// What the programs around the nodes do besides writing and reading, and what must hold of it.
 /// Clients go from node to node with what they have seen, and read by its age. Each node works when
 /// it is in office (O15), and asks until when no other one is (O19). A watcher follows the changes,
@@ -37,7 +42,6 @@ public:
 
     /// To be called now and then.
     void look() {
-        known_.push_back({cluster_.world().now(), cluster_.clients().known()});
         for (std::size_t n = 1; n <= cluster_.size(); ++n) {
             if (!cluster_.started(n)) continue;
             if (std::exchange(served_[n], &cluster_.run_of(n)) != &cluster_.run_of(n)) serve(n);
@@ -53,6 +57,7 @@ public:
         if (dice_.chance(1, 2)) travel(from, to);
         else read_by_age(to);
     }
+    aged_read_counts const& aged_reads() const { return aged_reads_; }
 
 private:
     void travel(std::size_t from, std::size_t to) {
@@ -60,16 +65,16 @@ private:
         auto const floor = cluster_.clients().told_at(cluster_.run_of(from));
         cluster_.read(to, at_least{seen}, seen.cluster ? floor : 0);
     }
-    /// A clock may run faster or slower than the world's time.
+    /// The node measures the age by its own clock, which may be slow and move in steps.
     void read_by_age(std::size_t n) {
         using std::chrono::milliseconds;
         auto const age = dice_.between(milliseconds{1}, milliseconds{400});
-        auto const drift =
-            std::max<std::int64_t>(40'000, cluster_.options().drift_ppm_most * 12 / 10);
-        auto const then = cluster_.world().now() - age - age * drift / 1'000'000 - milliseconds{1} -
-                          cluster_.options().clock_step;
-        while (1 < known_.size() && known_[1].first <= then) known_.pop_front();
-        auto const floor = known_.front().first <= then ? known_.front().second : 0;
+        auto const& o = cluster_.options();
+        auto const longest = (age + o.clock_step) * 1'000'000 / (1'000'000 - o.drift_ppm_most) +
+                             std::chrono::microseconds{1};  // for rounding
+        auto const floor = cluster_.known_at(cluster_.world().now() - longest);
+        ++aged_reads_.all;
+        if (floor == 0) ++aged_reads_.unchecked;
         cluster_.read(n, within{age}, floor);
     }
 
@@ -166,7 +171,7 @@ private:
     random dice_;
     std::vector<promised> alone_;
     std::vector<process const*> served_;  ///< by node: the run of which the offices are watched
-    std::deque<std::pair<instant, std::uint64_t>> known_;  ///< what all clients knew, and when
+    aged_read_counts aged_reads_;
     std::map<term, std::pair<std::size_t, log_position>> offices_;
     process const* watched_ = nullptr;  ///< whose node the watcher has asked
     log_position cursor_;

@@ -100,6 +100,7 @@ private:
     bool hit(strike const& s);
     bool hit_network(strike const& s);
     bool hit_disk(strike const& s);
+    void arm_direct_write(strike const& s);
     bool change(strike const& s);
     bool intrude(strike const& s);
     void cut_for(duration d, bool (*cuts)(std::size_t from, std::size_t to, strike const&),
@@ -244,6 +245,22 @@ bool basic_simulation<Subject>::hit_disk(strike const& s) {
     }
 }
 
+template <class Subject>
+void basic_simulation<Subject>::arm_direct_write(strike const& s) {
+    auto& faults = cluster_.disk(s.a).faults;
+    switch (s.what) {
+        case fault::stop_in_write: return cluster_.stop_in_write(s.a);
+        case fault::crash_in_write:
+            return cluster_.crash_in_write(s.a, s.amount % 2 == 0 ? crash::power : crash::process);
+        case fault::break_write:
+            faults.next_write = write_fault::io_error;
+            return end_later(s, [](disk_faults& f) { f.next_write.reset(); });
+        default:  // break_signal
+            faults.next_wait_fails = true;
+            return end_later(s, [](disk_faults& f) { f.next_wait_fails = false; });
+    }
+}
+
 /// Changes the membership to any lawful system over any nodes whose disks are sound, with learners.
 template <class Subject>
 bool basic_simulation<Subject>::change(strike const& s) {
@@ -288,6 +305,10 @@ bool basic_simulation<Subject>::hit(strike const& s) {
         c.net().expire(s.a, c.world().now() + s.lasts);
         return true;
     }
+    if (fault::stop_in_write <= s.what) {
+        arm_direct_write(s);
+        return false;
+    }
     if (s.what <= fault::slow_name) return hit_network(s);
     if (fault::slow_disk <= s.what) return hit_disk(s);
     bool const alive = c.alive(s.a);
@@ -331,13 +352,19 @@ report basic_simulation<Subject>::summary() {
     };
     count(fault::die_at_disk) = cluster_.disk_deaths(crash::process);
     count(fault::fail_at_disk) = cluster_.disk_deaths(crash::power);
+    count(fault::stop_in_write) = cluster_.stops_in_write();
     for (std::size_t n = 1; n <= cluster_.size(); ++n) {
         auto const& told = cluster_.disk(n).told;
         count(fault::fill_disk) += told.full;
         count(fault::break_sync) += told.syncs;
         count(fault::break_reads) += told.reads;
         count(fault::run_short) += told.shortages;
+        r.direct += cluster_.disk(n).direct;
     }
+    count(fault::crash_in_write) = r.direct.crashes;
+    count(fault::break_write) = r.direct.failed;
+    count(fault::break_signal) = r.direct.failed_waits;
+    r.aged_reads = services_.aged_reads();
     r.network = cluster_.net().counts();
     r.clients = cluster_.clients().counts();
     r.sessions = session_clients_.counts();

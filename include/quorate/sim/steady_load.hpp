@@ -28,7 +28,7 @@ namespace quorate::inline v1::sim {
 ///
 ///     std::string violation = quorate::sim::steady_load<my_subject>{seed}.run();
 ///
-/// The seed draws the speed of the disks, and whether snapshots are made. The subject's quorum
+/// The seed draws the speed of the disks, and whether there are snapshots and direct writes. The subject's quorum
 /// system must be `majority`.
 template <class Subject = default_subject>
 class steady_load {
@@ -66,6 +66,7 @@ private:
         o.memory_bytes_max = dice.chance(1, 2) ? 2U << 10U : 16U << 10U;
         if (dice.chance(1, 3)) o.snapshot_log_bytes = 64U << 10U;
         if (dice.chance(1, 2)) o.machine = latency{.least = {}, .most = milliseconds{1}};
+        o.direct_writes = dice.chance(1, 2);
         return o;
     }
 

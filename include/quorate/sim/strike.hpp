@@ -50,8 +50,13 @@ enum class fault : std::uint8_t {
     run_short,     ///< its process can open no file
     rot_snapshot,  ///< the process dies, and a bit of a snapshot on its disk flips
     expire,        ///< a node's certificate: it can make no new connection
+    // direct writes
+    stop_in_write,   ///< an operator stops the node while a write is in flight
+    crash_in_write,  ///< the process dies, or the host loses power, while a write is in flight
+    break_write,     ///< a write fails with an input/output error
+    break_signal,    ///< the wait for the signal of a write fails
 };
-inline constexpr std::size_t fault_kinds = static_cast<std::size_t>(fault::expire) + 1;
+inline constexpr std::size_t fault_kinds = static_cast<std::size_t>(fault::break_signal) + 1;
 
 struct fault_name {
     std::string_view name;   ///< in a plan
@@ -87,6 +92,10 @@ inline constexpr std::array<fault_name, fault_kinds> fault_names{{
     {"run_short", "the process of node A can open no file"},
     {"rot_snapshot", "the process of node A is killed, and a bit of a snapshot flips"},
     {"expire", "node A has no valid certificate"},
+    {"stop_in_write", "node A is stopped during its next direct write"},
+    {"crash_in_write", "node A crashes during its next direct write"},
+    {"break_write", "a direct write of node A will fail"},
+    {"break_signal", "a wait of node A for a direct write will fail"},
 }};
 constexpr std::string_view to_string(fault f) {
     return fault_names[static_cast<std::size_t>(f)].name;
@@ -115,7 +124,7 @@ inline std::string to_string(strike const& s) {
     bool const of_node = fault::pause <= s.what && s.what < fault::rot;
     bool const of_others =
         s.what == fault::intrude || s.what == fault::run_short || s.what == fault::expire;
-    if (of_network || of_node || of_others)
+    if (of_network || of_node || of_others || fault::break_write <= s.what)
         out +=
             " for " +
             std::to_string(std::chrono::duration_cast<std::chrono::milliseconds>(s.lasts).count()) +

@@ -48,6 +48,26 @@ public:
     using boost::asio::execution_context::shutdown;
 };
 
+class disk;
+
+/// The eventfd of a process, on which it waits for its direct writes (sync_event.hpp).
+struct event_counter {
+    /// No real descriptor has such a number.
+    static constexpr int first_descriptor = 0x7FFF'FFC0;
+
+    int descriptor = -1;  ///< negative while none is open
+    int opened = 0;       ///< how many there were; each gets another number
+    bool is_raised = false;
+    task* reader = nullptr;
+
+    /// A signal to a descriptor that was closed is lost.
+    void raise(int signal) {
+        if (signal < 0 || signal != descriptor) return;
+        is_raised = !reader;
+        if (auto* const r = std::exchange(reader, nullptr)) r->act(r, task::fate::run);
+    }
+};
+
 /// A simulated process: one run of a node, from its start to its crash. Executors refer to it, so
 /// it stays in memory as long as the world.
 struct process {
@@ -57,6 +77,10 @@ struct process {
     /// Until then the process stands still: a SIGSTOP, a garbage collection, a busy host.
     instant paused_until{};
     std::unique_ptr<process_context> context = std::make_unique<process_context>();
+    sim::disk* disk = nullptr;  ///< of its host, if it runs a node
+    event_counter signal{};
+    std::uint64_t writes_submitted = 0;  ///< direct writes that its disk has taken
+    std::uint64_t writes_in_flight = 0;  ///< those of them that have not completed
 };
 
 /// Virtual time and the events in it, ordered by (time, number). All that happens in a simulation
