@@ -28,8 +28,8 @@ namespace quorate::inline v1::sim {
 ///
 ///     std::string violation = quorate::sim::steady_load<my_subject>{seed}.run();
 ///
-/// The seed draws the speed of the disks, and whether there are snapshots and direct writes. The subject's quorum
-/// system must be `majority`.
+/// The seed draws the speed of the disks, and whether there are snapshots and direct writes. The
+/// subject's quorum system must be `majority`.
 template <class Subject = default_subject>
 class steady_load {
 public:
