@@ -39,7 +39,7 @@ quorate_unit(sim_engines sim/engines.cpp)
 # what reads bytes of others and whole nodes, and TSan gets what has threads.
 quorate_suite(simulation 1800 sim OPTIMIZED CALLS_ONLY LINK quorate_simulated)
 quorate_suite(node_tests 300 node EXCEPT ${elsewhere}
-    ASAN node TSAN node/instantiation.cpp node/real.cpp node/tokens.cpp)
+    ASAN node TSAN node/instantiation.cpp node/late_signal.cpp node/real.cpp node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere} LINK ${tls}
     ASAN unit/codecs unit/example_kv unit/log_stores unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
