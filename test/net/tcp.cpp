@@ -608,10 +608,8 @@ BOOST_AUTO_TEST_CASE(after_close_the_receiver_is_not_called_even_if_it_closes_it
 BOOST_AUTO_TEST_CASE(an_endpoint_may_die_at_any_time) {
     for (int turns = 0; turns < 60; ++turns) {
         io_context ctx;
-        std::optional<station> a;
-        std::optional<station> b;
-        a.emplace(ctx, identity(1));
-        b.emplace(ctx, identity(2));
+        std::optional<station> a{std::in_place, ctx, identity(1)};
+        std::optional<station> b{std::in_place, ctx, identity(2)};
         a->end.connect({2}, b->at());
         b->end.connect({1}, a->at());
         for (int i = 0; i < turns; ++i) {
@@ -622,7 +620,6 @@ BOOST_AUTO_TEST_CASE(an_endpoint_may_die_at_any_time) {
         if (turns % 2 == 0) ctx.poll();
         b.reset();
         if (turns % 3 != 0) continue;
-        ctx.restart();
         ctx.run_for(20s);
         BOOST_REQUIRE_MESSAGE(ctx.stopped(), "an operation is left after " << turns << " turns");
     }

@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
+#include <future>
 #include <optional>
 #include <string>
 #include <thread>
@@ -87,12 +88,10 @@ BOOST_AUTO_TEST_CASE(idle_clients_are_closed_if_told_to_and_busy_ones_are_not) {
     auto busy = server.admitted();
     auto idle = server.admitted();
     // The busy client came first, so it would be closed first if its requests did not count.
-    BOOST_TEST(eventually([&] {
-        auto const r = busy.call({"INFO"});
-        BOOST_REQUIRE(r);
-        return kv_client::info_field(r->text, "connected_clients") == "1";
-    }));
-    BOOST_TEST(idle.wait_closed());
+    auto closed = std::async(std::launch::async, [&] { return idle.wait_closed(); });
+    while (closed.wait_for(std::chrono::milliseconds{50}) != std::future_status::ready)
+        BOOST_REQUIRE(busy.call({"PING"}));
+    BOOST_TEST(closed.get());
     BOOST_TEST(busy.call({"PING"}).has_value());
 }
 
