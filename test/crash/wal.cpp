@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(the_write_ahead_log_passes_the_kit) {
     scope.exhaustive_up_to = 10;
     for (auto const& finding : log_store_crash_suite(make_wal, scope, &counts))
         BOOST_ERROR(finding);
-    BOOST_TEST(counts.states() > 4000U);
+    BOOST_TEST(counts.states() > 15000U);
     std::cout << "wal: " << counts.states() << " crash states: " << counts.power_losses
               << " power losses at " << counts.changes << " changes (" << counts.sampled_points
               << " with more subsets than were tried), " << counts.kills << " kills, "
@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(a_flipped_bit_below_a_mark_is_refused_and_named) {
     }
     std::cout << "wal: " << refused << " flipped bits refused, " << harmless
               << " behind the end harmless\n";
-    BOOST_TEST(refused > 5000);
+    BOOST_TEST(refused > 6000);
 }
 
 BOOST_AUTO_TEST_CASE(damage_of_the_last_batch_before_its_mark_costs_at_most_that_batch) {

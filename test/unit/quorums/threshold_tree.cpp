@@ -146,7 +146,7 @@ BOOST_AUTO_TEST_CASE(what_is_printed_is_read_back) {
         BOOST_TEST_REQUIRE(in.done());
         BOOST_TEST_REQUIRE(bool{intersecting(tree)});
     }
-    BOOST_TEST(lawful_ones > rounds / 20);
+    BOOST_TEST(lawful_ones > rounds / 5);
 }
 
 BOOST_AUTO_TEST_CASE(a_wrong_text_is_told_where_and_why) {
@@ -287,7 +287,7 @@ BOOST_AUTO_TEST_CASE(the_dual_tree_is_the_complement_rule) {
             BOOST_TEST_REQUIRE(dual.decides(slot_set{s}) == !rule.decides(all - slot_set{s}));
         BOOST_TEST_REQUIRE((dual.dual() == rule));
     }
-    BOOST_TEST(checked > 300);
+    BOOST_TEST(checked > 800);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
