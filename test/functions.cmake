@@ -104,7 +104,7 @@ function(quorate_check name seconds)
     endif()
 endfunction()
 
-set(quorate_report --report_level=short --color_output=no)
+set(quorate_report --report_level=short --log_level=message --color_output=no)
 
 # quorate_suite(name seconds path... [option...]): a Boost.Test program, and a test that runs it.
 #   EXCEPT path...   these files are left out

@@ -70,7 +70,7 @@ finish() {
 }
 
 # count_test_cases NAME CTEST-OUTPUT CTEST-LOG: counts the cases that each Boost.Test program
-# reports, and one for any other test.
+# reports, and one for any other test. A test that leaves something out prints "skipped: ...".
 count_test_cases() {
     local test good bad
     while read -r test good bad; do
@@ -90,6 +90,7 @@ count_test_cases() {
             else if ($0 ~ /\*\*\*Skipped /) print test, 0, 0
             else print test, good[test] + 0, bad[test] ? bad[test] : 1
         }' "$3" "$2")
+    while read -r test; do skip "$1" "$test"; done < <(sed -n 's/^skipped: //p' "$3" | sort -u)
     grep -q '^ *[0-9]*/[0-9]* Test' "$2" || count 1 "$1: no test ran"
 }
 

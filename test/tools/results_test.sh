@@ -66,10 +66,11 @@ ctest_results() {
     printf '%s\n' "1/4 Test #1: a ...   Passed 1 sec" "2/4 Test #2: b ...***Failed 1 sec" \
         "3/4 Test #3: c ...***Skipped 1 sec" "4/4 Test #4: d ...***Timeout 1 sec" >output
     printf '%s\n' "1/4 Test: a" "5 test cases out of 5 passed" "2/4 Test: b" \
-        "3 test cases out of 5 passed" "2 test cases out of 5 failed" >log
+        "3 test cases out of 5 passed" "2 test cases out of 5 failed" "skipped: no root" >log
     count_test_cases g output log
 }
-expect ctest_results 1 "failed: g: b" "skipped: g: c: see log" "failed: g: d" "8 passed, 3 failed"
+expect ctest_results 1 "failed: g: b" "skipped: g: c: see log" "failed: g: d" \
+    "skipped: g: no root" "8 passed, 3 failed"
 
 each_part_is_whole() {
     local part
