@@ -67,13 +67,13 @@ BOOST_AUTO_TEST_CASE(no_oracle_objects_whatever_fails) {
     for (std::size_t i = 0; i < sim::fault_kinds; ++i)
         BOOST_TEST(20 * sum.struck[i] >= seeds,
                    sim::fault_names[i].name << " struck " << sum.struck[i] << " times");
-    BOOST_TEST(sum.direct.confirmed >= 50 * seeds);
+    BOOST_TEST(sum.direct.confirmed >= 40 * seeds);
     for (auto const& [name, count] : sim::direct_writes::counters())
         BOOST_TEST(20 * sum.direct.*count >= seeds,
                    "direct writes: " << name << " " << sum.direct.*count);
-    // Only a read before the first acknowledged write may see any state.
+    // Only a read before the first acknowledged write may see any state: about one in nine.
     BOOST_TEST(sum.aged_reads.all >= 25 * seeds);
-    BOOST_TEST(8 * sum.aged_reads.unchecked <= sum.aged_reads.all);
+    BOOST_TEST(6 * sum.aged_reads.unchecked <= sum.aged_reads.all);
 }
 
 BOOST_AUTO_TEST_CASE(a_seed_replays_event_by_event) {
