@@ -243,7 +243,8 @@ BOOST_AUTO_TEST_CASE(a_write_is_acknowledged_when_it_ends_and_not_at_an_early_si
     t.signal_early(node);
     BOOST_TEST(!is_ready(write));
     t.device.release();
-    BOOST_TEST(!finish(std::move(write)).first);
+    auto const written = finish(std::move(write));
+    BOOST_TEST(!written.first);
     BOOST_TEST(!t.device.was_waited_for());
 }
 
@@ -276,7 +277,8 @@ BOOST_AUTO_TEST_CASE(a_leader_whose_signal_is_late_hands_over_and_its_stop_waits
     write_more();
     BOOST_TEST(!is_ready(stop));
     t.device.release();
-    BOOST_TEST(!finish(std::move(stop)).first);
+    auto const stopped = finish(std::move(stop));
+    BOOST_TEST(!stopped.first);
     BOOST_TEST(!t.device.was_waited_for());
 
     t.ports.assign(id, address);
