@@ -19,3 +19,7 @@ endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
     target_compile_options(quorate_test_main INTERFACE -Wno-c2y-extensions)
 endif()
+# With a newer g++, BOOST_TEST with a message has a conversion that -Wconversion calls ambiguous.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    target_compile_options(quorate_test_main INTERFACE -Wno-conversion)
+endif()
