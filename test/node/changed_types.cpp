@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
 #include <string>
@@ -53,6 +54,11 @@ using added_field = tally<std::variant<put_with_note>>;
 using same_size = tally<std::variant<put_unsigned>>;
 using appended = tally<std::variant<put, put_with_note>, double>;
 using appended_other = tally<std::variant<put, put_unsigned>>;
+
+struct looks_for_record : first {
+    static inline std::string path;
+    static result apply(command const&) { return fs::exists(path) ? 1 : 0; }
+};
 
 /// One run of a program on a real directory, as the only member. It ends without `async_stop`.
 template <class Machine>
@@ -195,6 +201,28 @@ BOOST_FIXTURE_TEST_CASE(a_wrong_release_that_writes_nothing_locks_nobody_out, wr
     BOOST_TEST(!fs::exists(record));
     BOOST_TEST(program<first>{path}.write() == 2);
     BOOST_TEST((program<same_size>{path}.error == errc::wrong_policies));
+}
+
+// A command is applied as soon as it is durable, so the record must be there by then.
+BOOST_AUTO_TEST_CASE(the_record_is_written_before_the_first_command_is_durable) {
+    wal_test::temporary_directory const directory;
+    looks_for_record::path = directory.path() + "/command_types";
+    BOOST_TEST(program<looks_for_record>{directory.path()}.write() == 1);
+}
+
+BOOST_AUTO_TEST_CASE(a_record_is_due_until_it_has_been_written) {
+    wal_test::temporary_directory const directory;
+    auto const traits = quorate::driver::traits_of<first>();
+    quorate::driver::type_record<quorate::log_stores::system_files> record{
+        {}, directory.path(), traits};
+    BOOST_REQUIRE(!record.open({1, 1}));
+    fs::create_directories(directory.path() + "/command_types.new/in the way");
+    BOOST_REQUIRE(record.extend_to(1));
+    BOOST_TEST(static_cast<bool>(record.write()));
+    BOOST_TEST(record.extend_to(1));
+    fs::remove_all(directory.path() + "/command_types.new");
+    BOOST_TEST(!record.write());
+    BOOST_TEST(!record.extend_to(1));
 }
 
 // Earlier releases allowed this, so such directories exist.

@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
+#include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <quorate/node/until.hpp>
@@ -198,6 +199,49 @@ BOOST_AUTO_TEST_CASE(the_longest_timeouts_do_not_expire_at_once) {
     c.pass(30s);
     BOOST_TEST(waiting.calls == 0);
     BOOST_TEST(c[3].status().leader.value == leader);  // its election timeout has not passed
+}
+
+BOOST_AUTO_TEST_CASE(a_write_with_the_longest_forward_timeout_waits_for_a_slow_leader) {
+    boost::asio::io_context machine;
+    cluster c;
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        auto o = cluster::options(id, c);
+        o.forward_timeout = quorate::duration::max();
+        o.machine = machine.get_executor();
+        c.make(id, std::move(o));
+    }
+    auto const run_all = [&] {
+        do {
+            c.settle();
+            machine.restart();
+        } while (machine.poll() != 0);
+    };
+    BOOST_REQUIRE(c.bootstrap());
+    c.pass(10ms);  // at time zero, no sum overflows
+    outcome_of_call<std::int64_t> forwarded;
+    c[c.follower()].async_propose(5, forwarded.handler());
+    c.pass(100ms);
+    BOOST_TEST(forwarded.calls == 0);
+    run_all();
+    BOOST_TEST(forwarded.value == 5);
+    for (std::uint64_t id = 1; id <= 3; ++id) c.destroy(id);
+    run_all();
+}
+
+BOOST_AUTO_TEST_CASE(a_node_with_the_longest_election_timeout_is_idle) {
+    cluster c;
+    BOOST_REQUIRE(c.start());
+    c.pass(100ms);
+    for (std::uint64_t id = 1; id <= 3; ++id) c.destroy(id);
+    c.settle();
+    auto o = cluster::options(1, c);
+    o.core.election_timeout = quorate::duration::max();
+    c.make(1, std::move(o));
+    c[1].async_open([](error_code, quorate::start_report const&) {});
+    c.context.restart();
+    for (int handlers = 0; c.context.poll_one() != 0; ++handlers) BOOST_REQUIRE(handlers < 1000);
+    BOOST_TEST((c[1].status().state == quorate::run_state::running));
+    BOOST_TEST((c[1].status().role == quorate::role::follower));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -3,7 +3,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <functional>
 #include <optional>
 #include <quorate/clocks/boottime.hpp>
 #include <quorate/node/office.hpp>
@@ -29,24 +28,15 @@ struct regional : quorate::default_policies {
     using clock = quorate::clocks::boottime;  // it goes on while the machine sleeps
 };
 
-/// The clock of a process that may be stopped between two steps: it was read, and much happens
-/// before the process goes on.
-struct stopping_clock : quorate::clocks::manual {
-    static inline std::function<void()> meanwhile;
-
-    stopping_clock() = default;
-    stopping_clock(manual const& m) : manual{m} {}
-    instant now() const {
-        auto const shown = manual::now();
-        if (auto const f = std::exchange(meanwhile, {})) f();
-        return shown;
-    }
+struct lease_clock : test_clock {
+    using test_clock::test_clock;
+    static constexpr bool counts_sleep = true;
 };
 
 /// A cluster may have a lease, or none.
 using quorum = quorate::one_of<leased<majority>, majority>;
 struct policies : policies_of<quorum, quorate::sequential_terms> {
-    using clock = stopping_clock;
+    using clock = lease_clock;
 };
 using leased_cluster = basic_cluster<policies>;
 
@@ -94,13 +84,13 @@ BOOST_AUTO_TEST_CASE(a_process_that_was_stopped_reads_by_no_old_clock) {
     c.settle();
     outcome_of_call<std::int64_t> behind;
     outcome_of_call<quorate::membership_report<quorum>> asked;  // lets it run
-    stopping_clock::meanwhile = [&] {
+    test_clock::meanwhile = [&] {
         c.clock.advance(2 * lease);  // others have led since then, and committed
         c[c.at].async_read([](counter const& m) { return m.value; }, behind.handler());
     };
     c[c.at].async_membership(asked.handler());
     c.settle();
-    BOOST_TEST(!stopping_clock::meanwhile);
+    BOOST_TEST(!test_clock::meanwhile);
     BOOST_TEST((behind.calls == 0 || behind.ec));
 }
 

@@ -6,7 +6,9 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <optional>
+#include <quorate/backups/restore.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/lost_quorum.hpp>
 #include <string>
 #include <utility>
 #include <variant>
@@ -187,6 +189,35 @@ BOOST_AUTO_TEST_CASE(a_level_that_a_node_may_not_know_is_refused) {
     BOOST_TEST(c.look(*fresh[at - 1]).level_possible == 2U);
 }
 
+// (rule: all-know-the-level)
+BOOST_AUTO_TEST_CASE(the_level_rises_only_when_the_last_learner_knows_it) {
+    upgrade c;
+    BOOST_REQUIRE(c.start());
+    std::optional<new_node> fresh[3];
+    for (std::uint64_t id = 1; id <= 2; ++id) c.replace(id, fresh[id - 1]);
+    auto wanted = c.look(c[3]).wanted();
+    wanted.quorum = quorate::majority::of(1, 2);
+    auto const leader = [&]() -> new_node& {
+        return *fresh[fresh[0]->status().is_leader() ? 0 : 1];
+    };
+    if (c[3].status().is_leader()) c[3].async_transfer_leadership({1}, [](error_code) {});
+    BOOST_REQUIRE(c.until([&] { return leader().status().is_leader(); }));
+    BOOST_REQUIRE(!c.write(leader(), put{1}));
+    outcome_of_call<quorate::change_report> demoted;
+    leader().async_change_membership(wanted, demoted.handler());
+    BOOST_REQUIRE(c.until([&] { return demoted.calls != 0; }));
+    BOOST_REQUIRE_MESSAGE(!demoted.ec, demoted.value.text);
+
+    auto const refusal = c.raise(leader(), 3).text;
+    BOOST_TEST(refusal.find("node 3 knows level 2 at most") != std::string::npos, refusal);
+    c.replace(3, fresh[2]);
+    BOOST_TEST(c.raise(leader(), 3).index.value != 0U);
+    outcome_of_call<std::uint32_t> told;
+    fresh[2]->async_read([](new_shop const& s) { return s.level; }, told.handler());
+    BOOST_REQUIRE(c.until([&] { return told.calls != 0; }));
+    BOOST_TEST(told.value == 3U);
+}
+
 // Protocol version 2 has begun this cluster, and each of its nodes has been started again since.
 BOOST_AUTO_TEST_CASE(a_cluster_without_a_level_gets_one_after_a_restart) {
     upgrade c;
@@ -241,6 +272,48 @@ BOOST_AUTO_TEST_CASE(each_machine_is_told_the_same_places) {
     BOOST_TEST((seen[0] == seen[1] && seen[1] == seen[2]));
     BOOST_TEST((seen[0].front().cluster == c[1].status().cluster));
     BOOST_TEST((seen[0].front().at < seen[0].back().at));
+}
+
+// (rule: entries-keep-their-cluster) (rule: levels-never-fall)
+BOOST_AUTO_TEST_CASE(a_survivor_keeps_the_level_and_the_cluster_of_old_entries) {
+    upgrade c;
+    BOOST_REQUIRE(c.start());
+    auto const id = c.leader();
+    BOOST_REQUIRE(!c.write(c[id], put{1}));
+    auto const lost = c[id].status().cluster;
+    for (std::uint64_t each = 1; each <= 3; ++each) c.destroy(each);
+    c.settle();
+    quorate::cluster_id const fresh{7, 7};
+    auto const [unused, bad] = quorate::recover_from_lost_quorum<test_policies>(
+        upgrade::options(id, c).store, {id}, quorate::majority::of(id), fresh);
+    BOOST_REQUIRE_MESSAGE(!bad, bad.text);
+    std::optional<upgrade::node_type> survivor;
+    c.replace(id, survivor);
+    BOOST_REQUIRE(!c.write(*survivor, put{1}));
+    BOOST_TEST(c.look(*survivor).level == 2U);
+    outcome_of_call<std::vector<quorate::entry_place>> places;
+    survivor->async_read([](old_shop const& s) { return s.places; }, places.handler());
+    BOOST_REQUIRE(c.until([&] { return places.calls != 0; }));
+    BOOST_REQUIRE(places.value.size() == 2U);
+    BOOST_TEST((places.value[0].cluster == lost));
+    BOOST_TEST((places.value[1].cluster == fresh));
+}
+
+// (rule: levels-never-fall)
+BOOST_AUTO_TEST_CASE(a_restored_cluster_has_the_level_of_its_backup) {
+    upgrade c;
+    BOOST_REQUIRE(c.start());
+    c.destroy(1);
+    c.settle();
+    auto const log = c.disk(1).kept.open({quorate::open_mode::must_exist, {1}, {}}).first;
+    quorate::snapshot_head backup;
+    backup.base = {log.configurations.at(0).at, log.configurations};
+    quorate::cluster_id const fresh{7, 7};
+    auto const [restored, bad] = quorate::backups::plan<quorate::sequential_terms>(
+        backup, {{9}, {9, 9}}, fresh, quorate::majority::of(9), "node-9");
+    BOOST_REQUIRE_MESSAGE(!bad, bad.text);
+    auto const first = restored.head.base.configurations.at(0).payload.view();
+    BOOST_TEST((quorate::membership::era_of(first) == quorate::membership::era{fresh, 2}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

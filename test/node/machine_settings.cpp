@@ -121,6 +121,8 @@ BOOST_AUTO_TEST_CASE(a_factory_makes_every_machine) {
     expect(run_twice<without_default>(move_only_factory), 200, 0);
     auto const wrapping_factory = [] { return +[] { return sessions{without_default{100}}; }; };
     expect(run_twice<sessions<without_default>>(wrapping_factory), 200, 0);
+    auto const of_a_type_with_defaults = [] { return +[] { return pretender{.rate = 100}; }; };
+    expect(run_twice<pretender>(of_a_type_with_defaults), 200, 0);
 }
 
 BOOST_AUTO_TEST_CASE(a_factory_that_throws_for_a_snapshot_does_not_end_the_process) {

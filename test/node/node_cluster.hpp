@@ -6,6 +6,7 @@
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <new>
@@ -155,6 +156,23 @@ struct test_entropy {
     std::uint64_t operator()() { return next += 0x9E3779B97F4A7C15U; }
 };
 
+/// Like the default clock, it stands still while its host sleeps. And the process may be stopped
+/// right after it has read the time.
+struct test_clock : quorate::clocks::manual {
+    static constexpr bool counts_sleep = false;
+    static inline quorate::duration slept{};
+    static inline std::function<void()> meanwhile;  ///< runs once, after the next reading
+
+    test_clock() = default;
+    test_clock(manual const& m) : manual{m} {}
+    quorate::instant now() const {
+        auto const shown = manual::now();
+        if (meanwhile) std::exchange(meanwhile, {})();
+        return shown;
+    }
+    quorate::instant now_with_sleep() const { return manual::now() + slept; }
+};
+
 /// An observer that writes what it hears into `lines`, if it has any.
 struct story {
     std::vector<std::string>* lines = nullptr;
@@ -214,7 +232,7 @@ struct policies_of {
     using log_store = test_store;
     using snapshot_store = test_snapshots;
     using transport = test_transport;
-    using clock = quorate::clocks::manual;
+    using clock = test_clock;
     using entropy = test_entropy;
     using observer = story;
 };

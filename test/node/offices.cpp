@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <quorate/node/office.hpp>
@@ -64,6 +65,40 @@ BOOST_AUTO_TEST_CASE(its_end_is_told_when_it_is_lost_and_the_next_one_has_a_high
     BOOST_REQUIRE(c.until([&] { return next.calls != 0; }));
     BOOST_TEST((held.value.fence.at < next.value.fence.at));
     BOOST_TEST((held.value.term < next.value.term));
+}
+
+// (rule: office-begins-with-all-applied)
+BOOST_AUTO_TEST_CASE(a_reelected_leader_waits_for_its_state_machine_and_has_a_new_office) {
+    boost::asio::io_context machine;
+    cluster c{1};
+    BOOST_REQUIRE(c.start());
+    outcome_of_call<office> first, second;
+    outcome_of_call<std::int64_t> written;
+    c[1].async_lead(first.handler());
+    c[1].async_propose(5, written.handler());
+    BOOST_REQUIRE(c.until([&] { return first.calls + written.calls == 2; }));
+    c.destroy(1);
+    c.settle();
+
+    auto options = cluster::options(1, c);
+    options.machine = machine.get_executor();
+    c.make(1, options);
+    c[1].async_open([](error_code, quorate::start_report const&) {});
+    c[1].async_lead(second.handler());
+    BOOST_REQUIRE(c.until([&] { return c[1].status().commit.value == 4; }));
+    c.settle();
+    BOOST_TEST(c[1].status().is_leader());
+    BOOST_TEST(second.calls == 0);  // the write is committed, but not applied again yet
+    BOOST_TEST(!c[1].holds(first.value));
+    auto const run_machine = [&] {
+        machine.restart();
+        return machine.poll();
+    };
+    BOOST_TEST(c.until([&] { return run_machine() == 0 && second.calls != 0; }));
+    BOOST_TEST(second.value.fence.at.value == 4U);
+    c.destroy(1);
+    do c.settle();
+    while (run_machine() != 0);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // Reads that ask no leader, or not each time.
+#include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <quorate/node/position.hpp>
@@ -59,6 +60,33 @@ BOOST_AUTO_TEST_CASE(a_write_through_one_node_is_in_the_next_read_at_another) {
     c[other].async_read(value_of, at_least{seen}, late.handler());
     c.settle();
     BOOST_TEST(late.value == 7);
+}
+
+// (rule: seen-before-told)
+BOOST_AUTO_TEST_CASE(a_forwarded_write_is_seen_before_it_is_applied_here) {
+    for (bool const has_old_leader : {false, true}) {
+        boost::asio::io_context machine;  // runs only at the end
+        cluster c;
+        BOOST_REQUIRE(c.start());
+        BOOST_REQUIRE(add(c, c.leader(), 1));
+        auto const at = c.follower();
+        c.destroy(at);
+        c.settle();
+        auto options = cluster::options(at, c);
+        options.machine = machine.get_executor();
+        c.make(at, options);
+        c[at].async_open([](error_code, quorate::start_report const&) {});
+        BOOST_REQUIRE(c.until([&] { return c.all_know_leader(); }));
+        c.is_old = has_old_leader;
+        BOOST_TEST(add(c, at, 7));
+        BOOST_TEST((c[at].status().applied < c[at].seen().at));
+        BOOST_TEST((c[at].seen().at == c[c.leader()].status().applied));
+        c.destroy(at);
+        do {
+            c.settle();
+            machine.restart();
+        } while (machine.poll() != 0);
+    }
 }
 
 // During an upgrade. Otherwise the write would be missing in the next read there.
@@ -130,6 +158,47 @@ BOOST_AUTO_TEST_CASE(a_young_state_does_without_the_leader_and_an_old_one_does_n
     BOOST_TEST((too_old.calls == 0 || too_old.ec));
     c.reconnect(at);
     BOOST_REQUIRE(c.until([&] { return too_old.calls != 0; }));
+}
+
+// (rule: age-counts-from-the-question)
+BOOST_AUTO_TEST_CASE(a_state_ages_while_its_host_sleeps) {
+    cluster c;
+    BOOST_REQUIRE(c.start());
+    BOOST_REQUIRE(add(c, 1, 3));
+    auto const at = c.follower();
+    read before, after;
+    c[at].async_read(value_of, within{200ms}, before.handler());
+    c.settle();
+    BOOST_REQUIRE(before.value == 3);
+    c.isolate(at);
+    test_clock::slept += 1s;
+    c[at].async_read(value_of, within{200ms}, after.handler());
+    c.settle();
+    BOOST_TEST((after.calls == 0 || after.ec));
+}
+
+// A request is never handled by a time from before it was made (rule: clock-behind-the-mail).
+BOOST_AUTO_TEST_CASE(a_read_that_comes_while_the_process_is_stopped_gets_its_whole_wait) {
+    cluster c;
+    BOOST_REQUIRE(c.start());
+    for (std::uint64_t id = 1; id <= 3; ++id) c.destroy(id);
+    c.settle();
+    auto options = cluster::options(1, c);
+    options.leader_wait = 500ms;
+    c.make(1, options);
+    c[1].async_open([](error_code, quorate::start_report const&) {});
+    c.pass(10ms);
+    read late;
+    test_clock::meanwhile = [&] {
+        c.clock.advance(1s);
+        c[1].async_read(value_of, late.handler());
+    };
+    c[1].async_membership([](error_code, auto const&) {});  // makes the node read its clock
+    c.pass(400ms);
+    BOOST_TEST(!test_clock::meanwhile);
+    BOOST_TEST(late.calls == 0);
+    c.pass(200ms);
+    BOOST_TEST(late.ec == errc::no_leader);
 }
 
 BOOST_AUTO_TEST_CASE(a_position_is_a_text_and_back) {

@@ -193,6 +193,10 @@ BOOST_AUTO_TEST_CASE(watchers_and_reads_by_position_fail_at_a_removed_node) {
     w.settle();
     BOOST_TEST(late.ec == errc::no_leader);
     BOOST_TEST(late_read.ec == errc::no_leader);
+    outcome_of_call<std::int64_t> write;
+    w[gone].async_propose(1, write.handler());
+    w.settle();
+    BOOST_TEST(quorate::message_of(write.ec).find("removed") != std::string::npos);
     BOOST_TEST(status.calls == 0);
 }
 

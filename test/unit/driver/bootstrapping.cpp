@@ -90,6 +90,16 @@ BOOST_AUTO_TEST_CASE(a_plan_has_its_members_in_order_whatever_the_order_of_the_l
     BOOST_TEST((c->current.members == expected));
 }
 
+// (rule: all-know-the-level)
+BOOST_AUTO_TEST_CASE(the_first_level_is_one_that_every_first_member_knows) {
+    driver::bootstrap_attempt<majority> attempt;
+    attempt.begin({{{{1}, "a:1"}, {{2}, "b:1"}}, majority::of(1, 2)}, 3);
+    attempt.meet({1, 1}, {{{2}, {2, 2}}, {1}, {}, "b:1", {}, "b:1", {}, 2}, {});
+    auto const c = attempt.first_configuration({{1}, {1, 1}}, "a:1", {});
+    BOOST_REQUIRE(c.has_value());
+    BOOST_TEST(c->era.level == 2U);
+}
+
 BOOST_AUTO_TEST_CASE(a_node_begins_no_second_cluster) {
     driver::bootstrap_attempt<majority> attempt;
     attempt.begin({members(2), majority::of(1, 2)});

@@ -107,6 +107,21 @@ BOOST_AUTO_TEST_CASE(steady_writes_starve_no_reader_and_readers_starve_no_write)
         }
 }
 
+BOOST_AUTO_TEST_CASE(readers_take_turns_at_a_disk_without_writes) {
+    lane_type lane{{}};
+    lane.store().pieces = 0;
+    for (auto const& reader : {for_machine, for_follower, for_watcher}) lane.want(reader);
+    std::string turns;
+    for (int i = 0; i < 6; ++i) {
+        BOOST_REQUIRE(lane.begin(false, {}));
+        lane.run();
+        auto const read = lane.end({}).read;
+        turns += read.is_for_machine() ? 'm' : read.load ? 'f' : 'w';
+        lane.want(read);
+    }
+    BOOST_TEST(turns == "mfwmfw");
+}
+
 BOOST_AUTO_TEST_CASE(readers_get_twice_the_bytes_that_are_written) {
     for (auto const& reader : {for_follower, for_watcher}) {
         busy_disk d{

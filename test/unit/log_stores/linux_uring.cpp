@@ -16,17 +16,81 @@
 #include <fcntl.h>
 #include <sys/eventfd.h>
 #include <sys/file.h>
+#include <sys/inotify.h>
+#include <sys/vfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <filesystem>
+#include <fstream>
+#include <string>
+#include <string_view>
+#include <support/uring_tap.hpp>
+#include <thread>
+#include <vector>
 
 BOOST_TEST_DECORATOR(*boost::unit_test::precondition(wal_test::has_direct_writes))
 BOOST_AUTO_TEST_SUITE(log_stores_linux_uring)
 
 using namespace quorate;
 using real_log = log_stores::wal<log_stores::posix_files>;
+using owned_file = log_stores::posix_files::file;
+
+namespace {
+
+/// A descriptor of this process whose name ends like this, and that has these flags.
+int descriptor_of(std::string_view ending, int flags = 0) {
+    for (auto const& link : std::filesystem::directory_iterator{"/proc/self/fd"}) {
+        int const descriptor = std::stoi(link.path().filename().string());
+        if (std::filesystem::read_symlink(link.path()).string().ends_with(ending) &&
+            (::fcntl(descriptor, F_GETFL) & flags) == flags)
+            return descriptor;
+    }
+    BOOST_FAIL("no descriptor of " << ending);
+    return -1;
+}
+
+/// Closes what a descriptor refers to, and keeps its number in use.
+void disable(int descriptor) {
+    owned_file const null{::open("/dev/null", O_RDONLY | O_CLOEXEC), {}};
+    BOOST_REQUIRE(::dup3(null.descriptor(), descriptor, O_CLOEXEC) == descriptor);
+}
+
+/// A real log whose last sync was a direct write.
+struct direct_log {
+    direct_log() {
+        BOOST_REQUIRE(!log.open(wal_test::make_it).second);
+        for (bool is_direct = false; !is_direct || last < 2; log.end_sync()) {
+            BOOST_REQUIRE(last < 100U);
+            is_direct = submit() && log.confirm_sync();
+            if (!is_direct) BOOST_REQUIRE(!log.sync());
+        }
+    }
+    bool submit() {
+        log.append(testing::make_run(1, ++last, 1, 100));
+        log.begin_sync();
+        return log.submit_sync(signal.descriptor());
+    }
+
+    wal_test::temporary_directory directory;
+    std::string path = directory.path() + "/log";
+    owned_file signal{::eventfd(0, EFD_CLOEXEC), "signal"};
+    real_log log{{.directory = path}};
+    std::uint64_t last = 0;
+};
+
+/// Since Linux 6.6, a file in memory takes direct writes.
+boost::test_tools::assertion_result has_direct_tmpfs(boost::unit_test::test_unit_id) {
+    constexpr std::uint32_t tmpfs = 0x01021994;
+    owned_file const file{::open("/dev/shm", O_TMPFILE | O_WRONLY | O_DIRECT | O_CLOEXEC, 0600),
+                          {}};
+    struct ::statfs found {};
+    return ::fstatfs(file.descriptor(), &found) == 0 && found.f_type == tmpfs;
+}
+
+}  // namespace
 
 BOOST_AUTO_TEST_CASE(a_queue_has_one_write_in_flight_and_reports_its_error) {
     log_stores::posix::uring_queue queue;
@@ -40,7 +104,7 @@ BOOST_AUTO_TEST_CASE(a_queue_has_one_write_in_flight_and_reports_its_error) {
     BOOST_TEST(queue.collect() == -EINVAL);  // and it does not wait
 }
 
-// rule: lock-outlasts-writes
+// (rule: lock-outlasts-writes)
 BOOST_AUTO_TEST_CASE(a_queue_keeps_the_lock_until_its_write_is_collected) {
     wal_test::temporary_directory const directory;
     auto const path = directory.path() + "/lock";
@@ -54,6 +118,106 @@ BOOST_AUTO_TEST_CASE(a_queue_keeps_the_lock_until_its_write_is_collected) {
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
     queue.collect();
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX) == 0);  // it would wait forever otherwise
+}
+
+// (rule: lock-outlasts-writes)
+BOOST_FIXTURE_TEST_CASE(the_lock_of_a_log_outlasts_its_descriptor_during_a_write, direct_log) {
+    BOOST_REQUIRE(submit());
+    disable(descriptor_of("/log/lock"));  // as the end of the process would
+    owned_file const other{::open((path + "/lock").c_str(), O_RDONLY | O_CLOEXEC), {}};
+    BOOST_REQUIRE(other.descriptor() >= 0);
+    BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
+}
+
+// (rule: lock-outlasts-writes)
+BOOST_AUTO_TEST_CASE(a_lock_whose_process_has_ended_is_waited_for) {
+    wal_test::temporary_directory const directory;
+    auto const path = directory.path() + "/lock";
+    auto const ended = ::fork();
+    if (ended == 0) ::_exit(0);
+    BOOST_REQUIRE(::waitpid(ended, nullptr, 0) == ended);
+    std::ofstream{path} << ended;
+    owned_file const held{::open(path.c_str(), O_RDONLY | O_CLOEXEC), path};
+    BOOST_REQUIRE(::flock(held.descriptor(), LOCK_EX) == 0);
+
+    // A process that finds the lock taken reads the file, to learn who has it.
+    owned_file const events{::inotify_init1(IN_CLOEXEC), {}};
+    BOOST_REQUIRE(::inotify_add_watch(events.descriptor(), path.c_str(), IN_ACCESS) >= 0);
+    std::thread release{[&] {
+        ::inotify_event event{};
+        if (::read(events.descriptor(), &event, sizeof event) > 0)
+            ::flock(held.descriptor(), LOCK_UN);
+    }};
+    owned_file lock;
+    auto const bad = log_stores::posix_files{}.lock(path, lock);
+    std::ifstream{path}.get();  // ends the thread in any case
+    release.join();
+    BOOST_TEST(!bad, bad.text);
+}
+
+// (rule: durability-is-proven)
+BOOST_FIXTURE_TEST_CASE(both_the_descriptor_and_the_write_ask_for_a_sync, direct_log) {
+    BOOST_TEST((::fcntl(descriptor_of(".wal", O_DIRECT), F_GETFL) & O_DSYNC) != 0);
+    int const ring = descriptor_of("[io_uring]");
+    uring_tap::note_ring(ring);
+    auto const* const request = uring_tap::request_of(ring);
+    BOOST_REQUIRE(request != nullptr);
+    BOOST_TEST((request->rw_flags & RWF_DSYNC) != 0);
+    // Without a worker of the kernel, a frozen file system would block the node's thread.
+    BOOST_TEST((request->flags & IOSQE_ASYNC) != 0);
+}
+
+// (rule: durability-is-proven)
+BOOST_AUTO_TEST_CASE(no_direct_write_is_prepared_unless_the_probe_succeeds) {
+    wal_test::temporary_directory const directory;
+    log_stores::posix_files files;
+    log_stores::posix_files::direct_writer writer{files};
+    owned_file removed;
+    owned_file file;
+    BOOST_REQUIRE(!files.open(directory.path() + "/a", log_stores::file_mode::create, removed));
+    BOOST_REQUIRE(!files.open(directory.path() + "/b", log_stores::file_mode::create, file));
+    BOOST_REQUIRE(!files.remove(removed.path()));
+    BOOST_REQUIRE(!writer.prepare(removed));  // opens the ring, and fails before the probe
+    disable(descriptor_of("[io_uring]"));
+    BOOST_TEST(!writer.prepare(file));
+    writer.close();
+    BOOST_TEST(writer.prepare(file));
+}
+
+// (rule: durability-is-proven)
+BOOST_AUTO_TEST_CASE(no_direct_write_is_prepared_on_an_unknown_file_system,
+                     *boost::unit_test::precondition(has_direct_tmpfs)) {
+    std::string path = "/dev/shm/quorate-XXXXXX";
+    int const descriptor = ::mkostemp(path.data(), O_CLOEXEC);
+    BOOST_REQUIRE(descriptor >= 0);
+    owned_file file{descriptor, path};
+    bool const is_prepared = log_stores::posix_files::direct_writer{{}}.prepare(file);
+    std::filesystem::remove(path);
+    BOOST_TEST(!is_prepared);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_write_has_not_ended_while_its_device_holds_it, direct_log) {
+    std::array<int, 2> ends{};
+    BOOST_REQUIRE(::pipe2(ends.data(), O_CLOEXEC) == 0);
+    owned_file const out{ends[0], {}};
+    owned_file const in{ends[1], {}};
+    std::vector<char> filler(static_cast<std::size_t>(::fcntl(ends[1], F_GETPIPE_SZ)));
+    BOOST_REQUIRE(::write(ends[1], filler.data(), filler.size()) == std::ssize(filler));
+    BOOST_REQUIRE(::dup3(ends[1], descriptor_of(".wal", O_DIRECT), O_CLOEXEC) >= 0);
+    BOOST_REQUIRE(submit());  // to the full pipe
+    BOOST_TEST(!log.has_sync_ended());
+    BOOST_REQUIRE(::read(ends[0], filler.data(), filler.size()) > 0);
+    BOOST_TEST(log.confirm_sync());
+    BOOST_TEST(log.has_sync_ended());
+}
+
+// The snapshot that the new base relies on was written at the old path (rule: directory-is-fixed).
+BOOST_FIXTURE_TEST_CASE(a_log_that_was_moved_is_not_compacted_by_a_direct_write, direct_log) {
+    std::filesystem::rename(path, path + ".old");
+    log.compact_to(testing::make_base({{1}, {last}}));
+    log.begin_sync();
+    BOOST_REQUIRE(!log.submit_sync(signal.descriptor()));
+    BOOST_TEST(wal_test::says(log.sync(), errc::store_io, "the log was moved or removed"));
 }
 
 // The kernel frees the ring, and with it the lock, only after the process has ended.

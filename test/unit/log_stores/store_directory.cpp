@@ -118,6 +118,15 @@ BOOST_AUTO_TEST_CASE(a_log_whose_directory_is_replaced_stops_and_says_why) {
     BOOST_TEST(wal_test::says(fill(log), errc::store_io, "the log was moved or removed"));
     BOOST_TEST(fs::is_empty(places.first()));
 }
+
+BOOST_AUTO_TEST_CASE(a_log_does_not_go_on_in_a_copy_of_its_directory) {
+    two_places const places{two_places::way::working_directory};
+    system_log log{{.directory = places.name(), .segment_bytes = 8192}};
+    BOOST_REQUIRE(!log.open(wal_test::make_it).second);
+    fs::rename(places.first(), places.first() + ".old");
+    fs::copy(places.first() + ".old", places.first());
+    BOOST_TEST(wal_test::says(fill(log), errc::store_io, "the log was moved or removed"));
+}
 #endif
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -310,4 +310,16 @@ BOOST_AUTO_TEST_CASE(numbers_that_were_given_are_never_given_again) {
     BOOST_TEST(refusal(now, make(majority::of(1, 2))) == "");
 }
 
+// (rule: levels-never-fall)
+BOOST_AUTO_TEST_CASE(a_change_that_is_given_up_keeps_its_level) {
+    auto before = start(make(majority::of(1, 2)));
+    before.era = {{1, 1}, 2};
+    auto half_done = before;
+    half_done.target = make(majority::of(1, 2, 3));
+    half_done.era.level = 3;
+    auto const after = membership::give_up(half_done, &before);
+    BOOST_TEST((after.current == before.current));
+    BOOST_TEST(after.era.level == 3U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

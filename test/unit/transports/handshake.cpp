@@ -313,4 +313,21 @@ BOOST_AUTO_TEST_CASE(cut_flipped_and_random_bytes_never_do_more_than_fail) {
     }
 }
 
+// (rule: types-agree)
+BOOST_AUTO_TEST_CASE(with_a_level_both_know_its_commands_and_agree_on_them) {
+    std::uint64_t const own_types[] = {1, 2, 3};
+    auto const meets = [&](std::uint32_t level, std::vector<std::uint64_t> const& other_types) {
+        auto self = node(1);
+        self.level = level;
+        self.commands = self.results = known_types::of(own_types);
+        auto other = hello_of(self, 1);
+        other.sender.self = node(2).self;
+        other.sender.commands = known_types::of(other_types);
+        return judge(self, group, other);
+    };
+    BOOST_TEST(!meets(2, {1, 2}));
+    BOOST_TEST(contains(meets(3, {1, 2}).text, "and the cluster uses 3"));
+    BOOST_TEST(contains(meets(2, {1, 4}).text, "different command or result types"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/driver/waiters/waiters.hpp>
 #include <utility>
@@ -61,6 +62,35 @@ struct fixture {
         BOOST_REQUIRE(token.has_value());
         waiters.reads.released({*token, errc::ok, at});
     }
+    /// Starts a batch at this time.
+    void at(int millisecond) {
+        instant const now{std::chrono::milliseconds{millisecond}};
+        waiters.begin_batch(now);
+        waiters.reads.ask_at(now);
+    }
+    /// Asks the leader for a read, and returns the token of the question.
+    std::uint64_t ask(std::size_t n) {
+        std::vector<driver::pending_read> batch;
+        batch.push_back(read(n));
+        return waiters.reads.add(batch);
+    }
+    /// Whether a read with this condition is taken without a new question to the leader.
+    bool takes(std::size_t n, driver::read_condition const& condition) {
+        std::vector<driver::pending_read> batch;
+        batch.push_back(read(n));
+        batch.back().condition = std::make_unique<driver::read_condition>(condition);
+        waiters.reads.take_conditional(batch, condition.seen.cluster, {});
+        return batch.empty();
+    }
+    bool takes_aged(std::size_t n, int milliseconds) {
+        return takes(n, {{}, std::chrono::milliseconds{milliseconds}});
+    }
+    /// How many reads run when the log is applied up to an index.
+    std::size_t ready_at(log_index applied) {
+        driver::read_waiters::batch_type ready;
+        waiters.reads.take_ready(applied, ready);
+        return ready.size();
+    }
     void run() {
         context.restart();
         context.poll();  // what waits is work: run() would wait for it
@@ -110,17 +140,58 @@ BOOST_AUTO_TEST_CASE(reads_beyond_the_bound_are_rejected_and_the_first_ones_kept
 // (rule: age-counts-from-the-question)
 BOOST_AUTO_TEST_CASE(what_was_asked_at_the_same_time_may_be_older) {
     fixture d;
-    d.waiters.reads.ask_at(instant{std::chrono::seconds{1}});
+    d.at(1000);
     d.released(0, {4});
-    auto const needs_to_ask = [&](std::size_t n, duration age) {
-        std::vector<driver::pending_read> batch;
-        batch.push_back(d.read(n));
-        batch.back().condition.reset(new driver::read_condition{{}, age});
-        d.waiters.reads.take_conditional(batch, {}, {});
-        return !batch.empty();
-    };
-    BOOST_TEST(needs_to_ask(1, {}));
-    BOOST_TEST(!needs_to_ask(2, std::chrono::milliseconds{1}));
+    BOOST_TEST(!d.takes_aged(1, 0));
+    BOOST_TEST(d.takes_aged(2, 1));
+}
+
+// (rule: age-counts-from-the-question)
+BOOST_AUTO_TEST_CASE(a_slow_answer_is_as_old_as_its_question) {
+    fixture d;
+    d.at(1000);
+    auto const token = d.ask(0);
+    d.at(1500);
+    BOOST_TEST(!d.takes_aged(1, 500));
+    BOOST_TEST(d.takes_aged(1, 501));  // it shares the question in flight
+    d.waiters.reads.released({token, errc::ok, {4}});
+    BOOST_TEST(!d.takes_aged(2, 500));
+    BOOST_TEST(d.takes_aged(2, 501));
+}
+
+BOOST_AUTO_TEST_CASE(a_question_that_failed_confirms_no_state) {
+    fixture d;
+    d.at(1000);
+    d.waiters.reads.released({d.ask(0), errc::leadership_lost, {}});
+    BOOST_TEST(!d.takes_aged(1, 500));
+}
+
+BOOST_AUTO_TEST_CASE(a_read_by_age_waits_for_the_confirmed_index) {
+    fixture d;
+    d.at(1000);
+    d.released(0, {4});
+    d.ask(1);  // so the next read cannot join the batch of the first
+    BOOST_REQUIRE(d.takes_aged(2, 500));
+    BOOST_TEST(d.ready_at({3}) == 0U);
+    BOOST_TEST(d.ready_at({4}) == 2U);
+}
+
+// No other node may have that entry, and an idle cluster would never reach its index.
+BOOST_AUTO_TEST_CASE(an_uncommitted_index_is_forgotten_with_its_leader) {
+    for (std::uint64_t const commit : {3U, 4U}) {
+        fixture d;
+        d.at(1000);
+        d.released(0, {4});
+        d.waiters.reads.lose_leader({commit});
+        BOOST_TEST(d.takes_aged(1, 500) == (commit == 4));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_read_by_position_runs_when_that_entry_is_applied) {
+    fixture d;
+    BOOST_REQUIRE(d.takes(0, {{{1, 1}, {4}}, {}}));
+    BOOST_TEST(d.ready_at({3}) == 0U);
+    BOOST_TEST(d.ready_at({4}) == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(what_is_cancelled_is_found_wherever_it_waits) {
