@@ -26,6 +26,7 @@ function(with_bugs name)
     add_dependencies(${name} headers_with_bugs)
     target_include_directories(${name} BEFORE PRIVATE "${copy}" "${tests}")
     target_compile_options(${name} PRIVATE -w -g0 -UNDEBUG)
+    target_compile_definitions(${name} PRIVATE "QUORATE_TEST_DIR=\"${tests}\"")
 endfunction()
 
 with_bugs(scripts "${tests}/scripts/runner.cpp")
@@ -45,18 +46,26 @@ endfunction()
 
 include(../boost_test.cmake)
 
-# Directed tests: a bug takes one of them a second.
-set(whole_nodes sim/membership.cpp sim/scenarios.cpp sim/states.cpp sim/store.cpp)
-set(parts crash/snapshots.cpp unit/core/raft.cpp unit/core/state.cpp unit/driver/bootstrapping.cpp
-    unit/driver/dial_list.cpp unit/driver/waiters/open_questions.cpp
+# The tests that kill mutants. CI builds them, so list a file only if matrix.txt needs a case of it,
+# and prefer a file that instantiates no further engine.
+set(simulated sim/direct_writes.cpp sim/scenarios.cpp sim/states.cpp sim/steady_load.cpp
+    sim/store.cpp)
+set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp
+    node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/watching.cpp)
+set(sockets net/dead_ways.cpp net/names.cpp net/tcp.cpp)
+set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/raft.cpp unit/driver/apply_lag.cpp
+    unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp
-    unit/log_stores/compaction.cpp unit/log_stores/direct_batch.cpp unit/log_stores/log_repair.cpp
+    unit/driver/waiters/open_questions.cpp unit/driver/waiters/waiters.cpp
+    unit/driver/waiters/watchers.cpp unit/log_stores/compaction.cpp
+    unit/log_stores/direct_batch.cpp unit/log_stores/linux_uring.cpp unit/log_stores/log_repair.cpp
     unit/log_stores/recovery.cpp unit/log_stores/spare_segment.cpp
-    unit/machines/sessions.cpp unit/membership/laws.cpp unit/node/session.cpp
-    unit/transports/accepted_list.cpp unit/transports/frame.cpp
-    unit/transports/route.cpp net/dead_ways.cpp net/names.cpp)
-with_bugs_by_group(noticing whole_nodes parts)
+    unit/log_stores/store_directory.cpp unit/machines/sessions.cpp unit/membership/laws.cpp
+    unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
+    unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
+    unit/transports/route.cpp)
+with_bugs_by_group(noticing nodes parts simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/preloaded.cpp")
 target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 

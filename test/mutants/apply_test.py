@@ -2,13 +2,14 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Tests apply.py: what it writes, and what it refuses by name; then whether each bug of table.txt
-has its place in the headers, and its row in matrix.txt."""
-import pathlib
+has its place in the headers, and a row in matrix.txt whose killer is built."""
 import re
 import unittest
 
 import apply
+import killers
 
+ADVICE = "test/mutants/run BUILD writes matrix.txt anew (doc/testing.md)"
 HEADER = """#define A_HPP
 int f(int x) {
     if (x == 1) return g(x, x + 1);
@@ -104,10 +105,19 @@ class Table(unittest.TestCase):
         apply.copies(apply.parse(apply.TABLE.read_text()), apply.headers_as_they_stand())
 
     def test_each_bug_has_its_row_and_each_row_its_bug(self):
-        matrix = pathlib.Path(apply.__file__).parent / "matrix.txt"
-        rows = re.findall(r"(?m)^\| `(\w+)` \| (\w+) \|", matrix.read_text())
+        rows = killers.parse(killers.MATRIX.read_text()).values()
         bugs = [(m.name, m.case) for m in apply.parse(apply.TABLE.read_text())]
-        self.assertEqual(rows, bugs)
+        self.assertEqual([(row.mutant, row.bug) for row in rows], bugs, ADVICE)
+        self.assertEqual(killers.MATRIX.read_text(), killers.text_of(rows), ADVICE)
+
+    def test_each_killer_is_built(self):
+        listed = re.findall(r"(?<![\w/}])\w+/[\w/]+\.cpp",
+                            (killers.HERE / "CMakeLists.txt").read_text())
+        source = "".join((killers.HERE.parent / name).read_text() for name in listed)
+        built = {killers.Killer(name) for name in re.findall(r"_TEST_CASE\(\s*(\w+)", source)}
+        built |= {killers.Killer(path.stem, True) for path in killers.SCRIPTS.glob("*.txt")}
+        rows = killers.parse(killers.MATRIX.read_text()).values()
+        self.assertEqual([row.killer.name for row in rows if row.killer not in built], [], ADVICE)
 
 
 if __name__ == "__main__":

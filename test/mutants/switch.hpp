@@ -4,6 +4,7 @@
 #define QUORATE_TEST_MUTANTS_SWITCH_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdio>
 #include <cstdlib>
 #include <iterator>
@@ -26,15 +27,31 @@ inline mutant from_environment() {
     return static_cast<mutant>(at - std::ranges::begin(names));
 }
 
-inline mutant on = from_environment();
+/// Also notes whose code the run has reached. With QUORATE_REACHED, the program prints those names
+/// at its end, so that a search for a killer can leave out the tests that cannot notice a mutant.
+struct selection {
+    mutant which = from_environment();
+    bool is_reached[std::size(names)]{};
+
+    bool operator==(mutant m) {
+        __atomic_store_n(&is_reached[m], true, __ATOMIC_RELAXED);  // quick also with -O0
+        return m == which;
+    }
+    ~selection() {
+        if (!std::getenv("QUORATE_REACHED")) return;
+        for (std::size_t m = 0; m < std::size(names); ++m)
+            if (is_reached[m]) std::printf("reached %s\n", names[m].data());
+    }
+};
+inline selection on;
 
 /// The one that is on while this lives.
 class only {
 public:
-    explicit only(mutant m) : before_{std::exchange(on, m)} {}
+    explicit only(mutant m) : before_{std::exchange(on.which, m)} {}
     only(only const&) = delete;
     only& operator=(only const&) = delete;
-    ~only() { on = before_; }
+    ~only() { on.which = before_; }
 
 private:
     mutant before_;
