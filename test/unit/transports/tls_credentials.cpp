@@ -232,8 +232,10 @@ BOOST_AUTO_TEST_CASE(authorities_count_at_once_also_if_the_certificate_must_wait
     a.let_begin("node-1", 1000);
     BOOST_REQUIRE(!c.load());
     auto const trusted = [&] {
-        return sk_X509_OBJECT_num(
-            X509_STORE_get0_objects(SSL_CTX_get_cert_store(c.now().context.get())));
+        auto* const all = X509_STORE_get1_all_certs(SSL_CTX_get_cert_store(c.now().context.get()));
+        auto const count = sk_X509_num(all);
+        sk_X509_pop_free(all, X509_free);
+        return count;
     };
     BOOST_TEST(trusted() == 2);
     // The old certificate is none of the other authority's. So there is no valid one.
