@@ -70,13 +70,16 @@ function(quorate_by_folder target)
 endfunction()
 
 # The file of a program or library: of this build, or else of QUORATE_SERVERS_FROM. Empty if neither
-# has it.
+# has it, and an error if it is no folder of example/ or test/ either.
 function(quorate_file_of out program)
     set(${out} "" PARENT_SCOPE)
     if(TARGET ${program})
         set(${out} "$<TARGET_FILE:${program}>" PARENT_SCOPE)
     elseif(QUORATE_SERVERS_FROM AND program IN_LIST quorate_servers)
         set(${out} "${QUORATE_SERVERS_FROM}/${program}" PARENT_SCOPE)
+    elseif(NOT program STREQUAL "kv_rocksdb" AND NOT EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${program}"
+            AND NOT EXISTS "${PROJECT_SOURCE_DIR}/example/${program}")
+        message(FATAL_ERROR "test/CMakeLists.txt names ${program}, but there is no such program")
     endif()
 endfunction()
 

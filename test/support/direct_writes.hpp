@@ -16,9 +16,9 @@
 
 namespace wal_test {
 
-/// A precondition of a test: the system has the io_uring of Linux 5.12, and temporary files are on
-/// ext4, XFS or Btrfs. It asks the system, and not the code under test.
-inline boost::test_tools::assertion_result has_direct_writes(boost::unit_test::test_unit_id) {
+/// Whether the system has the io_uring of Linux 5.12, and temporary files are on ext4, XFS or
+/// Btrfs. It asks the system, and not the code under test.
+inline bool system_has_direct_writes() {
 #ifdef __linux__
     std::array<std::uint32_t, 30> parameters{};
     auto const ring = ::syscall(SYS_io_uring_setup, 32L, parameters.data());
@@ -33,6 +33,13 @@ inline boost::test_tools::assertion_result has_direct_writes(boost::unit_test::t
 #else
     return false;
 #endif
+}
+
+/// The same as a precondition of a test.
+inline boost::test_tools::assertion_result has_direct_writes(boost::unit_test::test_unit_id) {
+    if (system_has_direct_writes()) return true;
+    BOOST_TEST_MESSAGE("skipped: direct writes need io_uring, and TMPDIR on ext4, XFS or Btrfs");
+    return false;
 }
 
 }  // namespace wal_test

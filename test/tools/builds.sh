@@ -29,7 +29,11 @@ configure() { # configure BUILD
     local sanitized=("${clang[@]}" -DQUORATE_PRECOMPILE=ON)
     local options
     case $1 in
-    demo) # the servers that the tests start are the optimized ones of example/demo
+    demo) # the tests start the optimized servers of example/demo, which may have built them already
+        if [ -e build/demo/build.ninja ]; then
+            cmake build/demo >build/demo.log 2>&1 || ! cat build/demo.log
+            return
+        fi
         options=(-DCMAKE_CXX_COMPILER=g++ "$gcc_flags" -DCMAKE_BUILD_TYPE=Release
             -DQUORATE_BUILD_TESTS=OFF) ;;
     gcc)
@@ -72,6 +76,13 @@ compiles() {
         [ -n "$commands" ] || { echo "build/$1 has no files of $target" && return 1; }
         (cd "build/$1" && bash -e <<<"$commands") || return 1
     done
+}
+
+# run_alone TEST: a suite or case of `process` that ctest leaves out. 77 if it skips itself.
+run_alone() {
+    build/gcc/bin/process "--run_test=$1" --log_level=message --color_output=no 2>&1 |
+        tee build/alone.log || return 1
+    ! grep -q '^skipped: ' build/alone.log || return 77
 }
 
 # run_tests BUILD: two tests more run at a time than there are processors, because those of real

@@ -4,14 +4,13 @@
 # Sourced by test/run: the other compiler, the sanitizers and the known bugs.
 
 check_builds() {
-    # Nothing runs beside it, because its times are those of the links. It says why if it must skip
-    # itself.
-    built demo kv kv_client kv_ctl
-    [ -x build/gcc/bin/process ] || built gcc process
-    check "slow links: a large entry deposes nobody" build/gcc/bin/process \
-        --run_test=process_slow_links --log_level=message --color_output=no
+    # Nothing runs beside it, because its times are those of the links.
+    check "slow links: a large entry deposes nobody" run_alone process_slow_links
     check "vtables: parts are composed at compile time" \
         python3 test/tools/vtables.py build/demo/bin/kv
+    if configure demo && grep -q kv_rocksdb build/demo/build.ninja; then
+        later "kv_rocksdb: g++ compiles it, too" compiles demo kv_rocksdb
+    fi
     begin
 
     if prometheus_unpack; then

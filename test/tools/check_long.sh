@@ -2,8 +2,9 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
 # Sourced by test/run: the parts of --long. A part has a line in this table and two functions:
-# run_NAME builds what it needs and runs in at most 30 minutes on two cores; start_NAME proves in
-# seconds, after the builds of CI, that it still compiles and starts.
+# run_NAME builds what it needs and runs in at most 30 minutes on two cores; start_NAME runs in CI
+# after its builds, and proves as much as seconds can: that the part's files compile, that its
+# programs start, and that the pages and packages that it needs exist.
 
 long_table="\
 simulation    twenty times the seeds, and other ones
@@ -69,10 +70,12 @@ boost_test=(--report_level=short --color_output=no)
 long_seeds=${QUORATE_LONG_SEEDS:-20000}
 seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
     QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" build/gcc/bin/simulation \
-        "${boost_test[@]}" --run_test=sim_random,sim_leases,sim_quorum_systems
+        "${boost_test[@]}"
 }
 start_simulation() { seeds 2001 keeps_running 2; }
 run_simulation() {
+    built demo simulate && check "traces: a seed means the same without assertions" \
+        test/tools/traces.sh build/demo/bin/simulate
     built gcc simulation && check "simulation: $long_seeds more seeds" \
         side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
 }
@@ -83,8 +86,9 @@ run_exhaustive() {
         env QUORATE_LONG=1 build/gcc/bin/exhaustive "${boost_test[@]}"
 }
 
-start_sanitizers() { # g++ has compiled all its files
-    configure clang-asan-ubsan-all && ninja -C build/clang-asan-ubsan-all -t commands >/dev/null
+start_sanitizers() { # only g++ has compiled these so far
+    compile clang-asan-ubsan-all quorate_precompiled && compiles clang-asan-ubsan-all \
+        backup billing counter grow own_quorum three_nodes tls_cluster
 }
 run_sanitizers() { built clang-asan-ubsan-all && run_tests clang-asan-ubsan-all; }
 
@@ -106,15 +110,14 @@ compare_with_redis() { # compare_with_redis SECONDS
     python3 test/process/compare_with_redis.py build/demo/bin/kv "$1"
 }
 start_servers() { # CI runs the short forms of the others
-    build/gcc/bin/process --list_content 2>&1 | grep -q redigo && packages_exist go devices &&
-        compare_with_redis 1
+    build/gcc/bin/process --list_content 2>&1 | grep redigo && compare_with_redis 1 &&
+        packages_exist go devices
 }
 run_servers() {
     packages_install go || skip "the client in Go" "it cannot be installed"
     packages_install devices || skip "XFS, Btrfs and gVisor" "they cannot be installed"
     built demo servers && built gcc process node_tests faulty_system || return
-    check "clients: one written in Go" build/gcc/bin/process \
-        --run_test=process_real_clients/redigo --log_level=message --color_output=no
+    check "clients: one written in Go" run_alone process_real_clients/redigo
     check "redis: kv answers random commands as Redis does" compare_with_redis 120
     if prometheus_unpack; then
         check "monitoring: Prometheus watches a cluster, and every panel has data" \

@@ -24,11 +24,11 @@ packages_beside="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/packa
 
 packages_of_group() {
     case "$1" in
-    build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev ;;
+    build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev openssl ;;
     demo) echo redis-tools ;;
     all)
         echo clang-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev python3 \
-            iproute2
+            iproute2 curl
         ;;
     lint) echo clang-tidy-16 shellcheck python3-pip ;;
     python) echo python3 python3-pip python3-redis ;;
@@ -57,6 +57,7 @@ package_present() {
     g++) command -v g++ >/dev/null ;;
     cmake) command -v cmake >/dev/null ;;
     ninja-build) command -v ninja >/dev/null ;;
+    curl | openssl) command -v "$1" >/dev/null ;;
     python3) command -v python3 >/dev/null ;;
     libssl-dev) [ -e /usr/include/openssl/ssl.h ] ;;
     redis-tools) command -v redis-cli >/dev/null && command -v redis-benchmark >/dev/null ;;

@@ -87,7 +87,9 @@ boost::test_tools::assertion_result has_direct_tmpfs(boost::unit_test::test_unit
     owned_file const file{::open("/dev/shm", O_TMPFILE | O_WRONLY | O_DIRECT | O_CLOEXEC, 0600),
                           {}};
     struct ::statfs found {};
-    return ::fstatfs(file.descriptor(), &found) == 0 && found.f_type == tmpfs;
+    if (::fstatfs(file.descriptor(), &found) == 0 && found.f_type == tmpfs) return true;
+    BOOST_TEST_MESSAGE("skipped: /dev/shm is no tmpfs that accepts O_DIRECT");
+    return false;
 }
 
 }  // namespace

@@ -239,7 +239,7 @@ BOOST_AUTO_TEST_CASE(a_full_disk_is_store_full_and_final) {
     temporary_directory dir;
     if (::mount("tmpfs", dir.path().c_str(), "tmpfs", 0, "size=256k") != 0) {
         std::cout
-            << "skipped, no permission to mount a tmpfs: a_full_disk_is_store_full_and_final\n";
+            << "skipped: no permission to mount a tmpfs: a_full_disk_is_store_full_and_final\n";
         return;
     }
     for (std::uint64_t const segment_bytes : {65536U, 1U << 20U}) {
