@@ -62,6 +62,9 @@ BOOST_AUTO_TEST_CASE(no_oracle_objects_whatever_fails) {
     BOOST_TEST(sum.clients.acknowledged >= 50 * seeds);
     BOOST_TEST(sum.clients.reads >= 20 * seeds);
     if (seeds < 200) return;  // too few to say how often the rest happens
+    BOOST_TEST(sum.elections >= 3 * seeds);
+    BOOST_TEST(sum.kills + sum.power_losses >= 3 * seeds);
+    BOOST_TEST(sum.clients.reads >= 60 * seeds);
     BOOST_TEST(5 * sum.changes.done >= 4 * seeds);
     BOOST_TEST(100 * sum.changes.given_up >= seeds);
     for (std::size_t i = 0; i < sim::fault_kinds; ++i)

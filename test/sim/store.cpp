@@ -188,9 +188,10 @@ BOOST_AUTO_TEST_CASE(a_log_gives_back_what_was_synced_and_a_prefix_of_the_rest) 
         if (!violation.empty()) break;
     }
     BOOST_TEST_MESSAGE(seeds << " seeds: " << crashes << " crashes, " << entries << " entries");
-    BOOST_TEST(crashes >= seeds * 6);
+    BOOST_TEST(crashes >= seeds * 10);
     BOOST_TEST(entries >= seeds * 100);
     if (seeds < 20) return;
+    BOOST_TEST(entries >= seeds * 200);
     BOOST_TEST(direct.confirmed >= seeds);
     BOOST_TEST(direct.refused > 0U);
     BOOST_TEST(direct.cut_short > 0U);
