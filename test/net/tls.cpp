@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <ctime>
 #include <future>
 #include <optional>
 #include <quorate/testing/transport_suite.hpp>
@@ -133,6 +134,9 @@ BOOST_AUTO_TEST_CASE(a_certificate_that_expires_keeps_its_connections_and_makes_
         });
     };
     BOOST_REQUIRE(expired(true));
+    // OpenSSL 4 still accepts a certificate in the second in which it expires.
+    auto const last_second = std::time(nullptr);
+    BOOST_REQUIRE(run_until(ctx, [&] { return std::time(nullptr) > last_second; }));
     BOOST_TEST(exchange(ctx, b, a, 2, 1));
     a.end.connect({2}, b.at());
     BOOST_TEST(is_told(ctx, a.seen, {"node 2 at " + b.at(), "node-2", "has expired"}));

@@ -88,7 +88,7 @@ std::optional<quorate::node_id> newest_leader(core_world<Terms>& world) {
 template <class Terms>
 void expect_leader(core_world<Terms>& world, bool wanted, words& w) {
     auto const leader = newest_leader(world);
-    if (!wanted) return demand(!leader, text(*leader) + " leads");
+    if (!wanted) return demand(!leader, leader ? text(*leader) + " leads" : "");
     demand(leader.has_value(), "nobody leads");
     demand(leader->value == w.number(), text(*leader) + " leads");
 }

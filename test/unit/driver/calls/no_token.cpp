@@ -15,7 +15,10 @@ namespace asio = boost::asio;
 BOOST_AUTO_TEST_CASE(the_token_of_the_executor_counts_if_it_has_one) {
     using plain = asio::io_context::executor_type;
     using awaited = asio::use_awaitable_t<>::executor_with_default<plain>;
-    BOOST_TEST((std::is_same_v<driver::token_or_none<plain>, driver::no_token>));
+    // A newer Asio gives every executor the token `deferred`.
+    using expected = std::conditional_t<std::is_void_v<asio::default_completion_token_t<plain>>,
+                                        driver::no_token, asio::deferred_t>;
+    BOOST_TEST((std::is_same_v<driver::token_or_none<plain>, expected>));
     BOOST_TEST((std::is_same_v<driver::token_or_none<awaited>, asio::use_awaitable_t<>>));
 }
 
