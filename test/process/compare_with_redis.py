@@ -227,8 +227,9 @@ def main(kv, seconds="60", seed="1"):
         os.symlink(REDIS, redis)
         peer = f"127.0.0.1:{peer_port}"
         commands = [[redis, "--port", str(redis_port), "--bind", "127.0.0.1", "--save", ""],
-                    [kv, "--id", "1", "--dir", f"{place}/kv", "--client", f"127.0.0.1:{kv_port}",
-                     "--peer", peer, "--bootstrap", f"1={peer}", "--nobody-else"]]
+                    [os.path.abspath(kv), "--id", "1", "--dir", f"{place}/kv",
+                     "--client", f"127.0.0.1:{kv_port}", "--peer", peer, "--bootstrap", f"1={peer}",
+                     "--nobody-else"]]
         servers = [subprocess.Popen(command, cwd=place, stdout=subprocess.DEVNULL,
                                     stderr=subprocess.STDOUT) for command in commands]
         try:
