@@ -87,7 +87,7 @@ foreach(name conformance simulate own_machine)
     endif()
 endforeach()
 foreach(name simulate own_machine)
-    if(TARGET ${name})
+    if(TARGET ${name} AND NOT QUORATE_SANITIZE)  # CI sanitizes only one, so nothing would be shared
         quorate_calls_only(${name} quorate_simulated)
     endif()
 endforeach()

@@ -10,6 +10,7 @@ long_table="\
 simulation    twenty times the seeds, and other ones
 exhaustive    the larger scopes
 sanitizers    all tests and examples with ASan and UBSan
+bench         the benchmarks build
 fuzz          a minute of each target; the corpora are current
 mutants       the simulator, the search and the crash kit find known bugs by themselves
 servers       a client in Go, Redis, Prometheus, a slow machine, power cuts on more file systems
@@ -26,8 +27,7 @@ macos         programs for macOS, built only
 arm64         programs for Linux on arm64, under qemu
 b2_units      the unit tests, built by B2 file by file
 b2_nodes      the other tests, built by B2 file by file
-quoracle      strategies and searches agree with those of SciPy and quoracle
-bench         the benchmarks build"
+quoracle      strategies and searches agree with those of SciPy and quoracle"
 mapfile -t long_parts < <(cut -d' ' -f1 <<<"$long_table")
 
 list_long_parts() { echo "$long_table"; }
@@ -86,9 +86,8 @@ run_exhaustive() {
         env QUORATE_LONG=1 build/gcc/bin/exhaustive "${boost_test[@]}"
 }
 
-start_sanitizers() { # only g++ has compiled these so far
-    compile clang-asan-ubsan-all quorate_precompiled && compiles clang-asan-ubsan-all \
-        backup billing counter grow own_quorum three_nodes tls_cluster
+start_sanitizers() { # g++ has compiled all its files, and clang most
+    configure clang-asan-ubsan-all && compiles clang-asan-ubsan-all backup billing grow three_nodes
 }
 run_sanitizers() { built clang-asan-ubsan-all && run_tests clang-asan-ubsan-all; }
 

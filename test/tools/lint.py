@@ -24,6 +24,9 @@ MYPY = ROOT / "build/mypy"
 # Paths that the build gives to tests.
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "SCRIPTS_BINARY", "PRELOADED"]
+# These replace syscall(2), as a benchmark does. So each is read with other files.
+REPLACE_SYSCALL = {"test/devices/faulty_system.cpp": "preloaded",
+                   "test/node/late_signal.cpp": "units"}
 FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything",
          *(f'-DQUORATE_{name}="."' for name in PATHS)]
 
@@ -61,8 +64,7 @@ def tidy(files: list[str]) -> list[str]:
     kinds: dict[str, list[str]] = {}
     for name in files:
         kind = "headers" if name.endswith(".hpp") else "units" if "/unit/" in name else "others"
-        if name == "test/devices/faulty_system.cpp":  # it replaces what a benchmark replaces, too
-            kind = "preloaded"
+        kind = REPLACE_SYSCALL.get(name, kind)
         lines = kinds.setdefault(kind, [])
         lines.append(f'#define main main_{len(lines)}\n#include "{ROOT / name}"\n#undef main\n')
     with tempfile.TemporaryDirectory() as folder:
