@@ -22,7 +22,7 @@ if(NOT TARGET quorate_crypt)
 endif()
 
 # --- which files are compiled together, if not by folder ------------------------------------------
-# Each unit reads Boost anew, and none may take more than 2.5 GB.
+# Each unit reads Boost anew, so they are large. test/tools/builds.sh plans 2.6 GB for one.
 quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores unit/machines
     unit/membership unit/observers unit/sim unit/snapshot_stores)
 quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/quorum_kind.cpp

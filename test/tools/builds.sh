@@ -5,9 +5,9 @@
 # program gets the one that is already built.
 # shellcheck shell=bash
 
-# No compiler takes more than 2.5 GB, and more jobs than memory would only cost time.
+# The largest unit takes 2.6 GB with g++, and more jobs than memory would only cost time.
 jobs=${QUORATE_JOBS:-$(nproc)}
-room=$(awk '/MemAvailable/ { print int($2 / 2500000) }' /proc/meminfo 2>/dev/null)
+room=$(awk '/MemAvailable/ { print int($2 / 2600000) }' /proc/meminfo 2>/dev/null)
 if [ "${room:-2}" -lt "$jobs" ]; then jobs=$((room > 0 ? room : 1)); fi
 
 # Some kernels randomize addresses by more bits than the sanitizers of clang 16 know.
@@ -19,7 +19,7 @@ export UBSAN_OPTIONS=print_stacktrace=1
 newest=$PWD/build/newest-tools
 
 configure() { # configure BUILD
-    # g++ collects its garbage again and again, a tenth of its time, unless it may have 1.5 GB. It
+    # g++ collects its garbage again and again, a tenth of its time, unless it may have 1.4 GB. It
     # also compiles each std::move as a function, unless it is told not to.
     local gcc_flags="-DCMAKE_CXX_FLAGS=${CXXFLAGS-} --param=ggc-min-heapsize=1400000"
     gcc_flags+=" --param=ggc-min-expand=20 -ffold-simple-inlines -pipe"
