@@ -9,7 +9,9 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/node/start.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/sim/clock.hpp>
 #include <quorate/sim/disk.hpp>
 #include <quorate/sim/disk_use.hpp>
 #include <quorate/sim/executor.hpp>
