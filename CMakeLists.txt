@@ -235,14 +235,7 @@ function(quorate_optimized target)
     endif()
 endfunction()
 
-# The engine of simulated nodes that decide by a majority, for the tests and examples that run them.
-file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/simulated-engine.cpp" CONTENT [=[
-#include <quorate/driver/engine.hpp>
-#include <quorate/sim/policies.hpp>
-#include <quorate/sim/subject.hpp>
-template class quorate::driver::engine<quorate::sim::policies<quorate::sim::default_subject>>;
-]=])
-add_library(quorate_simulated STATIC EXCLUDE_FROM_ALL "${PROJECT_BINARY_DIR}/simulated-engine.cpp")
+add_library(quorate_simulated STATIC EXCLUDE_FROM_ALL test/support/simulated_engine.cpp)
 quorate_compile(quorate_simulated)
 quorate_calls_only(quorate_simulated)
 quorate_optimized(quorate_simulated)
