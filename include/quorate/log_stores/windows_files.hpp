@@ -366,7 +366,14 @@ inline failure windows_files::rename(std::string const& from, std::string const&
 
 inline failure windows_files::remove(std::string const& path) {
     file const f{create_to_rename(path), path};
-    auto const error = f.handle() ? remove(f.handle(), path) : ::GetLastError();
+    ::BY_HANDLE_FILE_INFORMATION found{};
+    if (!f.handle() || !::GetFileInformationByHandle(f.handle(), &found))
+        return windows_error(path, "remove", ::GetLastError());
+    // A directory with files in it would lose its name, and then stay.
+    ::DWORD const kind = FILE_ATTRIBUTE_DIRECTORY | FILE_ATTRIBUTE_REPARSE_POINT;
+    if ((found.dwFileAttributes & kind) == FILE_ATTRIBUTE_DIRECTORY)
+        return {errc::store_io, path + ": is a directory, and must be a regular file"};
+    auto const error = remove(f.handle(), path);
     return error == 0 ? failure{} : windows_error(path, "remove", error);
 }
 
