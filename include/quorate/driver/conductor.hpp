@@ -20,6 +20,7 @@
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/lifecycle.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
@@ -75,10 +76,10 @@ public:
     conductor(node_options<Policies>& options, link_type& link, mail& mail, hosted_machine machine)
         : options_{options},
           link_{link},
-          machine_{std::move(machine)},
-          machine_clock_{options.clock},
           network_{mail},
-          pump_{network_, options_, machine_.traits()},
+          disk_{options.store},
+          machine_{std::move(machine), disk_, options},
+          pump_{network_, disk_, machine_, options_},
           admin_{pump_, network_, options_},
           says_{options_.observer, options_.id},
           snapshots_{pump_, network_, says_, options_, machine_},
@@ -87,7 +88,7 @@ public:
     // ---- from any thread
 
     status_board const& board() const { return says_.board(); }
-    log_position seen() const { return {board().cluster(), pump_.seen().get()}; }
+    log_position seen() const { return {board().cluster(), machine_.seen().get()}; }
     write_budget& budget() { return pump_.budget(); }
 
     // ---- what the engine asks
@@ -141,10 +142,10 @@ public:
     // ---- what blocks (lane_owner): the disk, the machine, and snapshots
 
     bool begin(lane which) {
-        if (which == lane::machine) return is_open() && pump_.begin_turn();
+        if (which == lane::machine) return begin_turn();
         if (which != lane::disk) return snapshots_.begin(which);
         // The log is closed last: its lock guards all that a node uses, also the snapshots.
-        if (life_.at() == stage::closing && (pump_.machine().is_busy() || snapshots_.is_busy()))
+        if (life_.at() == stage::closing && (machine_.is_busy() || snapshots_.is_busy()))
             return false;
         if (disk_use_ != disk_use::none) return false;
         if (must_record_types()) disk_use_ = disk_use::types;
@@ -155,25 +156,17 @@ public:
     void run(lane which) {
         if (which == lane::disk) return run_disk();
         if (which != lane::machine) return snapshots_.run(which);
-        machine_.run(pump_.machine().turn(), {&machine_clock_, [](void* clock) {
-                                                  return static_cast<clock_type*>(clock)->now();
-                                              }});
+        machine_.run();
     }
     void end(lane which) {
         if (which == lane::disk) return end_disk();
         if (which != lane::machine) return snapshots_.end(which);
-        auto const before = pump_.applied();
-        pump_.end_turn(machine_);
-        if constexpr (events::heard_by<observer_type, events::applied>)
-            if (before != pump_.applied())
-                says_.tell(events::applied{pump_.applied(),
-                                           options_.clock.now() - pump_.machine().turn().since});
-        if (!is_open()) pump_.end_reads(not_running(pump_.bad()));
+        end_turn();
     }
     /// For a sync that is submitted in place of `run`.
-    store_lane<typename Policies::log_store>& disk() { return pump_.lane(); }
+    store_lane<typename Policies::log_store>& disk() { return disk_; }
     /// Behind a turn of the machine: could the next one follow at once?
-    bool has_more_to_apply() const { return pump_.has_more_to_apply(); }
+    bool has_more_to_apply() const { return !pump_.bad() && machine_.has_more(*pump_.raft()); }
 
     // ---- the end of a batch: first `replicate`, then the disk's work, the machine's, `finish`
 
@@ -221,12 +214,30 @@ public:
     }
 
 private:
-    using clock_type = typename Policies::clock;
-
     using record_type = decltype(make_type_record<Policies>(std::declval<node_options<Policies>&>(),
                                                             std::declval<machine_traits const&>()));
     /// What the job of the disk lane is doing.
     enum class disk_use : std::uint8_t { none, log, types };
+
+    bool begin_turn() {
+        auto& clients = pump_.clients();
+        return is_open() && pump_.works() &&
+               machine_.begin(*pump_.raft(), clients.reads, clients.writes.has_proposals(),
+                              network_.cluster(), pump_.now());
+    }
+    void end_turn() {
+        auto& clients = pump_.clients();
+        auto const before = machine_.applied();
+        clients.writes.applied(machine_.results(), pump_.raft()->self(), network_);
+        if (auto bad = machine_.end(clients.reads)) pump_.fail(std::move(bad));
+        pump_.on_applied(machine_.applied());
+        pump_.tell_watchers();
+        if constexpr (events::heard_by<observer_type, events::applied>)
+            if (before != machine_.applied())
+                says_.tell(
+                    events::applied{machine_.applied(), options_.clock.now() - machine_.began()});
+        if (!is_open()) pump_.end_reads(not_running(pump_.bad()));
+    }
 
     /// The record goes to the disk before the first command does (rule: types-checked-at-open).
     bool must_record_types() {
@@ -333,7 +344,7 @@ private:
         identity_.begin(r.call, std::move(plan), pump_.level_most());
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
-        if (machine_.loses_settings())
+        if (machine_.hosted().loses_settings())
             says_.tell(events::machine_warning{
                 {"the state machine that was passed to this node has no fresh(), so a snapshot is "
                  "loaded into a default-constructed one, and its settings are lost; give it M "
@@ -466,8 +477,11 @@ private:
         if (!a.unusable) a.unusable = std::exchange(types_failure_, {});
         if (a.unusable) return advance(event::opened_in_vain, std::move(a.unusable));
         std::tie(from.snapshot, from.held) = snapshots_.begin(a.log);
-        pump_.start(std::move(from), options_.entropy(), snapshots_.payload_bytes());
-        machine_.use_level(pump_.machine().past().era.level);
+        log_past past{.era = {}, .payload_bytes = snapshots_.payload_bytes()};
+        for (auto const& c : from.configurations)
+            if (c.at.index <= from.applied()) past.era = c.value.era;
+        machine_.start_at(from.applied(), past);
+        pump_.start(std::move(from), options_.entropy());
         advance(opened);
     }
     void listen() {
@@ -549,9 +563,9 @@ private:
 
     node_options<Policies>& options_;
     link_type& link_;
-    hosted_machine machine_;
-    clock_type machine_clock_;  ///< the machine may run in another thread
     network_type network_;
+    store_lane<typename Policies::log_store> disk_;
+    machine_lane<Policies> machine_;
     pump_type pump_;
     lifecycle life_;
     identity<rules_of<Policies>> identity_;

@@ -8,12 +8,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/options.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
@@ -70,24 +72,35 @@ private:
     std::uint64_t retained_bytes_ = 0;
 };
 
-/// What the state machine is given, turn by turn: committed entries, and the reads that wait for
-/// them.
+/// Owns the state machine, and gives it its work turn by turn: committed entries, and the reads
+/// that wait for them.
 ///
-/// A turn goes like a call of the disk: `begin` on the strand, applier::run where the machine may
-/// be slow, `end` on the strand, which does not touch the turn meanwhile.
-template <class Store>
+/// A turn goes like a call of the disk: `begin` on the strand, `run` where the machine may be slow,
+/// `end` on the strand, which does not touch the turn meanwhile.
+template <class Policies>
 class machine_lane {
+    using store_type = typename Policies::log_store;
+    using clock_type = typename Policies::clock;
+
 public:
-    /// `is_durable`: the machine keeps its state itself. It gets only what this disk holds: a crash
-    /// could else leave a state of entries that the log may still replace
-    /// (rule: snapshot-within-the-log).
-    machine_lane(store_lane<Store>& disk, std::uint64_t retain_bytes_max, bool is_durable)
-        : disk_{disk}, cursor_{retain_bytes_max}, is_durable_{is_durable} {}
+    machine_lane(hosted_machine machine, store_lane<store_type>& disk,
+                 node_options<Policies> const& options)
+        : hosted_{std::move(machine)},
+          clock_{options.clock},
+          disk_{disk},
+          cursor_{options.core.inflight_bytes_max},
+          // Without an executor for the machine, heartbeats and timers run between two turns.
+          turn_length_{options.core.heartbeat_interval / 10} {}
+
+    machine_traits const& traits() const { return hosted_.traits(); }
+    /// For the jobs that save and load the state.
+    hosted_machine& hosted() { return hosted_; }
 
     /// The log was applied up to `base`, and said `past` up to there.
     void start_at(log_index base, log_past const& past) {
         cursor_.start_at(base);
         turn_.past = past;
+        hosted_.use_level(past.era.level);
     }
     log_index applied() const { return cursor_.applied(); }
     /// What the log says up to there. Precondition: not busy.
@@ -95,12 +108,14 @@ public:
         assert(!busy_);
         return turn_.past;
     }
+    seen_index& seen() { return turn_.seen; }
     seen_index const& seen() const { return turn_.seen; }
     /// All that was applied since the node started, in bytes of the log, with its marks.
     std::uint64_t applied_bytes() const { return applied_bytes_; }
     /// The log has a mark more.
     void count_mark() {
-        if constexpr (requires { Store::mark_bytes; }) applied_bytes_ += Store::mark_bytes;
+        if constexpr (requires { store_type::mark_bytes; })
+            applied_bytes_ += store_type::mark_bytes;
     }
     bool is_busy() const { return busy_; }
 
@@ -114,21 +129,24 @@ public:
     void pass_point() { point_ = next_point(); }
     /// A snapshot is due. It may hold only what this disk holds, so nothing more is applied.
     void stay_within_disk(bool must) { within_disk_ = must; }
-    /// Another machine takes the place of this one: it has applied the log up to `at`. What was
-    /// fetched for the old one is dropped. Precondition: not busy.
-    void restart_at(log_index at, log_past const& past) {
+    /// The machine that was loaded takes the place of this one: it has applied the log up to `at`.
+    /// What was fetched for the old one is dropped. Precondition: not busy.
+    void replace(log_index at, log_past const& past) {
         assert(!busy_);
+        hosted_.replace();
         cursor_.restart_at(at);
         turn_.past = past;
         point_ = never;
         runs_.clear();
         read_.clear();
+        hosted_.use_level(past.era.level);
     }
-    machine_turn& turn() { return turn_; }
 
-    /// Makes a turn that lasts so long at most. False if nothing is due, or a turn is under way.
+    /// Makes the next turn. False if nothing is due, or a turn is under way. `has_callers`: writes
+    /// wait for their results.
     template <class Raft>
-    bool begin(Raft const& raft, read_waiters& reads, instant now, duration lasts) {
+    bool begin(Raft const& raft, read_waiters& reads, bool has_callers, cluster_id cluster,
+               instant now) {
         reached_point_ = false;
         if (busy_ || rests_) return false;
         if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
@@ -142,15 +160,29 @@ public:
         if (runs_.empty() && turn_.reads.empty()) return false;
         turn_.runs = {runs_.data(), runs_.size()};
         turn_.since = now;
-        turn_.until = now + lasts;
+        turn_.until = now + turn_length_;
         turn_.applied = cursor_.applied();
         turn_.save_at = point_;
+        turn_.has_callers = has_callers;
+        turn_.cluster = cluster;
         return busy_ = true;
     }
+    /// Blocks for as long as the machine takes.
+    void run() {
+        hosted_.run(turn_,
+                    {&clock_, [](void* clock) { return static_cast<clock_type*>(clock)->now(); }});
+    }
+    /// What the commands of the turn gave. Valid between `run` and `end`.
+    turn_results results() { return hosted_.results(); }
+    /// When the last turn was made.
+    instant began() const { return turn_.since; }
+    /// Cancels a read of the turn that has not begun to run.
+    void cancel(std::uint64_t id) { turn_.cancel(id); }
 
     /// Takes what the turn gave. Its failure ends the node.
     failure end(read_waiters& reads) {
         assert(busy_);
+        hosted_.forget_results();
         busy_ = false;
         reached_point_ = is_at_point();
         applied_bytes_ += turn_.bytes;
@@ -168,10 +200,15 @@ public:
         return !busy_ && !rests_ && (was_cut_ || (cursor_.applied() < due(raft) && !asked_for_));
     }
 
-    /// What came from the disk.
-    void on_read(entry_runs runs) {
+    /// What the disk has read from `first` on. A failure ends the node.
+    failure on_read(log_index first, entry_runs runs) {
+        if (runs.empty() && applied() < first)
+            return {errc::store_corrupt,
+                    codecs::concat({"entry ", first.value,
+                                    " is committed, but this node's store does not have it"})};
         asked_for_ = false;
         read_ = std::move(runs);
+        return {};
     }
 
     /// The execution context is gone, and no turn is under way: destroys all handlers uncalled.
@@ -181,7 +218,7 @@ private:
     /// At most this many entries and bytes are given in one turn. With a disk, callers who hear of
     /// their writes together also write together, and share the next sync. Without one, the next
     /// writes of some travel while others are still being told.
-    static constexpr std::uint32_t entries_max = Store::blocking ? 1024 : 128;
+    static constexpr std::uint32_t entries_max = store_type::blocking ? 1024 : 128;
     static constexpr std::uint64_t bytes_max = 1U << 20U;
 
     static constexpr std::uint64_t never = ~std::uint64_t{0};
@@ -190,7 +227,9 @@ private:
                                              : (turn_.past.payload_bytes / spacing_ + 1) * spacing_;
     }
 
-    /// Up to here the log may be applied now.
+    /// Up to here the log may be applied now. A machine that keeps its state itself gets only what
+    /// this disk holds: otherwise a crash could leave a state of entries that the log may still
+    /// replace (rule: snapshot-within-the-log).
     template <class Raft>
     log_index due(Raft const& raft) const {
         return within_disk_ || is_durable_ ? raft.stable_index() : raft.commit();
@@ -234,14 +273,17 @@ private:
         }
     }
 
-    store_lane<Store>& disk_;
+    hosted_machine hosted_;
+    clock_type clock_;  ///< a copy, because the machine may run in another thread
+    store_lane<store_type>& disk_;
     apply_cursor cursor_;
+    duration turn_length_;
     machine_turn turn_;
     std::uint64_t spacing_ = std::uint64_t{1} << 26U;
     std::uint64_t point_ = never;  ///< machine_turn::save_at
     entry_runs runs_;              ///< that the turn is about
     std::uint64_t applied_bytes_ = 0;
-    bool is_durable_;
+    bool is_durable_ = traits().is_durable;
     bool busy_ = false;
     bool rests_ = false;
     bool within_disk_ = false;

@@ -55,20 +55,17 @@ public:
     using raft_type = core::raft<quorum, typename Policies::terms>;
     using store_type = typename Policies::log_store;
 
-    pump(Network& network, node_options<Policies>& options, machine_traits machine)
+    pump(Network& network, store_lane<store_type>& disk, machine_lane<Policies>& machine,
+         node_options<Policies>& options)
         : network_{network},
           options_{options},
-          lane_{options.store},
-          machine_{lane_, options.core.inflight_bytes_max, machine.is_durable},
-          waiters_{machine, options.proposals_max, options.proposal_bytes_max, options.reads_max},
+          disk_{disk},
+          machine_{machine},
+          waiters_{machine.traits(), options.proposals_max, options.proposal_bytes_max,
+                   options.reads_max},
           lag_{core::stall_timeouts * options.core.election_timeout} {}
 
-    /// `payload_bytes`: of the snapshot from which the machine was loaded; 0 if it was not.
-    void start(core::start_state<quorum> from, std::uint64_t seed, std::uint64_t payload_bytes) {
-        log_past past{.era = {}, .payload_bytes = payload_bytes};
-        for (auto const& c : from.configurations)
-            if (c.at.index <= from.applied()) past.era = c.value.era;
-        machine_.start_at(from.applied(), past);
+    void start(core::start_state<quorum> from, std::uint64_t seed) {
         raft_.emplace(options_.core, std::move(from), seed, now());
         news_.configuration_changed = true;
     }
@@ -82,7 +79,9 @@ public:
     instant now() const { return batch_.now; }
 
     raft_type const* raft() const { return raft_ ? &*raft_ : nullptr; }
-    store_lane<store_type>& lane() { return lane_; }
+    /// Whether the core takes inputs: it was started, and the node has not failed.
+    bool works() const { return raft_ && !failure_; }
+    waiters& clients() { return waiters_; }
     write_budget& budget() { return waiters_.writes.budget(); }
     failure const& bad() const { return failure_; }
     std::uint32_t level_most() const { return waiters_.writes.level_most(); }
@@ -99,7 +98,7 @@ public:
     }
     std::size_t pending_reads() { return waiters_.reads.size(); }
     instant deadline() const {
-        return std::min({raft_->deadline(), waiters_.deadline(), lane_.deadline()});
+        return std::min({raft_->deadline(), waiters_.deadline(), disk_.deadline()});
     }
 
     // What has happened in the core since the last such call.
@@ -123,8 +122,8 @@ public:
 
     void on_requests(gathered& g) {
         for (cancellation const c : g.cancelled)
-            if (!waiters_.cancel(g, c)) machine_.turn().cancel(c.id);
-        if (!raft_ || failure_) return refuse(g, not_running(failure_));
+            if (!waiters_.cancel(g, c)) machine_.cancel(c.id);
+        if (!works()) return refuse(g, not_running(failure_));
         // The clock is read behind the requests. A process that was stopped in between would else
         // take an old state for a young one (rule: age-counts-from-the-question).
         if (!g.reads.empty()) waiters_.reads.ask_at(now_with_sleep());
@@ -138,7 +137,7 @@ public:
         waiters_.fail_if_removed(*raft_);
         seek_leader(g);
         auto& writes = waiters_.writes;
-        if (is_leader() && lane_.is_behind(options_.proposals_max, options_.proposal_bytes_max)) {
+        if (is_leader() && disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max)) {
             // The other members may commit without this node's disk, and the budget is given back
             // then. So the budget does not bound what waits for a disk that stalls; this does.
             writes.reject(g, errc::queue_full, raft_->self(), network_);
@@ -157,13 +156,13 @@ public:
     }
 
     void on_parcel(parcel&& p) {
-        if (!raft_ || failure_) return;
+        if (!works()) return;
         auto const& body = p.message.body;
         if (std::holds_alternative<messages::forward>(body))
             return waiters_.writes.on_forward(std::move(p), *raft_, options_.entry_bytes_max,
                                               network_);
         if (std::holds_alternative<messages::forward_reply>(body))
-            return waiters_.writes.on_forward_reply(p, raft_->start(), machine_.turn().seen);
+            return waiters_.writes.on_forward_reply(p, raft_->start(), machine_.seen());
         if (p.message.is_about_chunk()) return news_.chunks.push_back(std::move(p));
         if (auto const* a = std::get_if<messages::append>(&body)) {
             failure fatal;
@@ -179,13 +178,13 @@ public:
     }
 
     void on_lost(node_id id) {
-        if (!raft_ || failure_) return;
+        if (!works()) return;
         if (raft_->leader().id == id) waiters_.writes.lose_leader();
         step([&](auto& raft, auto& effects) { raft.unreachable(id, effects); });
     }
 
     void on_timer() {
-        if (!raft_ || failure_) return;
+        if (!works()) return;
         waiters_.expire(now());
         if (auto const token = waiters_.reads.doubt()) ask_index(token);
         auto const question = waiters_.watchers_question(now());
@@ -193,8 +192,8 @@ public:
         // A read for a follower that waits for its time does not mean that the node is idle. Nor
         // does a watcher's timer, which may fire between any two writes.
         if constexpr (store_type::blocking) {
-            bool const is_quiet = options_.core.heartbeat_interval <= now() - lane_.synced_at();
-            if (now() < lane_.deadline() && (question == 0 || is_quiet)) lane_.want_mark();
+            bool const is_quiet = options_.core.heartbeat_interval <= now() - disk_.synced_at();
+            if (now() < disk_.deadline() && (question == 0 || is_quiet)) disk_.want_mark();
         }
         if (now() < raft_->deadline()) return;
         step([&](auto& raft, auto& effects) { raft.tick(now(), effects); });
@@ -219,7 +218,7 @@ public:
     /// Asks the core for what the followers lack, and sends it. A commit index waits for the next
     /// batch: the caller who hears of it often has another write, which takes it along.
     void replicate() {
-        if (!raft_ || failure_) return;
+        if (!works()) return;
         do {
             effects_.clear();
             raft_->replicate(effects_, !batch_.is_last_call);
@@ -230,27 +229,8 @@ public:
     /// Whether another batch should follow, to send a commit index that waits.
     bool commit_waits() const { return batch_.commit_waits; }
 
-    // ---- the state machine, with one turn at a time (machine_lane.hpp)
-
-    /// Makes the next turn, if none is under way. False if nothing is due.
-    bool begin_turn() {
-        // Heartbeats and timers of a node without an executor for its machine run between two
-        // turns, so a turn is short for them.
-        auto const lasts = options_.core.heartbeat_interval / 10;
-        if (!raft_ || failure_ || !machine_.begin(*raft_, waiters_.reads, now(), lasts))
-            return false;
-        machine_.turn().has_callers = waiters_.writes.has_proposals();
-        machine_.turn().cluster = network_.cluster();
-        return true;
-    }
-    machine_lane<store_type>& machine() { return machine_; }
-    void end_turn(hosted_machine& machine) {
-        waiters_.writes.applied(machine.results(), raft_->self(), network_);
-        machine.forget_results();
-        if (auto bad = machine_.end(waiters_.reads)) fail(std::move(bad));
-        raft_->applied(machine_.applied());
-        tell_watchers();
-    }
+    /// The state machine has applied the log up to here.
+    void on_applied(log_index upto) { raft_->applied(upto); }
 
     void watch(requests::changes&& r) {
         waiters_.watchers.add(std::move(r), *raft_,
@@ -261,12 +241,9 @@ public:
     /// The machine has come further, or began anew behind a snapshot.
     void tell_watchers() {
         if (!waiters_.watchers.empty())
-            waiters_.watchers.settle(*raft_, network_.cluster(), machine_.applied(), lane_);
+            waiters_.watchers.settle(*raft_, network_.cluster(), machine_.applied(), disk_);
     }
     void cancel_watch(std::uint64_t id) { waiters_.watchers.cancel(id); }
-
-    /// Could the next turn follow at once?
-    bool has_more_to_apply() const { return !failure_ && machine_.has_more(*raft_); }
 
     // ---- what the disk gave
 
@@ -288,15 +265,8 @@ public:
                                       machine_.applied(), std::move(a.runs));
             return tell_watchers();
         }
-        if (a.runs.empty() && machine_.applied() < a.read.first)
-            return fail(
-                {errc::store_corrupt,
-                 codecs::concat({"entry ", a.read.first.value,
-                                 " is committed, but this node's store does not have it"})});
-        machine_.on_read(std::move(a.runs));
+        if (auto bad = machine_.on_read(a.read.first, std::move(a.runs))) fail(std::move(bad));
     }
-
-    seen_index const& seen() const { return machine_.seen(); }
 
     void refuse(gathered& g, error_code const& why) { waiters_.refuse(g, why); }
     void end_operations(error_code const& why) {
@@ -374,7 +344,7 @@ private:
             return fail({effects_.fatal,
                          to_text(effects_.shown, raft_->current_term(), raft_->last_index())});
         for (auto const& w : effects_.writes) {
-            lane_.begin_write(w.number);
+            disk_.begin_write(w.number);
             codecs::match(w.what, [&](auto const& what) { stage(what, received); });
         }
         for (auto& m : effects_.messages) network_.send(parcel{std::move(m), {}, {}});
@@ -383,7 +353,7 @@ private:
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
                     loads.end());
         waiters_.fail_if_removed(*raft_);
-        for (auto const& r : effects_.reads) waiters_.released(r, machine_.turn().seen);
+        for (auto const& r : effects_.reads) waiters_.released(r, machine_.seen());
         if (effects_.fetch) news_.fetch = effects_.fetch;
         if (effects_.office_changed) {
             office_since_ = now();
@@ -396,19 +366,19 @@ private:
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {
-        lane_.store().save_ballot(w.ballot);
+        disk_.store().save_ballot(w.ballot);
     }
     void stage(core::writes::truncate_after const& w, entry_runs const&) {
-        lane_.store().truncate_after(w.last);
+        disk_.store().truncate_after(w.last);
     }
     void stage(core::writes::save_joined const& w, entry_runs const&) {
-        lane_.store().save_joined(w.at);
+        disk_.store().save_joined(w.at);
     }
     void stage(core::writes::append_entries const& w, entry_runs const& received) {
         bool const proposed = w.from == core::writes::entry_source::proposals;
         for_last_entries(proposed ? proposed_ : received, w.count, [&](entry_run r) {
             if (!has_new_command_) look_for_new_command(r);
-            lane_.append(std::move(r));
+            disk_.append(std::move(r));
         });
     }
     void look_for_new_command(entry_run const& run) {
@@ -421,25 +391,25 @@ private:
         // Nobody proposed it, so it does not count against the bound of what waits for the disk.
         // Otherwise a new leader with a bound of one write would reject the first one.
         bytes_view const nothing[1] = {};
-        lane_.store().append(seal_run(w.id, entry_kind::blank, nothing));
+        disk_.store().append(seal_run(w.id, entry_kind::blank, nothing));
     }
     void stage(core::writes::append_configuration const& w, entry_runs const&) {
         bytes_view const one[] = {w.payload.view()};
-        lane_.append(seal_run(w.id, entry_kind::configuration, one));
+        disk_.append(seal_run(w.id, entry_kind::configuration, one));
     }
 
     void stage(core::writes::compact_to const& w, entry_runs const&) {
-        lane_.store().compact_to(w.base);
+        disk_.store().compact_to(w.base);
     }
     void stage(core::writes::reset_to const& w, entry_runs const&) {
-        lane_.store().reset_to(w.base);
+        disk_.store().reset_to(w.base);
     }
 
     /// False if the log has more to send behind what was sent.
     bool load(core::load_request const& l) {
         entry_runs runs;
-        auto const count = lane_.store().load(l.first, l.entries_max, l.bytes_max, runs);
-        if (count == 0) return lane_.want({l, l.first, l.entries_max, l.bytes_max}), true;
+        auto const count = disk_.store().load(l.first, l.entries_max, l.bytes_max, runs);
+        if (count == 0) return disk_.want({l, l.first, l.entries_max, l.bytes_max}), true;
         send_loaded(l, std::move(runs));
         return raft_->last_index() < l.first + count;
     }
@@ -466,8 +436,8 @@ private:
 
     Network& network_;
     node_options<Policies>& options_;
-    store_lane<store_type> lane_;
-    machine_lane<store_type> machine_;
+    store_lane<store_type>& disk_;
+    machine_lane<Policies>& machine_;
     waiters waiters_;
     apply_lag lag_;
     std::optional<raft_type> raft_;

@@ -13,7 +13,7 @@
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/entry_batch.hpp>
-#include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
@@ -46,7 +46,7 @@ class snapshots {
 
 public:
     snapshots(Pump& pump, Network& network, Announcer& says, node_options<Policies>& options,
-              hosted_machine& machine)
+              machine_lane<Policies>& machine)
         : pump_{pump},
           network_{network},
           says_{says},
@@ -55,7 +55,7 @@ public:
           head_{.base = {}, .cluster = {}, .version = 0, .chunk_bytes = chunk_bytes()},
           shelf_{options.snapshots},
           schedule_{options.snapshot_log_bytes},
-          maker_{shelf_, machine.traits().freezes},
+          maker_{shelf_, machine_.traits().freezes},
           receiver_{shelf_},
           sender_{shelf_, options},
           callers_{{}, lender_type{shelf_}} {}
@@ -64,7 +64,7 @@ public:
     failure restore(recovered_log& log) {
         auto& progress = says_.board().opening();
         return guarded("the snapshot store",
-                       [&] { return shelf_.restore(log, machine_, progress); });
+                       [&] { return shelf_.restore(log, machine_.hosted(), progress); });
     }
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
@@ -140,12 +140,12 @@ public:
             });
         // A member that receives a snapshot may have kept the log from being cut.
         bool const is_held = raft.base().index < cut_to();
-        if (schedule_.is_held_too_long(is_held, pump_.machine().applied_bytes())) leave_slowest();
+        if (schedule_.is_held_too_long(is_held, machine_.applied_bytes())) leave_slowest();
         if (is_held) cut_log();
-        schedule_.applied(pump_.machine().applied(), raft.last_index());
+        schedule_.applied(machine_.applied(), raft.last_index());
         sender_.expire(pump_.now());
         pass_missed_point();
-        pump_.machine().stay_within_disk(!maker_.is_busy() && is_due());
+        machine_.stay_within_disk(!maker_.is_busy() && is_due());
         show();
     }
 
@@ -161,8 +161,8 @@ public:
         return maker_.start_job();
     }
     void run(lane which) {
-        if (which == lane::save) maker_.run(machine_);
-        else if (which == lane::fetch) receiver_.run(machine_);
+        if (which == lane::save) maker_.run(machine_.hosted());
+        else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_.run();
         else callers_.read.run();
     }
@@ -199,22 +199,20 @@ private:
         return pump_.raft() && !pump_.bad() && !says_.board().opening().must_end;
     }
     bool is_due() const {
-        auto const& machine = pump_.machine();
-        return machine.is_at_point() ||
-               schedule_.is_due(machine.applied_bytes(), pump_.now(), machine.has_points());
+        return machine_.is_at_point() ||
+               schedule_.is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());
     }
     /// The machine rests at a point until its state is being saved. It does not wait for another
     /// snapshot, a disk that is full, or one that lags: then this point has no snapshot here.
     void pass_missed_point() {
-        auto& machine = pump_.machine();
-        machine.save_each(schedule_.spacing());
-        if (!machine.is_at_point()) return void(rests_since_.reset());
+        machine_.save_each(schedule_.spacing());
+        if (!machine_.is_at_point()) return void(rests_since_.reset());
         if (!rests_since_) rests_since_ = pump_.now();
         bool const is_late = *rests_since_ + options_.core.heartbeat_interval <= pump_.now();
         if (!is_late && !maker_.is_busy() && schedule_.may_begin(pump_.now()) &&
             receiver_.is_tidy(kept()))
             return;
-        machine.pass_point();
+        machine_.pass_point();
     }
     /// Equal logs must give equal states (rule: states-are-compared).
     void compare(node_id who, messages::state_report const& what) {
@@ -269,11 +267,10 @@ private:
     /// Only what the disk holds may be in a snapshot, and the machine must be between two turns.
     void begin_snapshot() {
         auto const& raft = *pump_.raft();
-        auto& machine = pump_.machine();
-        auto const at = machine.applied();
-        if (machine.is_busy() || raft.stable_index() < at) return;
-        if (schedule_.begun(machine.applied_bytes())) callers_.wait.begin();
-        machine.pass_point();
+        auto const at = machine_.applied();
+        if (machine_.is_busy() || raft.stable_index() < at) return;
+        if (schedule_.begun(machine_.applied_bytes())) callers_.wait.begin();
+        machine_.pass_point();
         if (at <= schedule_.newest().at.index) {
             schedule_.taken(schedule_.newest());  // only marks have come
             return callers_.wait.end(errc::ok, newest_report({}));
@@ -281,14 +278,14 @@ private:
         head_.base = raft.base_at(at);
         head_.cluster = says_.board().now().cluster;
         auto const& traits = machine_.traits();
-        head_.version = traits.snapshot_version(traits.usable(machine.past().era.level));
-        head_.payload_bytes = machine.past().payload_bytes;
+        head_.version = traits.snapshot_version(traits.usable(machine_.past().era.level));
+        head_.payload_bytes = machine_.past().payload_bytes;
         maker_.begin(head_, pump_.now(), schedule_.newest());
-        machine.rest(maker_.uses_machine());
+        machine_.rest(maker_.uses_machine());
     }
     void end_snapshot() {
         bool const is_over = maker_.end_job();
-        pump_.machine().rest(maker_.uses_machine());
+        machine_.rest(maker_.uses_machine());
         if (!is_over) return;
         auto const now = pump_.now();
         if (auto const bad = maker_.take_failure()) {
@@ -342,7 +339,7 @@ private:
     /// as long as it needs that.
     log_index cut_to() const {
         auto const upto = schedule_.cut_to();
-        return upto <= pump_.machine().applied() ? upto : log_index{};
+        return upto <= machine_.applied() ? upto : log_index{};
     }
     void cut_log() {
         pump_.step([&](auto& core, auto& effects) {
@@ -353,7 +350,7 @@ private:
     /// The machine that was loaded goes to work, if the core says so.
     void install() {
         auto const* const head = receiver_.loaded();
-        if (!head || pump_.machine().is_busy() || maker_.uses_machine()) return;
+        if (!head || machine_.is_busy() || maker_.uses_machine()) return;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad));
@@ -363,11 +360,9 @@ private:
             return core.installed(what, std::move(there), pump_.now(), effects);
         });
         if (how == core::installation::replaces) {
-            machine_.replace();
-            pump_.machine().restart_at(what.at.index, {era, head->payload_bytes});
-            machine_.use_level(era.level);
+            machine_.replace(what.at.index, {era, head->payload_bytes});
             pump_.tell_watchers();
-            schedule_.replace(what, pump_.machine().applied_bytes());
+            schedule_.replace(what, machine_.applied_bytes());
             tell_success();
             says_.tell(events::snapshot_installed{what.at, from.id});
         }
@@ -378,7 +373,7 @@ private:
     Network& network_;
     Announcer& says_;
     node_options<Policies>& options_;
-    hosted_machine& machine_;
+    machine_lane<Policies>& machine_;
     snapshot_head head_;  ///< what is the same in all of this node
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
