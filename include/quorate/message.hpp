@@ -224,6 +224,11 @@ struct message {
                  messages::snapshot_reply, messages::chunk_request, messages::chunk_reply>
         body;
 
+    /// Is it a forwarded write, or the answer to one? Only the node handles these.
+    bool is_about_forwarding() const {
+        return std::holds_alternative<messages::forward>(body) ||
+               std::holds_alternative<messages::forward_reply>(body);
+    }
     /// Does it ask for a chunk of a snapshot, or bring one? Only the node handles these, and a
     /// transport may have another way for them.
     bool is_about_chunk() const {

@@ -25,6 +25,15 @@
 
 namespace quorate::inline v1::driver {
 
+/// What the status says at the end of a batch, beside the state of the core.
+struct batch_figures {
+    log_index applied;
+    std::uint32_t pending_writes = 0;
+    std::uint64_t pending_write_bytes = 0;
+    std::uint64_t pending_reads = 0;
+    bool behind = false;
+};
+
 /// The status as other threads see it. The numbers are written once per batch; the texts only when
 /// they change.
 class status_board {
@@ -60,25 +69,24 @@ public:
         count(status_);
         status_.text = std::move(text);
     }
-    template <class Pump>
-    void show(Pump& pump) {
-        auto const& raft = *pump.raft();
+    template <class Raft>
+    void show(Raft const& raft, batch_figures const& figures) {
         std::lock_guard const lock{guard_};
         status_.role = raft.current_role();
         status_.term = raft.current_term();
         status_.leader = raft.leader().id;
         status_.commit = raft.commit();
-        status_.applied = pump.applied();
+        status_.applied = figures.applied;
         status_.last_index = raft.last_index();
         status_.base = raft.base().index;
-        status_.pending_writes = pump.budget().count();
-        status_.pending_write_bytes = pump.budget().bytes();
-        status_.pending_reads = pump.pending_reads();
+        status_.pending_writes = figures.pending_writes;
+        status_.pending_write_bytes = figures.pending_write_bytes;
+        status_.pending_reads = figures.pending_reads;
         status_.removed = raft.is_removed();
         status_.repairs = raft.is_repairing();
-        status_.behind = pump.measure_lag();
+        status_.behind = figures.behind;
         auto const began = raft.office_began();
-        status_.office_began = began <= pump.applied() ? began : log_index{};
+        status_.office_began = began <= figures.applied ? began : log_index{};
     }
     void tell(snapshot_status const& s) {
         std::lock_guard const lock{guard_};
@@ -181,31 +189,29 @@ public:
             tell(events::configuration_changed{id, membership::to_text(c)});
     }
     /// The numbers of a batch, and the office if it is another one than before.
-    template <class Pump>
-    void show(Pump& pump) {
+    template <class Raft>
+    void show(Raft const& raft, batch_figures const& figures) {
         if constexpr (events::heard_by<Observer, events::office_changed>) {
-            auto const& raft = *pump.raft();
             events::office_changed now{raft.current_role(), raft.current_term(), raft.leader().id};
             auto const& was = board_.now();
             now.lost = loss(was, now, raft.is_retired());
             if (now.role != was.role || now.term != was.term || now.leader != was.leader) tell(now);
         }
-        if (auto const stalled = pump.raft()->stalled(); stalled != board_.now().stalled)
-            tell(stalled);
-        if (auto const t = pump.raft()->current_term(); board_.now().term <= half && half < t)
+        if (auto const stalled = raft.stalled(); stalled != board_.now().stalled) tell(stalled);
+        if (auto const t = raft.current_term(); board_.now().term <= half && half < t)
             notice(codecs::concat(
                 {"term ", t.value,
                  " is above half of all terms: a node has sent what no election gives"}));
-        if (bool const removed = pump.raft()->is_removed(); removed != board_.now().removed)
+        if (bool const removed = raft.is_removed(); removed != board_.now().removed)
             notice(
                 removed
                     ? "this node was removed from its cluster: stop it, or make it a member again"
                     : "this node is a member again");
-        if (bool const repairs = pump.raft()->is_repairing(); repairs != board_.now().repairs)
+        if (bool const repairs = raft.is_repairing(); repairs != board_.now().repairs)
             notice(repairs ? "the disk has lost entries, so this node has no vote until the others "
                              "have given them back"
                            : "this node has got back what its disk had lost, and may vote again");
-        board_.show(pump);
+        board_.show(raft, figures);
     }
 
 private:

@@ -79,8 +79,9 @@ public:
           network_{mail},
           disk_{options.store},
           machine_{std::move(machine), disk_, options},
-          pump_{network_, disk_, machine_, options_},
-          admin_{pump_, network_, options_},
+          waiters_{network_, disk_, machine_, options},
+          pump_{network_, disk_, waiters_, options_},
+          admin_{pump_, network_, machine_.traits(), options_},
           says_{options_.observer, options_.id},
           snapshots_{pump_, network_, says_, options_, machine_},
           types_{make_type_record<Policies>(options_, machine_.traits())} {}
@@ -89,11 +90,14 @@ public:
 
     status_board const& board() const { return says_.board(); }
     log_position seen() const { return {board().cluster(), machine_.seen().get()}; }
-    write_budget& budget() { return pump_.budget(); }
+    write_budget& budget() { return waiters_.writes.budget(); }
 
     // ---- what the engine asks
 
-    void begin_batch(instant now, bool is_scheduled) { pump_.begin_batch(now, is_scheduled); }
+    void begin_batch(instant now, bool is_scheduled) {
+        pump_.begin_batch(now, is_scheduled);
+        waiters_.begin_batch(now);
+    }
     /// Must another batch follow soon?
     bool has_more_to_say() const { return is_open() && pump_.commit_waits(); }
 
@@ -105,8 +109,8 @@ public:
     instant deadline() const {
         if (!is_open()) return instant::max();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
-        auto const first = std::min(
-            {pump_.deadline(), admin_.deadline(), snapshots_.deadline(), waiting_.deadline()});
+        auto const first = std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
+                                     snapshots_.deadline(), waiting_.deadline()});
         if (life_.at() != stage::meeting) return first;
         return std::min(first, identity_.bootstrapping().deadline(pump_.now()));
     }
@@ -123,8 +127,8 @@ public:
         });
     }
     void on(gathered& writes_and_reads) {
-        if (is_open() && pump_.raft()) pump_.on_requests(writes_and_reads);
-        else if (!writes_and_reads.empty()) pump_.refuse(writes_and_reads, why_not());
+        if (is_open() && pump_.raft()) waiters_.on_requests(writes_and_reads, pump_);
+        else if (!writes_and_reads.empty()) waiters_.refuse(writes_and_reads, why_not());
     }
     void on(std::vector<mail::letter>& letters) {
         for (auto& letter : letters)
@@ -133,7 +137,7 @@ public:
     void on_timer() {
         if (!is_open()) return;
         if (!pump_.raft()) return says_.tell_opening();
-        pump_.on_timer();
+        if (pump_.works()) pump_.on_timer(waiters_.on_timer(pump_));
         admin_.expire();
         if (waiting_.is_due(pump_.now())) tell_waiting();
         if (life_.at() == stage::meeting) meet();
@@ -196,21 +200,26 @@ public:
         if (life_.at() == stage::handing_over && !pump_.raft()->is_handing_over())
             return advance(event::handed_over);
         if (!pump_.raft()) return;
-        says_.show(pump_);
+        auto const& budget = waiters_.writes.budget();
+        says_.show(*pump_.raft(), {machine_.applied(), budget.count(), budget.bytes(),
+                                   waiters_.reads.size(), pump_.measure_lag(machine_.applied())});
         waiting_.look(waits(), pump_.now());
     }
-    void settle_snapshots() { snapshots_.settle(); }
+    void settle_snapshots() {
+        if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
+    }
     /// Tells those who wait for what the status says now.
-    void tell_waiters() { waiters_.look(board().now()); }
+    void tell_waiters() { status_waiters_.look(board().now()); }
 
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() {
         network_.reset();
-        pump_.drop_operations();
+        waiters_.drop();
+        machine_.drop();
         calls_.drop();
         admin_.drop();
         snapshots_.drop();
-        waiters_.drop();
+        status_waiters_.drop();
     }
 
 private:
@@ -220,23 +229,21 @@ private:
     enum class disk_use : std::uint8_t { none, log, types };
 
     bool begin_turn() {
-        auto& clients = pump_.clients();
         return is_open() && pump_.works() &&
-               machine_.begin(*pump_.raft(), clients.reads, clients.writes.has_proposals(),
+               machine_.begin(*pump_.raft(), waiters_.reads, waiters_.writes.has_proposals(),
                               network_.cluster(), pump_.now());
     }
     void end_turn() {
-        auto& clients = pump_.clients();
         auto const before = machine_.applied();
-        clients.writes.applied(machine_.results(), pump_.raft()->self(), network_);
-        if (auto bad = machine_.end(clients.reads)) pump_.fail(std::move(bad));
+        waiters_.writes.applied(machine_.results(), pump_.raft()->self(), network_);
+        if (auto bad = machine_.end(waiters_.reads)) pump_.fail(std::move(bad));
         pump_.on_applied(machine_.applied());
-        pump_.tell_watchers();
+        waiters_.tell_watchers(*pump_.raft());
         if constexpr (events::heard_by<observer_type, events::applied>)
             if (before != machine_.applied())
                 says_.tell(
                     events::applied{machine_.applied(), options_.clock.now() - machine_.began()});
-        if (!is_open()) pump_.end_reads(not_running(pump_.bad()));
+        if (!is_open()) waiters_.reads.fail_all(not_running(pump_.bad()));
     }
 
     /// The record goes to the disk before the first command does (rule: types-checked-at-open).
@@ -293,11 +300,28 @@ private:
         switch (a.what) {
             case disk_call::open: return on_opened(std::move(a));
             case disk_call::maintain:
-            case disk_call::sync: return pump_.on_synced(std::move(a));
-            case disk_call::read: return pump_.on_read(std::move(a));
+            case disk_call::sync: return on_synced(std::move(a));
+            case disk_call::read: return on_read(std::move(a));
             case disk_call::close: return advance(event::closed);
             case disk_call::none: return;
         }
+    }
+    /// A sync that failed ends the store: what it covered may be lost (rule: failed-sync-is-final).
+    void on_synced(disk_answer a) {
+        if (a.bad) return pump_.fail(std::move(a.bad));
+        if (a.upto) pump_.on_durable(a.upto);
+        else if (a.what == disk_call::sync) machine_.count_mark();
+    }
+    /// Entries that could not be read are not sent with a guessed term before them
+    /// (rule: unknown-is-not-term-zero).
+    void on_read(disk_answer a) {
+        if (pump_.bad()) return;
+        if (a.bad) return pump_.fail(std::move(a.bad));
+        if (a.read.load) return pump_.on_loaded(*a.read.load, std::move(a.runs));
+        if (a.read.watcher != 0)
+            return waiters_.on_read(a.read.watcher, std::move(a.runs), *pump_.raft());
+        if (auto bad = machine_.on_read(a.read.first, std::move(a.runs)))
+            pump_.fail(std::move(bad));
     }
     void report_direct_write(auto const& store) {
         if constexpr (events::heard_by<observer_type, events::direct_write_ended> &&
@@ -341,7 +365,7 @@ private:
         if (r.call == start_call::bootstrap)
             if (auto bad = plan.template check<typename Policies::terms>(options_.id))
                 return calls_.end_start(bad.code, {start_kind::opened, std::move(bad.text)});
-        identity_.begin(r.call, std::move(plan), pump_.level_most());
+        identity_.begin(r.call, std::move(plan), machine_.traits().commands.level);
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         if (machine_.hosted().loses_settings())
@@ -366,14 +390,14 @@ private:
     }
     void on(requests::changes& r) {
         if (!runs()) return complete(r.op, why_not(), applied_entries{});
-        pump_.watch(std::move(r));
+        waiters_.watch(std::move(r), *pump_.raft());
     }
-    void on(requests::wait& r) { waiters_.add(std::move(r)); }
+    void on(requests::wait& r) { status_waiters_.add(std::move(r)); }
     void on(requests::cancel& r) {
         admin_.cancel(r.what);
         snapshots_.cancel(r.what.id);
-        waiters_.cancel(r.what.id);
-        pump_.cancel_watch(r.what.id);
+        status_waiters_.cancel(r.what.id);
+        waiters_.watchers.cancel(r.what.id);
     }
     void on(requests::abandon&) {
         calls_.abandon();
@@ -391,7 +415,7 @@ private:
         if (m.to != identity_.self()) {
             tell(identity_.misdirected(m));
         } else if (takes_part) {
-            pump_.on_parcel(std::move(d.parcel));
+            route(std::move(d.parcel));
         } else {
             // Such a message binds a joiner; a handshake alone binds nothing (rule: bound-by-name).
             // It is heard when that is durable. Others are dropped until then, and come again.
@@ -399,6 +423,12 @@ private:
             network_.keep(std::move(d.parcel));
             advance(event::named);
         }
+    }
+    void route(parcel&& p) {
+        if (!pump_.works()) return;
+        if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
+        else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
+        else pump_.on_parcel(p);
     }
     void on(mail::met& m) {
         // Any caller may claim to be any node. So a first member is who answers where the list has
@@ -410,7 +440,10 @@ private:
     }
     void on(mail::lost& l) {
         says_.tell(events::peer_lost{l.id});
-        pump_.on_lost(l.id);
+        if (pump_.works()) {
+            if (pump_.raft()->leader().id == l.id) waiters_.writes.lose_leader();
+            pump_.on_lost(l.id);
+        }
         network_.on_lost(l.id, l.dialled);
         if (l.dialled && life_.at() == stage::meeting) identity_.bootstrapping().lose(l.id);
     }
@@ -455,7 +488,7 @@ private:
             case action::take_part:
                 network_.bind_cluster(identity_.cluster());
                 tell("bound to cluster " + to_text(identity_.cluster()));
-                return pump_.on_parcel(network_.take_kept());
+                return route(network_.take_kept());
             case action::hand_over:
                 return pump_.step([&](auto& raft, auto& effects) {
                     static_cast<void>(raft.transfer({}, pump_.now(), effects));
@@ -554,7 +587,7 @@ private:
     }
     void end_operations() {
         says_.board().leave();
-        pump_.end_operations(not_running(pump_.bad()));
+        waiters_.end_all(not_running(pump_.bad()), pump_.raft());
         admin_.end();
         snapshots_.end();
         network_.flush();  // the last answers
@@ -566,6 +599,7 @@ private:
     network_type network_;
     store_lane<typename Policies::log_store> disk_;
     machine_lane<Policies> machine_;
+    waiters<Policies, network_type> waiters_;
     pump_type pump_;
     lifecycle life_;
     identity<rules_of<Policies>> identity_;
@@ -577,7 +611,7 @@ private:
     failure types_failure_;  ///< from the disk's job: of the scan at the start, or of the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure
     disk_use disk_use_ = disk_use::none;
-    status_waiters waiters_;
+    status_waiters status_waiters_;
     waiting_news waiting_;
 };
 

@@ -34,6 +34,7 @@
 #include <string>
 #include <utility>
 #include <variant>
+#include <vector>
 
 namespace quorate::inline v1::driver {
 
@@ -117,13 +118,17 @@ public:
         callers_.read.drop();
     }
 
+    /// A question for a chunk, or an answer. It waits for `settle`.
+    void on_parcel(parcel&& p) { chunks_.push_back(std::move(p)); }
+
     // ---- in each batch, before the disk and the machine get their work
 
-    void settle() {
-        if (!is_at_work()) return;
+    /// True if a snapshot has replaced the state of the machine.
+    bool settle() {
+        if (!is_at_work()) return false;
         auto const& raft = *pump_.raft();
         if (auto const r = pump_.take_fetch()) receiver_.fetch(*r);
-        for (auto& p : pump_.take_chunks()) {
+        for (auto& p : std::exchange(chunks_, {})) {
             if (std::holds_alternative<messages::chunk_request>(p.message.body))
                 take_question(p.message);
             else receiver_.take(std::move(p), raft.start());
@@ -132,7 +137,7 @@ public:
             if (saved_.at) compare(raft.self().id, saved_);
             compare(s.who.id, s.what);
         }
-        install();
+        bool const is_replaced = install();
         receiver_.ask(raft, network_);
         if (auto const& r = receiver_.wanted())
             pump_.step([&](auto& core, auto&) {
@@ -147,6 +152,7 @@ public:
         pass_missed_point();
         machine_.stay_within_disk(!maker_.is_busy() && is_due());
         show();
+        return is_replaced;
     }
 
     // ---- what blocks (lane_owner)
@@ -347,13 +353,13 @@ private:
         });
     }
 
-    /// The machine that was loaded goes to work, if the core says so.
-    void install() {
+    /// The machine that was loaded goes to work, if the core says so. True if it does.
+    bool install() {
         auto const* const head = receiver_.loaded();
-        if (!head || machine_.is_busy() || maker_.uses_machine()) return;
+        if (!head || machine_.is_busy() || maker_.uses_machine()) return false;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
-        if (bad) return pump_.fail(std::move(bad));
+        if (bad) return pump_.fail(std::move(bad)), false;
         auto const [from, what] = *receiver_.wanted();
         auto const era = there.back().value.era;
         auto const how = pump_.step([&](auto& core, auto& effects) {
@@ -361,12 +367,12 @@ private:
         });
         if (how == core::installation::replaces) {
             machine_.replace(what.at.index, {era, head->payload_bytes});
-            pump_.tell_watchers();
             schedule_.replace(what, machine_.applied_bytes());
             tell_success();
             says_.tell(events::snapshot_installed{what.at, from.id});
         }
         receiver_.settled();
+        return how == core::installation::replaces;
     }
 
     Pump& pump_;
@@ -384,6 +390,7 @@ private:
         snapshot_waiters wait;  ///< until one is made
         lender_type read;       ///< the newest one
     } callers_;
+    std::vector<parcel> chunks_;          ///< of this batch
     std::optional<instant> rests_since_;  ///< the machine, at a point
     messages::state_report saved_;        ///< of the newest snapshot that was made here
     state_comparison states_;             ///< while this node leads

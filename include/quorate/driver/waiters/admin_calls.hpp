@@ -30,8 +30,9 @@ class admin_calls {
 public:
     using quorum = typename Pump::quorum;
 
-    admin_calls(Pump& pump, Network& network, node_options<Policies>& options)
-        : pump_{pump}, options_{options}, changes_{pump, network} {}
+    admin_calls(Pump& pump, Network& network, machine_traits const& machine,
+                node_options<Policies>& options)
+        : pump_{pump}, options_{options}, changes_{pump, network, machine} {}
 
     // `why_not` says why this node does not run; success if it does.
     void on(requests::transfer& r, error_code const& why_not) {

@@ -11,6 +11,7 @@
 #include <quorate/core/effects.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/driver/waiters/open_questions.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/error_category.hpp>
@@ -38,7 +39,8 @@ class change_waiters {
 public:
     using quorum = typename Pump::quorum;
 
-    change_waiters(Pump& pump, Network& network) : pump_{pump}, network_{network} {}
+    change_waiters(Pump& pump, Network& network, machine_traits const& machine)
+        : pump_{pump}, network_{network}, machine_{machine} {}
 
     /// Precondition: the node runs. It asks until `give_up`.
     void change(wanted_membership<quorum> w, change_operation op, std::uint64_t id, instant now,
@@ -120,8 +122,8 @@ public:
                                     .last_index = raft.last_index(),
                                     .members = {},
                                     .level = raft.configuration()->era.level,
-                                    .level_possible = pump_.level_most(),
-                                    .level_known = pump_.level_most()};
+                                    .level_possible = machine_.commands.level,
+                                    .level_known = machine_.commands.level};
         r.configuration.for_each_member([&](membership::member const& m) {
             auto const seen = raft.progress_of(m.who);
             auto const met = m.who == raft.self() ? std::nullopt : network_.store_of(m.who.id);
@@ -166,7 +168,7 @@ private:
     }
     /// The highest level that this member knows; nothing if it has not said so.
     std::optional<std::uint32_t> level_of(member_id who) const {
-        if (who == pump_.raft()->self()) return pump_.level_most();
+        if (who == pump_.raft()->self()) return machine_.commands.level;
         auto const answered = questions_.level_of(who.id);
         return answered ? answered : network_.level_of(who);
     }
@@ -176,14 +178,14 @@ private:
     failure check_level(membership::configuration<quorum> const& now,
                         membership::electorate<quorum> const& next) const {
         failure bad;
-        auto const own = pump_.level_most();
+        auto const own = machine_.commands.level;
         if (!levels::covers(own, wanted_.level))
             return {errc::configuration_invalid,
                     codecs::concat({"change: this program knows level ", levels::text(own),
                                     " at most, and not ", levels::text(wanted_.level),
                                     ": start a newer one first"})};
         // All of these may be in the log.
-        auto const least = pump_.level_at_first();
+        auto const least = machine_.level_at_first;
         if (now.era.level == 0 && wanted_.level != 0 && !levels::covers(wanted_.level, least))
             return {errc::configuration_invalid,
                     codecs::concat({"change: the first level is that of the types so far, ",
@@ -241,6 +243,7 @@ private:
 
     Pump& pump_;
     Network& network_;
+    machine_traits const& machine_;
     change_operation op_;
     std::uint64_t id_ = 0;
     wanted_membership<quorum> wanted_;

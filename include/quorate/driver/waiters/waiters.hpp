@@ -7,24 +7,31 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/driver/inbox.hpp>
-#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/machine_lane.hpp>
+#include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/watchers.hpp>
 #include <quorate/driver/waiters/write_waiters.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/node/options.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
+#include <variant>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
 
-/// The writes and reads that callers wait for, and how they end when they are cancelled, when the
-/// office that they were taken in is over, or when the node stops. What they need from the core is
-/// asked for by the pump.
+/// Takes a caller's write or read from the inbox to its completion: it proposes the write, forwards
+/// it to the leader, or keeps it until there is one. It also ends them when they are cancelled,
+/// when leadership changes, or when the node stops. Used on the node's strand.
+///
+/// The pump is an argument and no member, because the pump holds this object: it reports released
+/// reads and changes of leadership.
+template <class Policies, class Network>
 class waiters {
 public:
     // What concerns one kind alone is asked of it.
@@ -32,46 +39,138 @@ public:
     read_waiters reads;
     driver::watchers watchers;
 
-    waiters(machine_traits machine, std::uint32_t proposals_max, std::uint64_t proposal_bytes_max,
-            std::uint32_t reads_max)
-        : writes{machine, proposals_max, proposal_bytes_max}, reads_max_{reads_max} {}
+    waiters(Network& network, store_lane<typename Policies::log_store>& disk,
+            machine_lane<Policies>& machine, node_options<Policies>& options)
+        : writes{machine.traits(), options.proposals_max, options.proposal_bytes_max},
+          network_{network},
+          disk_{disk},
+          machine_{machine},
+          options_{options} {}
 
     void begin_batch(instant now) {
+        now_ = now;
         writes.begin_batch(now);
         reads.begin_batch(now);
         watchers.begin_batch(now);
     }
-
-    /// What has gathered may wait for a leader until then.
-    static void give_time(gathered& g, instant until) {
-        for (auto& w : g.writes) w.write.give_up = until;
-        for (auto& r : g.reads) r.give_up = until;
-    }
-    bool awaits_leader() const { return writes.awaits_leader() || reads.awaits_leader(); }
-    /// Keeps what has gathered and may wait.
-    void await_leader(gathered& g) {
-        writes.await_leader(g);
-        bound(g.reads);
-        reads.await_leader(g.reads);
-    }
-    /// A leader can be asked: what has waited goes first.
-    void resume(gathered& g) {
-        writes.resume(g);
-        reads.resume(g.reads);
-    }
-    void expire(instant now) {
-        writes.expire(now);
-        reads.expire();
-    }
     instant deadline() const {
         return std::min({writes.deadline(), reads.deadline(), watchers.deadline()});
     }
-    /// The token to ask the core with for the watchers; 0 if none of them has a question now.
-    std::uint64_t watchers_question(instant now) {
-        if (now < watchers.deadline()) return 0;
+
+    // ---- from callers
+
+    /// Takes all that has gathered in the inbox since the last batch.
+    template <class Pump>
+    void on_requests(gathered& g, Pump& pump) {
+        for (cancellation const c : g.cancelled)
+            if (!cancel(g, c)) machine_.cancel(c.id);
+        if (!pump.works()) return refuse(g, not_running(pump.bad()));
+        // The clock is read after the requests. Otherwise a process that was stopped in between
+        // would take an old state for a young one (rule: age-counts-from-the-question).
+        if (!g.reads.empty()) reads.ask_at(now_with_sleep());
+        if (options_.leader_wait > duration{}) give_time(g, now_ + options_.leader_wait);
+        // A leader of protocol version 2 does not say the index of a write. Its caller is told when
+        // an index is known that covers it (rule: seen-before-told).
+        if (writes.has_unplaced()) pump.ask_index(writes.place_by(reads.next_token()));
+        if (g.has_conditions) {
+            bound(g.reads);
+            reads.take_conditional(g.reads, network_.cluster(), options_.core.election_timeout);
+        }
+        auto const& raft = *pump.raft();
+        fail_if_removed(raft);
+        seek_leader(g, raft);
+        if (raft.current_role() == role::leader) propose(g, pump);
+        else forward(g, raft);
+        if (auto const token = take(g.reads)) pump.ask_index(*token);
+    }
+    template <class Raft>
+    void watch(requests::changes&& r, Raft const& raft) {
+        watchers.add(std::move(r), raft, {options_.core.election_timeout, options_.leader_wait});
+        fail_if_removed(raft);
+        tell_watchers(raft);
+    }
+    /// Takes the reads of a batch, as many as there is room for; the others end with queue_full.
+    /// Gives the token to ask the core with, if any read was taken.
+    std::optional<std::uint64_t> take(read_waiters::batch_type& batch) {
+        bound(batch);
+        return batch.empty() ? std::nullopt : std::optional{reads.add(batch)};
+    }
+    /// Cancels an operation wherever it is: among what has gathered, in a log, at the leader, or
+    /// waiting for an index. False if it is not here.
+    bool cancel(gathered& g, cancellation c) {
+        for (auto& w : g.writes)
+            if (w.write && w.write.id == c.id)
+                return w.write.end(writes.budget(), errc::cancelled), true;
+        for (auto& r : g.reads)
+            if (r.op && r.id == c.id) return complete(r.op, errc::cancelled, nullptr), true;
+        return writes.cancel_waiting(c.id) || (!c.total && writes.cancel(c.id)) ||
+               reads.cancel(c.id);
+    }
+    /// Ends with `why` all that has gathered. Nothing of it has reached a log or another node.
+    void refuse(gathered& g, error_code const& why) {
+        for (auto& w : g.writes)
+            if (w.write) w.write.end(writes.budget(), why);
+        for (auto& r : g.reads)
+            if (r.op) complete(r.op, why, nullptr);
+        g.clear();
+    }
+
+    // ---- from the network, the timer and the disk
+
+    /// A write that a follower has forwarded, or the leader's answer to one.
+    template <class Raft>
+    void on_parcel(parcel&& p, Raft const& raft) {
+        if (std::holds_alternative<messages::forward>(p.message.body))
+            writes.on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
+        else writes.on_forward_reply(p, raft.start(), machine_.seen());
+    }
+    /// Ends what has waited too long, and asks the leader for those whose question is due. True if
+    /// a watcher was among them.
+    template <class Pump>
+    bool on_timer(Pump& pump) {
+        writes.expire(now_);
+        reads.expire();
+        if (auto const token = reads.doubt()) pump.ask_index(token);
+        if (now_ < watchers.deadline()) return false;
         auto const token = reads.next_token();
         watchers.question(token);
-        return token;
+        pump.ask_index(token);
+        return true;
+    }
+    /// What the disk has read for a watcher.
+    template <class Raft>
+    void on_read(std::uint64_t watcher, entry_runs runs, Raft const& raft) {
+        watchers.on_read(watcher, raft, network_.cluster(), machine_.applied(), std::move(runs));
+        tell_watchers(raft);
+    }
+    /// The machine has applied more, or was replaced by a snapshot.
+    template <class Raft>
+    void tell_watchers(Raft const& raft) {
+        if (!watchers.empty()) watchers.settle(raft, network_.cluster(), machine_.applied(), disk_);
+    }
+
+    // ---- from the pump
+
+    /// The core's answer to the reads of a token.
+    void released(core::read_released const& r) {
+        writes.placed(r, machine_.seen());
+        writes.budget().note_end(r.error, reads.released(r));
+        watchers.released(r);
+    }
+    /// Role, term or leader changed: what was taken in the office before can no longer end as it
+    /// was meant to.
+    template <class Raft>
+    void on_office_changed(Raft const& raft) {
+        office const now{raft.current_role() == role::leader, raft.current_term(), raft.leader()};
+        if (office_.leading && (!now.leading || now.term != office_.term))
+            writes.lose_office(raft.self(), network_);
+        if (now.leader != office_.leader || now.term != office_.term) {
+            writes.lose_leader();
+            reads.lose_leader(raft.commit());
+            if (!now.leader) watchers.lose_leader();
+        }
+        office_ = now;
+        office_since_ = now_;
     }
     /// A removed node receives no more entries, so its watchers and reads by position would wait
     /// forever, or take old data for current (rule: nothing-new-is-confirmed).
@@ -87,82 +186,24 @@ public:
         writes.fail_queued(why);
         reads.fail_queued(why);
     }
-    static error_code removed() {
-        return as_error_code(errc::no_leader,
-                             "this node was removed from its cluster: ask a member");
-    }
 
-    /// Takes the reads that need not ask the leader.
-    void take_conditional(gathered& g, cluster_id own, duration doubt_after) {
-        bound(g.reads);
-        reads.take_conditional(g.reads, own, doubt_after);
-    }
-    /// Takes the reads of a batch, as many as there is room for; the others end with queue_full.
-    /// Gives the token to ask the core with, if any read was taken.
-    std::optional<std::uint64_t> take(read_waiters::batch_type& batch) {
-        bound(batch);
-        return batch.empty() ? std::nullopt : std::optional{reads.add(batch)};
-    }
+    // ---- at the end of the node
 
-    /// The core's answer to the reads of a token.
-    void released(core::read_released const& r, seen_index& seen) {
-        writes.placed(r, seen);
-        writes.budget().note_end(r.error, reads.released(r));
-        watchers.released(r);
-    }
-
-    /// Cancels an operation wherever it is: among what has gathered, in a log, at the leader, or
-    /// waiting for an index. False if it is not here.
-    bool cancel(gathered& g, cancellation c) {
-        for (auto& w : g.writes)
-            if (w.write && w.write.id == c.id)
-                return w.write.end(writes.budget(), errc::cancelled), true;
-        for (auto& r : g.reads)
-            if (r.op && r.id == c.id) return complete(r.op, errc::cancelled, nullptr), true;
-        return writes.cancel_waiting(c.id) || (!c.total && writes.cancel(c.id)) ||
-               reads.cancel(c.id);
-    }
-
-    /// Ends with `why` all that has gathered. Nothing of it has reached a log or another node.
-    void refuse(gathered& g, error_code const& why) {
-        for (auto& w : g.writes)
-            if (w.write) w.write.end(writes.budget(), why);
-        for (auto& r : g.reads)
-            if (r.op) complete(r.op, why, nullptr);
-        g.clear();
-    }
-
-    /// Role, term or leader changed: what was taken in the office before can no longer end as it
-    /// was meant to.
-    template <class Raft, class Endpoint>
-    void on_office_changed(Raft const& raft, Endpoint& endpoint) {
-        office const now{raft.current_role() == role::leader, raft.current_term(), raft.leader()};
-        if (office_.leading && (!now.leading || now.term != office_.term))
-            writes.lose_office(raft.self(), endpoint);
-        if (now.leader != office_.leader || now.term != office_.term) {
-            writes.lose_leader();
-            reads.lose_leader(raft.commit());
-            if (!now.leader) watchers.lose_leader();
-        }
-        office_ = now;
-    }
-
-    /// Ends all operations. A write that stands in a log, here (of `self`, if there is a core) or
-    /// at the leader, ends as unknown; all others end with `why`, which says not_running.
-    template <class Endpoint>
-    void end_all(error_code const& why, std::optional<member_id> self, Endpoint& endpoint) {
+    /// Ends all operations. A write that stands in a log, here (if there is a core) or at the
+    /// leader, ends as unknown; all others end with `why`, which says not_running.
+    template <class Raft>
+    void end_all(error_code const& why, Raft const* raft) {
         auto const unknown =
             as_error_code(errc::outcome_unknown, "the outcome is not known: " + message_of(why));
-        if (self) {
-            writes.refuse_arrivals(*self, errc::not_running, endpoint);
-            writes.lose_office(*self, endpoint, unknown);
+        if (raft) {
+            writes.refuse_arrivals(raft->self(), errc::not_running, network_);
+            writes.lose_office(raft->self(), network_, unknown);
         }
         writes.lose_leader(unknown);
         writes.end_waiting(why);
         reads.fail_all(why);
         watchers.end_all(why);
     }
-
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() {
         writes.drop();
@@ -171,12 +212,80 @@ public:
     }
 
 private:
+    /// As leader: appends all writes that have gathered, own ones first, or rejects all of them.
+    template <class Pump>
+    void propose(gathered& g, Pump& pump) {
+        auto const& raft = *pump.raft();
+        // The other members may commit without this node's disk, and the budget is given back then.
+        // So the budget does not bound what waits for a disk that stalls; this does.
+        if (disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max))
+            return writes.reject(g, errc::queue_full, raft.self(), network_);
+        writes.keep_to_level(g, raft);
+        auto const commands = writes.commands(g);
+        if (commands.empty()) return;
+        auto const why = pump.append(commands, [&](log_index at) { writes.proposed(g, at); });
+        if (why != errc::ok) writes.reject(g, why, raft.self(), network_);
+    }
+    /// As any other node: sends them to the leader.
+    template <class Raft>
+    void forward(gathered& g, Raft const& raft) {
+        writes.refuse_arrivals(raft.self(), errc::not_leader, network_);
+        if (g.writes.empty()) return;
+        // An election takes one to two timeouts. It does not help a node that was removed.
+        auto const election = 2 * options_.core.election_timeout;
+        auto const succeeded = raft.is_removed() ? now_ : now_ + election;
+        writes.forward(g, raft, now_ + options_.forward_timeout, succeeded, network_);
+    }
+    /// If no leader can be asked, what has gathered waits as long as it may; what may not wait
+    /// stays in `g`, and is refused. Otherwise what has waited is added to `g`, and goes first.
+    template <class Raft>
+    void seek_leader(gathered& g, Raft const& raft) {
+        if (g.writes.empty() && g.reads.empty() && !awaits_leader()) return;
+        auto const leader = raft.leader();
+        // A leader is known by its first message, and can be asked once this node has reached it,
+        // too. The status names it already, so callers must not be refused. Of a leader that is
+        // known for longer the endpoint knows best whether a message can leave.
+        bool const is_new = now_ < office_since_ + options_.core.election_timeout;
+        if (raft.current_role() == role::leader || (leader && !is_new) ||
+            network_.reaches(leader)) {
+            writes.resume(g);
+            return reads.resume(g.reads);
+        }
+        if (leader && options_.leader_wait < options_.core.election_timeout)
+            give_time(g, now_ + options_.core.election_timeout);
+        if (!raft.is_removed()) {
+            writes.await_leader(g);
+            bound(g.reads);
+            reads.await_leader(g.reads);
+        } else if (!leader) {
+            refuse(g, removed());
+        }
+    }
+    bool awaits_leader() const { return writes.awaits_leader() || reads.awaits_leader(); }
+    /// What has gathered may wait for a leader until then.
+    static void give_time(gathered& g, instant until) {
+        for (auto& w : g.writes) w.write.give_up = until;
+        for (auto& r : g.reads) r.give_up = until;
+    }
+    static error_code removed() {
+        return as_error_code(errc::no_leader,
+                             "this node was removed from its cluster: ask a member");
+    }
     void bound(read_waiters::batch_type& batch) {
-        while (!batch.empty() && reads_max_ < reads.size() + batch.size()) {
+        while (!batch.empty() && options_.reads_max < reads.size() + batch.size()) {
             if (batch.back().op) complete(batch.back().op, errc::queue_full, nullptr);
             writes.budget().note_end(errc::queue_full);
             batch.pop_back();
         }
+    }
+    /// The time by which ages are counted.
+    instant now_with_sleep() const {
+        // A clock that counts it was read after the requests, and with leases a second look would
+        // make an answer younger than it is.
+        if constexpr (requires { requires Policies::clock::counts_sleep; }) return now_;
+        else if constexpr (requires { options_.clock.now_with_sleep(); })
+            return options_.clock.now_with_sleep();
+        else return options_.clock.now();
     }
 
     struct office {
@@ -185,8 +294,13 @@ private:
         member_id leader;
     };
 
-    std::uint32_t reads_max_;
-    office office_;  ///< in which the operations were taken
+    Network& network_;
+    store_lane<typename Policies::log_store>& disk_;
+    machine_lane<Policies>& machine_;
+    node_options<Policies>& options_;
+    instant now_{};           ///< of this batch
+    office office_;           ///< in which the operations were taken
+    instant office_since_{};  ///< when it began
 };
 
 }  // namespace quorate::inline v1::driver

@@ -39,9 +39,6 @@ public:
         : machine_{machine}, budget_{count_max, bytes_max} {}
 
     write_budget& budget() { return budget_; }
-    /// The highest level that this program knows (membership::era).
-    std::uint32_t level_most() const { return machine_.commands.level; }
-    std::uint32_t level_at_first() const { return machine_.level_at_first; }
     void begin_batch(instant now) { queue_.begin_batch(now); }
 
     // ---- as leader

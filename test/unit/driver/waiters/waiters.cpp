@@ -7,6 +7,8 @@
 #include <memory>
 #include <optional>
 #include <quorate/driver/waiters/waiters.hpp>
+#include <quorate/log_stores/memory.hpp>
+#include <quorate/node/policies.hpp>
 #include <utility>
 #include <vector>
 
@@ -19,7 +21,20 @@ namespace {
 struct machine {
     using command = std::int64_t;
     using result = std::int64_t;
+    result apply(command c) { return c; }
+    void save(writer&) const {}
+    bool load(reader&) { return true; }
 };
+
+struct policies : default_policies {
+    using log_store = log_stores::memory;
+};
+
+node_options<policies> room_for_two_reads() {
+    node_options<policies> options;
+    options.reads_max = 2;
+    return options;
+}
 
 /// What waiters look at in a core.
 struct office_of {
@@ -43,7 +58,10 @@ struct fixture {
 
     boost::asio::io_context context;
     no_endpoint endpoint;
-    driver::waiters waiters{driver::traits_of<machine>(), 4, 1000, 2};
+    node_options<policies> options = room_for_two_reads();
+    driver::store_lane<log_stores::memory> disk{options.store};
+    driver::machine_lane<policies> lane{driver::hosted_machine::host(machine{}), disk, options};
+    driver::waiters<policies, no_endpoint> waiters{endpoint, disk, lane, options};
     std::optional<errc> ended[4];
 
     driver::pending_read read(std::size_t n) {
@@ -104,13 +122,11 @@ BOOST_AUTO_TEST_CASE(
     a_read_that_waits_for_more_than_is_committed_ends_with_the_leader_that_released_it) {
     for (bool const leader_lost : {false, true}) {
         fixture d;
-        d.waiters.on_office_changed(office_of{.term = {3}, .known = other, .committed = {4}},
-                                    d.endpoint);
+        d.waiters.on_office_changed(office_of{.term = {3}, .known = other, .committed = {4}});
         d.released(0, {5});
         d.released(1, {4});
         d.waiters.on_office_changed(
-            office_of{.term = {3}, .known = leader_lost ? member_id{} : other, .committed = {4}},
-            d.endpoint);
+            office_of{.term = {3}, .known = leader_lost ? member_id{} : other, .committed = {4}});
         d.run();
         BOOST_TEST(
             (d.ended[0] == (leader_lost ? std::optional{errc::leadership_lost} : std::nullopt)));
