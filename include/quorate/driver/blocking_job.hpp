@@ -6,7 +6,6 @@
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
-#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <new>
@@ -63,19 +62,10 @@ private:
 };
 
 /// What of a node may block. Each lane has one job at a time, and those of two lanes may run at
-/// once.
+/// once. A job is prepared by a `begin` on the node's strand, done by `run` where it may block, and
+/// taken by `end` on the strand again. The strand does not touch meanwhile what `run` uses.
 enum class lane : std::uint8_t { disk, machine, save, fetch, send, lend };
 inline constexpr std::size_t lane_count = 6;
-
-/// Who has work for lanes. `begin`, on the node's strand, takes what a lane does next; false if
-/// that is nothing, or something is under way. `run` does it where it may block. `end`, on the
-/// strand again, takes what it gave. The strand does not touch meanwhile what `run` uses.
-template <class Owner>
-concept lane_owner = requires(Owner& o, lane which) {
-    { o.begin(which) } -> std::same_as<bool>;
-    { o.run(which) } -> std::same_as<void>;
-    { o.end(which) } -> std::same_as<void>;
-};
 
 /// Runs what a lane has to do, on an executor for that, and then takes what it gave, on the node's
 /// strand. It touches the node's context only through its link, which drops the answer if the

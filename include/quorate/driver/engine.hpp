@@ -14,11 +14,11 @@
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/completed_options.hpp>
-#include <quorate/driver/conductor.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/network.hpp>
+#include <quorate/driver/replica.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -26,7 +26,6 @@
 #include <quorate/node/check_policies.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/status.hpp>
-#include <quorate/observer.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <string_view>
 #include <type_traits>
@@ -38,12 +37,11 @@
 
 namespace quorate::inline v1::driver {
 
-/// The engine itself: it brings to the conductor what callers, transport, timer and disk give, on
-/// one strand and in batches. It does not know the type of the state machine.
+/// Runs a replica on Asio: it brings what callers, transport, timer and disk give to one strand, in
+/// batches, and posts the jobs that block. It does not know the type of the state machine.
 template <class Policies>
 class running_engine : public engine<Policies> {
     static_assert(check_policies<Policies>() && check_contracts<Policies>());
-    static_assert(lane_owner<conductor<Policies>>);
 
 public:
     using executor_type = typename Policies::executor;
@@ -56,8 +54,8 @@ public:
 
     // ---- from any thread (calls/engine.hpp)
 
-    node_status status() const { return conductor_.board().copy(); }
-    log_position seen() const { return conductor_.seen(); }
+    node_status status() const { return replica_.status(); }
+    log_position seen() const { return replica_.seen(); }
     void submit(bytes_view command, pending_write write);
     void submit(pending_read read);
     void cancel(cancellation c);
@@ -66,10 +64,10 @@ public:
 private:
     using link_type = context_link<executor_type>;
     using strand_type = typename link_type::strand_type;
-    using observer_type = typename Policies::observer;
     using signal_type = sync_signal_for<typename Policies::log_store, strand_type>;
     friend context_watch<pointer>;
     friend blocking_job<running_engine>;
+    friend replica<Policies>;
 
     // These two are all that is posted to the strand, but for the answers of blocking jobs.
     struct posted_batch {
@@ -84,7 +82,7 @@ private:
         pointer engine;
         any_request<quorum> request;
         void operator()() {
-            engine->run_batch([this] { engine->conductor_.on(request); });
+            engine->run_batch([this] { engine->replica_.on(request); });
         }
     };
 
@@ -102,29 +100,23 @@ private:
     template <class F>
     void run_batch(F begin, bool scheduled = false) {
         auto& gathered_now = inbox_.take();
-        conductor_.begin_batch(options_.clock.now(), scheduled);
+        replica_.begin_batch(options_.clock.now(), scheduled);
         begin();
-        go_on(gathered_now);
+        complete_batch(gathered_now);
     }
-    void go_on(gathered& callers_want);
-    /// Starts what the disk should do next, if it is idle. A store that does not block is called in
-    /// place, until there is nothing to do. True if it was.
-    bool use_disk();
+    void complete_batch(gathered& calls);
     /// Begins the disk's next call on the strand, if it is a sync that the store can begin so.
     /// False if a job must make the call, or finish it.
     bool submit_sync();
     /// Ends the submitted sync when the system has signalled its end.
     void await_sync();
-    /// Starts the next turn of the state machine, if none is under way. A machine without an
-    /// executor of its own takes it in place. True if another one may follow at once.
-    bool use_machine();
 
-    // A piece of work of a lane (lane_owner), on its way to where it may block and back.
+    // A piece of work of a lane, on its way to where it may block and back.
     void start_job(lane which);
-    void run_job(lane which) { conductor_.run(which); }
+    void run_job(lane which) { replica_.run(which); }
     void end_job(lane which) {
         link_.unhold();
-        run_batch([&] { conductor_.end(which); });
+        run_batch([&] { replica_.end(which); });
     }
 
     void set_alarm();
@@ -135,7 +127,7 @@ private:
     link_type link_;
     inbox inbox_;
     mail mail_;
-    conductor<Policies> conductor_;
+    replica<Policies> replica_;
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
@@ -149,16 +141,16 @@ running_engine<Policies>::running_engine(executor_type const& executor,
       options_{completed(std::move(options))},
       link_{executor},
       mail_{[](void* e) { static_cast<running_engine*>(e)->schedule(); }, this},
-      conductor_{options_, link_, mail_, std::move(machine)} {}
+      replica_{options_, link_, mail_, std::move(machine)} {}
 
 template <class Policies>
 void running_engine<Policies>::submit(bytes_view command, pending_write write) {
     pointer woken;
-    auto const why = inbox_.push(command, write, conductor_.budget(), options_.entry_bytes_max,
+    auto const why = inbox_.push(command, write, replica_.budget(), options_.entry_bytes_max,
                                  [&] { woken = this; });
     if (woken) wake(woken);
     if (why == errc::ok) return;  // this engine may be gone
-    conductor_.budget().note_end(why);
+    replica_.budget().note_end(why);
     write.answer(why);
 }
 
@@ -168,7 +160,7 @@ void running_engine<Policies>::submit(pending_read read) {
     auto const why = inbox_.push(read, options_.reads_max, [&] { woken = this; });
     if (woken) wake(woken);
     if (why == errc::ok) return;  // this engine may be gone
-    conductor_.budget().note_end(why);
+    replica_.budget().note_end(why);
     complete(read.op, why, nullptr);
 }
 
@@ -185,46 +177,12 @@ void running_engine<Policies>::ask(any_request<quorum> r) {
 }
 
 template <class Policies>
-void running_engine<Policies>::go_on(gathered& callers_want) {
-    conductor_.on(mail_.take());
-    conductor_.on(callers_want);
-    callers_want.clear();
-    if constexpr (events::heard_by<observer_type, events::overloaded>)
-        if (auto const n = conductor_.budget().take_rejected())
-            events::notify(options_.observer, events::overloaded{n});
-    conductor_.replicate();
-    conductor_.settle_snapshots();
-    use_disk();
-    conductor_.flush();
-    // Before the machine is busy again: it may never rest otherwise.
-    for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend})
-        if (conductor_.begin(which)) start_job(which);
-    bool const more = use_machine();
-    conductor_.finish();
-    // The machine may need entries that must be read first.
-    bool const used = use_disk();
-    if (used || (more && conductor_.is_open()) || conductor_.has_more_to_say()) schedule();
+void running_engine<Policies>::complete_batch(gathered& calls) {
+    if (replica_.run_batch(mail_.take(), calls, *this)) schedule();
     set_alarm();
-    if (!conductor_.is_open() && !signal_.is_awaited()) signal_.close();
-    conductor_.tell_waiters();
-    if (conductor_.is_over()) link_.release();
-}
-
-template <class Policies>
-bool running_engine<Policies>::use_disk() {
-    bool used = false;
-    while (conductor_.begin(lane::disk)) {
-        if constexpr (Policies::log_store::blocking) {
-            if (!submit_sync()) start_job(lane::disk);
-            break;
-        } else {
-            conductor_.run(lane::disk);
-            conductor_.end(lane::disk);
-            conductor_.replicate();
-            used = true;
-        }
-    }
-    return used;
+    if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
+    replica_.end_batch();
+    if (replica_.is_over()) link_.release();
 }
 
 template <class Policies>
@@ -232,8 +190,8 @@ bool running_engine<Policies>::submit_sync() {
     if constexpr (std::is_same_v<signal_type, no_sync_signal<strand_type>>) {
         return false;
     } else {
-        auto& disk = conductor_.disk();
-        if (!conductor_.is_open() || !disk.store().submits() || !disk.may_submit()) return false;
+        auto& disk = replica_.disk();
+        if (!replica_.is_open() || !disk.store().submits() || !disk.may_submit()) return false;
         // Without an executor for the disk, a job of the node's own waits for the answer. Such a
         // context can count on it that `poll` leaves no sync under way.
         if (!options_.disk) return static_cast<void>(disk.submit(-1)), false;
@@ -248,20 +206,11 @@ template <class Policies>
 void running_engine<Policies>::await_sync() {
     if constexpr (!std::is_same_v<signal_type, no_sync_signal<strand_type>>)
         signal_.async_wait([self = pointer{this}](bool has_come) {
-            auto& disk = self->conductor_.disk();
+            auto& disk = self->replica_.disk();
             if (has_come && !disk.has_ended()) return self->await_sync();
             if (!has_come || !disk.confirm()) return self->start_job(lane::disk);
-            self->run_batch([&] { self->conductor_.end(lane::disk); });
+            self->run_batch([&] { self->replica_.end(lane::disk); });
         });
-}
-
-template <class Policies>
-bool running_engine<Policies>::use_machine() {
-    if (!conductor_.begin(lane::machine)) return false;
-    if (options_.machine) return start_job(lane::machine), false;
-    conductor_.run(lane::machine);
-    conductor_.end(lane::machine);
-    return conductor_.has_more_to_apply();
 }
 
 template <class Policies>
@@ -278,11 +227,11 @@ void running_engine<Policies>::start_job(lane which) {
 
 template <class Policies>
 void running_engine<Policies>::set_alarm() {
-    if (!conductor_.is_open()) return alarm_.close();
+    if (!replica_.is_open()) return alarm_.close();
     if (!alarm_.is_open()) alarm_.open(options_.clock, link_.strand());
-    alarm_.set(conductor_.deadline(), [self = pointer{this}] {
+    alarm_.set(replica_.deadline(), [self = pointer{this}] {
         self->alarm_.fired();
-        self->run_batch([&] { self->conductor_.on_timer(); });
+        self->run_batch([&] { self->replica_.on_timer(); });
     });
 }
 
@@ -292,7 +241,7 @@ void running_engine<Policies>::on_context_gone() {
     link_.release();
     alarm_.close();
     signal_.close();
-    conductor_.drop();
+    replica_.drop();
     // Moved out first: the destruction of a handler may run code that comes back here.
     auto const dropped = std::exchange(inbox_.take(), {});
 }

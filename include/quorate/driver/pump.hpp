@@ -60,8 +60,7 @@ public:
         news_.configuration_changed = true;
     }
 
-    /// All that happens in one batch happens at one time. `is_scheduled`: it comes from
-    /// engine::schedule. If a commit index waited at the end of the last batch, it goes now.
+    /// If a commit index waited at the end of the last batch, a scheduled one sends it.
     void begin_batch(instant now, bool is_scheduled) {
         batch_ = {now, is_scheduled && batch_.commit_waits, false};
     }

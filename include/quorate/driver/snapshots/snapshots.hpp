@@ -10,10 +10,12 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/installation.hpp>
 #include <quorate/core/stall.hpp>
+#include <quorate/driver/announcer.hpp>
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine_lane.hpp>
+#include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
@@ -41,13 +43,15 @@ namespace quorate::inline v1::driver {
 /// What a node does with snapshots: it begins with one, makes its own, cuts the log behind them,
 /// fetches one if it lacks too much of the log, and sends its own to others. The core decides what
 /// is fetched and how far the log is cut. Used on the node's strand, but for `restore` and `run`.
-template <class Policies, class Pump, class Network, class Announcer>
+template <class Policies, class Network>
 class snapshots {
+    using pump_type = pump<Policies, Network>;
+    using announcer_type = announcer<typename Policies::observer>;
     using lender_type = snapshot_lender<Policies>;
 
 public:
-    snapshots(Pump& pump, Network& network, Announcer& says, node_options<Policies>& options,
-              machine_lane<Policies>& machine)
+    snapshots(pump_type& pump, Network& network, announcer_type& says,
+              node_options<Policies>& options, machine_lane<Policies>& machine)
         : pump_{pump},
           network_{network},
           says_{says},
@@ -155,7 +159,7 @@ public:
         return is_replaced;
     }
 
-    // ---- what blocks (lane_owner)
+    // ---- jobs
 
     bool begin(lane which) {
         if (!is_at_work()) return false;
@@ -375,9 +379,9 @@ private:
         return how == core::installation::replaces;
     }
 
-    Pump& pump_;
+    pump_type& pump_;
     Network& network_;
-    Announcer& says_;
+    announcer_type& says_;
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
     snapshot_head head_;  ///< what is the same in all of this node

@@ -1,0 +1,426 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_REPLICA_HPP
+#define QUORATE_DRIVER_REPLICA_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <quorate/codecs/match.hpp>
+#include <quorate/driver/announcer.hpp>
+#include <quorate/driver/blocking_job.hpp>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/conductor.hpp>
+#include <quorate/driver/context_link.hpp>
+#include <quorate/driver/inbox.hpp>
+#include <quorate/driver/machine_lane.hpp>
+#include <quorate/driver/network.hpp>
+#include <quorate/driver/pump.hpp>
+#include <quorate/driver/snapshots/snapshots.hpp>
+#include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/type_record.hpp>
+#include <quorate/driver/waiters/admin_calls.hpp>
+#include <quorate/driver/waiters/status_waiters.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/driver/waiters/waiters.hpp>
+#include <quorate/node/options.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/observer.hpp>
+#include <quorate/quorums/lease.hpp>
+#include <type_traits>
+#include <utility>
+#include <variant>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::driver {
+
+template <class Quorum, class... More>
+using usual_request =
+    std::variant<requests::start<Quorum>, requests::transfer, requests::change<Quorum>,
+                 requests::report<Quorum>, requests::snapshot, requests::lend, requests::changes,
+                 requests::stop, requests::wait, requests::cancel, requests::abandon, More...>;
+/// What callers ask of a node as a whole, in the order in which they ask.
+template <class Quorum>
+using any_request =
+    std::conditional_t<quorums::lease_holder<Quorum>, usual_request<Quorum, requests::sole_office>,
+                       usual_request<Quorum>>;
+
+/// One member of one Raft group. It owns the parts of the driver, routes each input to the part
+/// that handles it, and has the order of a batch (doc/design.md). It has no thread or timer: its
+/// engine runs the jobs that block, and calls `on_timer` at `deadline()`. Used on the node's
+/// strand, except what says otherwise.
+///
+/// A batch is `begin_batch`, at most one of `on`, `on_timer` and `end`, `run_batch`, `end_batch`.
+template <class Policies>
+class replica {
+public:
+    using quorum = quorum_of<Policies>;
+    using store_type = typename Policies::log_store;
+
+    replica(node_options<Policies>& options, context_link<typename Policies::executor>& link,
+            mail& mail, hosted_machine machine)
+        : options_{options},
+          network_{mail},
+          disk_{options.store},
+          says_{options.observer, options.id},
+          machine_{std::move(machine), disk_, options},
+          waiters_{network_, disk_, machine_, options},
+          pump_{network_, disk_, waiters_, options},
+          admin_{pump_, network_, machine_.traits(), options},
+          snapshots_{pump_, network_, says_, options, machine_},
+          conductor_{options,
+                     link,
+                     {network_, disk_, says_, machine_, pump_, waiters_, admin_, snapshots_}},
+          types_{make_type_record<Policies>(options, machine_.traits())} {}
+
+    // ---- from any thread
+
+    node_status status() const { return says_.board().copy(); }
+    log_position seen() const { return {says_.board().cluster(), machine_.seen().get()}; }
+    write_budget& budget() { return waiters_.writes.budget(); }
+
+    // ---- a batch
+
+    /// All that happens in one batch happens at one time. `is_scheduled`: `run_batch` has asked
+    /// for it.
+    void begin_batch(instant now, bool is_scheduled) {
+        pump_.begin_batch(now, is_scheduled);
+        waiters_.begin_batch(now);
+    }
+    /// Takes what the transport and the callers have brought, and does all that is due. It asks
+    /// the engine only to `start_job(lane)` and to `submit_sync()`. True if another batch should
+    /// follow at once.
+    template <class Engine>
+    bool run_batch(std::vector<mail::letter>& letters, gathered& calls, Engine& engine) {
+        // 1. Inputs. Their effects are staged in the log and queued in the network.
+        for (auto& letter : letters)
+            if (is_open()) codecs::match(letter, [this](auto& l) { this->on_letter(l); });
+        on_calls(calls);
+
+        // 2. Entries for followers. They leave before the sync, and travel while the disk works.
+        replicate();
+        if constexpr (store_type::blocking) send();
+
+        // 3. Snapshots may cut the log, so they come before the disk.
+        if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
+
+        // 4. The disk. What a store in memory has made durable need not wait for the machine.
+        use_disk(engine);
+        if constexpr (!store_type::blocking) send();
+
+        // 5. The jobs of snapshots, before the machine is busy again: it may never rest otherwise.
+        for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend})
+            if (snapshots_.begin(which)) engine.start_job(which);
+
+        // 6. The state machine, and the answers that it gave.
+        bool const has_more_to_apply = use_machine(engine);
+        send();
+
+        // 7. Operators' calls, the status, and the end of the node if it has come.
+        finish();
+
+        // 8. The disk again: the machine may need entries that must be read first.
+        bool const has_used_disk = use_disk(engine);
+        return has_used_disk || (is_open() && (has_more_to_apply || pump_.commit_waits()));
+    }
+    /// Completes the calls that wait for what the status says now. The engine has set its alarm and
+    /// scheduled the next batch before, so that their handlers do not delay these.
+    void end_batch() { status_waiters_.look(says_.board().now()); }
+
+    /// Whether the node was started, and its operations have not ended yet.
+    bool is_open() const { return conductor_.is_open(); }
+    /// Nobody can ask this node for anything any more, and it has nothing left to do.
+    bool is_over() const { return conductor_.is_over(); }
+    /// When `on_timer` is due; instant::max() if never.
+    instant deadline() const {
+        if (!is_open()) return instant::max();
+        if (!pump_.raft()) return says_.opening_due(pump_.now());
+        return std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
+                         snapshots_.deadline(), conductor_.deadline()});
+    }
+
+    // ---- what may begin a batch
+
+    /// A request goes to the part that has an `on` for it.
+    void on(any_request<quorum>& r) {
+        codecs::match(r, [this](auto& request) {
+            if constexpr (requires { admin_.on(request, error_code{}); })
+                admin_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
+            else if constexpr (requires { snapshots_.on(request, true); })
+                snapshots_.on(request, conductor_.runs());
+            else if constexpr (requires { conductor_.on(request); }) conductor_.on(request);
+            else this->on_request(request);
+        });
+    }
+    void on_timer() {
+        if (!is_open()) return;
+        if (!pump_.raft()) return says_.tell_opening();
+        if (pump_.works()) pump_.on_timer(waiters_.on_timer(pump_));
+        admin_.expire();
+        conductor_.on_timer();
+    }
+
+    // ---- jobs
+
+    /// Does the work that `start_job` was asked for, where it may block.
+    void run(lane which) {
+        if (which == lane::disk) run_disk();
+        else if (which == lane::machine) machine_.run();
+        else snapshots_.run(which);
+    }
+    /// Takes what `run` gave, or a sync that was submitted.
+    void end(lane which) {
+        if (which == lane::disk) end_disk();
+        else if (which == lane::machine) end_turn();
+        else snapshots_.end(which);
+    }
+    /// For a sync that is submitted in place of `run`.
+    store_lane<store_type>& disk() { return disk_; }
+
+    /// The execution context is gone: destroys all handlers uncalled.
+    void drop() {
+        network_.reset();
+        waiters_.drop();
+        machine_.drop();
+        conductor_.drop();
+        admin_.drop();
+        snapshots_.drop();
+        status_waiters_.drop();
+    }
+
+private:
+    using observer_type = typename Policies::observer;
+    using network_type = network_of<Policies>;
+    using pump_type = pump<Policies, network_type>;
+    using record_type = decltype(make_type_record<Policies>(std::declval<node_options<Policies>&>(),
+                                                            std::declval<machine_traits const&>()));
+    /// What the job of the disk lane is doing.
+    enum class disk_use : std::uint8_t { none, log, types };
+
+    // ---- inputs
+
+    void on_calls(gathered& calls) {
+        if (is_open() && pump_.raft()) waiters_.on_requests(calls, pump_);
+        else if (!calls.empty()) waiters_.refuse(calls, conductor_.why_not());
+        calls.clear();
+        if constexpr (events::heard_by<observer_type, events::overloaded>)
+            if (auto const n = budget().take_rejected()) says_.tell(events::overloaded{n});
+    }
+    void on_request(requests::changes& r) {
+        if (!conductor_.runs()) return complete(r.op, conductor_.why_not(), applied_entries{});
+        waiters_.watch(std::move(r), *pump_.raft());
+    }
+    void on_request(requests::wait& r) { status_waiters_.add(std::move(r)); }
+    void on_request(requests::cancel& r) {
+        admin_.cancel(r.what);
+        snapshots_.cancel(r.what.id);
+        status_waiters_.cancel(r.what.id);
+        waiters_.watchers.cancel(r.what.id);
+    }
+
+    void on_letter(mail::delivered& d) {
+        if (!conductor_.admits(d) || !pump_.works()) return;
+        auto& p = d.parcel;
+        if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
+        else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
+        else pump_.on_parcel(p);
+    }
+    void on_letter(mail::met& m) { conductor_.on(m); }
+    void on_letter(mail::refused& r) { conductor_.on(r); }
+    void on_letter(mail::lost& l) {
+        says_.tell(events::peer_lost{l.id});
+        if (pump_.works()) {
+            if (pump_.raft()->leader().id == l.id) waiters_.writes.lose_leader();
+            pump_.on_lost(l.id);
+        }
+        conductor_.on(l);
+    }
+    void on_letter(mail::answered& a) { admin_.on_answer(a.id, a.peer, a.why); }
+    void on_letter(mail::aged& a) {
+        says_.show_certificate(a.certificate);
+        if (!pump_.raft()) return;
+        pump_.step([&](auto& raft, auto&) {
+            raft.decline_office(a.certificate.is_expired);  // (Z111)
+        });
+    }
+
+    // ---- the steps of a batch
+
+    void replicate() {
+        if (!is_open()) return;
+        pump_.replicate();
+        conductor_.follow_configuration();
+    }
+    /// Lets the queued messages leave.
+    void send() {
+        if (!is_open()) return;
+        conductor_.follow_configuration();
+        network_.flush();
+    }
+    void finish() {
+        if (!is_open()) return;
+        if (pump_.bad()) return conductor_.stop_for_failure();
+        admin_.settle();
+        if (conductor_.stop_if_handed_over() || !pump_.raft()) return;
+        auto const applied = machine_.applied();
+        says_.show(*pump_.raft(), {applied, budget().count(), budget().bytes(),
+                                   waiters_.reads.size(), pump_.measure_lag(applied)});
+        conductor_.note_waiting();
+    }
+
+    // ---- the state machine
+
+    /// Starts the next turn, if none is under way. A machine without an executor of its own takes
+    /// it in place. True if another one may follow at once.
+    template <class Engine>
+    bool use_machine(Engine& engine) {
+        if (!is_open() || !pump_.works()) return false;
+        if (!machine_.begin(*pump_.raft(), waiters_.reads, waiters_.writes.has_proposals(),
+                            network_.cluster(), pump_.now()))
+            return false;
+        if (options_.machine) return engine.start_job(lane::machine), false;
+        machine_.run();
+        end_turn();
+        return !pump_.bad() && machine_.has_more(*pump_.raft());
+    }
+    void end_turn() {
+        auto const& raft = *pump_.raft();
+        auto const before = machine_.applied();
+        waiters_.writes.applied(machine_.results(), raft.self(), network_);
+        if (auto bad = machine_.end(waiters_.reads)) pump_.fail(std::move(bad));
+        pump_.on_applied(machine_.applied());
+        waiters_.tell_watchers(raft);
+        if constexpr (events::heard_by<observer_type, events::applied>)
+            if (before != machine_.applied())
+                says_.tell(
+                    events::applied{machine_.applied(), options_.clock.now() - machine_.began()});
+        if (!is_open()) waiters_.reads.fail_all(not_running(pump_.bad()));
+    }
+
+    // ---- the disk
+
+    /// Starts what the disk should do next, if it is idle. A store that does not block is called in
+    /// place, until there is nothing to do. True if it was.
+    template <class Engine>
+    bool use_disk([[maybe_unused]] Engine& engine) {
+        bool used = false;
+        while (begin_disk()) {
+            if constexpr (store_type::blocking) {
+                if (!engine.submit_sync()) engine.start_job(lane::disk);
+                break;
+            } else {
+                run_disk();
+                end_disk();
+                replicate();
+                used = true;
+            }
+        }
+        return used;
+    }
+    bool begin_disk() {
+        // The log is closed last: its lock guards all that a node uses, also the snapshots.
+        if (conductor_.is_closing() && (machine_.is_busy() || snapshots_.is_busy())) return false;
+        if (disk_use_ != disk_use::none) return false;
+        if (must_record_types()) disk_use_ = disk_use::types;
+        else if (disk_.begin(static_cast<bool>(pump_.bad()), pump_.now()))
+            disk_use_ = disk_use::log;
+        return disk_use_ != disk_use::none;
+    }
+    /// Blocks.
+    void run_disk() {
+        if (disk_use_ == disk_use::types) {
+            types_failure_ = guarded("the file policy", [&] { return types_.write(); });
+            return;
+        }
+        disk_.run();
+        if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
+    }
+    void end_disk() {
+        if (std::exchange(disk_use_, disk_use::none) == disk_use::types) return end_types();
+        bool const was_short = disk_.is_short();
+        if (disk_.put_off(pump_.now())) {
+            if (!was_short)
+                conductor_.tell(disk_.shortage() + "; it is tried again until it succeeds");
+            return;
+        }
+        auto a = disk_.end(pump_.now());
+        if (was_short && !a.bad) conductor_.tell("the shortage has passed, and the log goes on");
+        if constexpr (events::heard_by<observer_type, events::disk_used>)
+            says_.tell(events::disk_used{to_string(a.what), options_.clock.now() - a.since});
+        if (a.what == disk_call::sync && !a.bad) report_direct_write(disk_.store());
+        if (a.bound) conductor_.on_bound();
+        switch (a.what) {
+            case disk_call::open: return conductor_.on_opened(std::move(a));
+            case disk_call::maintain:
+            case disk_call::sync: return on_synced(std::move(a));
+            case disk_call::read: return on_read(std::move(a));
+            case disk_call::close: return conductor_.on_closed();
+            case disk_call::none: return;
+        }
+    }
+    /// A sync that failed ends the store: what it covered may be lost (rule: failed-sync-is-final).
+    void on_synced(disk_answer a) {
+        if (a.bad) return pump_.fail(std::move(a.bad));
+        if (a.upto) pump_.on_durable(a.upto);
+        else if (a.what == disk_call::sync) machine_.count_mark();
+    }
+    /// Entries that could not be read are not sent with a guessed term before them
+    /// (rule: unknown-is-not-term-zero).
+    void on_read(disk_answer a) {
+        if (pump_.bad()) return;
+        if (a.bad) return pump_.fail(std::move(a.bad));
+        if (a.read.load) return pump_.on_loaded(*a.read.load, std::move(a.runs));
+        if (a.read.watcher != 0)
+            return waiters_.on_read(a.read.watcher, std::move(a.runs), *pump_.raft());
+        if (auto bad = machine_.on_read(a.read.first, std::move(a.runs)))
+            pump_.fail(std::move(bad));
+    }
+    void report_direct_write(auto const& store) {
+        if constexpr (events::heard_by<observer_type, events::direct_write_ended> &&
+                      requires { store.last_sync_path(); })
+            if (auto const path = store.last_sync_path(); path != log_stores::sync_path::cache)
+                says_.tell(events::direct_write_ended{path == log_stores::sync_path::refused});
+    }
+
+    /// The record goes to the disk before the first command does (rule: types-checked-at-open).
+    bool must_record_types() {
+        if (!pump_.has_new_command() || !is_open() || pump_.bad()) return false;
+        if (types_pause_.until != instant::max() && !types_pause_.has_passed(pump_.now()))
+            return false;
+        auto const* const c = pump_.raft()->configuration();
+        return c && types_.extend_to(machine_.traits().usable(c->era.level));
+    }
+    /// The log does not depend on the record. If the disk has failed, its next sync says so.
+    void end_types() {
+        if (types_failure_ && types_pause_.length == duration{})
+            says_.notice("the command types are not recorded yet: " + types_failure_.text);
+        if (types_failure_) types_pause_.begin(pump_.now());
+        else types_pause_ = {};
+    }
+
+    // Each part uses only those before it. The waiters get the pump as an argument.
+    node_options<Policies>& options_;
+    network_type network_;
+    store_lane<store_type> disk_;
+    announcer<observer_type> says_;
+    machine_lane<Policies> machine_;
+    waiters<Policies, network_type> waiters_;
+    pump_type pump_;
+    admin_calls<Policies, pump_type, network_type> admin_;
+    snapshots<Policies, network_type> snapshots_;
+    conductor<Policies> conductor_;
+    status_waiters status_waiters_;
+    record_type types_;
+    failure types_failure_;       ///< from the job that writes the record
+    shortage_pause types_pause_;  ///< before the record is written again after a failure
+    disk_use disk_use_ = disk_use::none;
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif
