@@ -20,10 +20,10 @@ namespace quorate::inline v1::driver {
 /// Moves the source out of the lender, which does not know whose operation this is.
 template <class Source>
 struct lend_map {
-    auto operator()(std::tuple<errc, void*> in) const {
+    auto operator()(std::tuple<error_code, void*> in) const {
         auto const [why, given] = in;
         return std::tuple<error_code, Source>{
-            as_error_code(why), given ? std::move(*static_cast<Source*>(given)) : Source{}};
+            why, given ? std::move(*static_cast<Source*>(given)) : Source{}};
     }
 };
 
@@ -36,7 +36,7 @@ struct initiate_lend : initiation<Engine> {
     void operator()(Handler&& handler, log_index from) const {
         using operation_type =
             handler_operation<std::decay_t<Handler>, typename Engine::executor_type,
-                              lend_map<Source>, errc, void*>;
+                              lend_map<Source>, error_code, void*>;
         requests::lend request{from};
         request.id = connect_cancellation<&Engine::cancel_request>(handler, engine);
         request.op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});

@@ -55,7 +55,7 @@ template <class Quorum>
 using membership_operation = operation_ptr<error_code, membership_report<Quorum>>;
 using snapshot_operation = operation_ptr<error_code, snapshot_report>;
 /// Gets a source of the snapshot store, whose type only the operation knows; null beside an error.
-using lend_operation = operation_ptr<errc, void*>;
+using lend_operation = operation_ptr<error_code, void*>;
 using wait_operation = operation_ptr<error_code, node_status>;
 using instant_operation = operation_ptr<error_code, instant>;
 

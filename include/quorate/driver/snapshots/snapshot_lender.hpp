@@ -3,21 +3,27 @@
 #ifndef QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_LENDER_HPP
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_LENDER_HPP
 
-#include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/store_lane.hpp>
-#include <quorate/driver/waiters/snapshot_waiters.hpp>
+#include <quorate/driver/waiters/waiting_calls.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/types.hpp>
 #include <utility>
-#include <vector>
 
 namespace quorate::inline v1::driver {
+
+struct borrower {
+    lend_operation op;
+    std::uint64_t id = 0;
+    log_index from;          ///< a snapshot of an earlier entry will not do
+    bool is_served = false;  ///< the snapshot that is being read is for this call
+};
 
 /// Opens the newest snapshot for callers. They read it themselves, at their own pace, and it stays
 /// as long as they hold it. First this reads all of it. Otherwise a caller could meet a damaged
@@ -27,38 +33,26 @@ namespace quorate::inline v1::driver {
 /// What blocks is a job, as in snapshot_receiver. Each reads a piece of one snapshot, so that a log
 /// on the same thread does not wait for the whole state.
 template <class Policies>
-class snapshot_lender {
+class snapshot_lender : public waiting_calls<borrower, void*, 1024> {
     using store_type = typename Policies::snapshot_store;
 
 public:
-    /// At most this many wait at one time; one more gets queue_full.
-    static constexpr std::size_t waiters_max = 1024;
     /// One job reads about so many bytes.
     static constexpr std::uint64_t piece_bytes = 8U << 20U;
 
     explicit snapshot_lender(snapshot_shelf<Policies>& shelf) : shelf_{shelf} {}
 
-    /// `from`: a snapshot of an earlier entry will not do.
-    void add(lend_operation op, std::uint64_t id, log_index from) {
-        if (waiters_max <= waiters_.size()) return complete(op, errc::queue_full, nullptr);
-        waiters_.push_back({std::move(op), id, from});
-    }
-    void cancel(std::uint64_t id) {
-        for (auto& w : waiters_)
-            if (w.op && w.id == id) complete(w.op, errc::cancelled, nullptr);
-    }
-
     bool is_busy() const { return is_busy_; }
     /// Prepares the next job; false if nobody waits (rule: backup-behind-a-read).
     bool begin(snapshot_id const& newest) {
         if (is_busy_) return false;
-        if (!is_under_way()) {
-            while (!waiters_.empty() &&
-                   (!waiters_.front().op || newest.at.index < waiters_.front().from))
-                end_first(errc::store_not_found, nullptr);
-            what_ = newest;
-        }
-        return is_busy_ = !waiters_.empty();
+        if (is_under_way()) return is_busy_ = true;
+        while (!empty() && newest.at.index < all().front().from)
+            end_first(errc::store_not_found, nullptr);
+        if (empty()) return false;
+        all().front().is_served = true;
+        what_ = newest;
+        return is_busy_ = true;
     }
     /// Blocks.
     void run() {
@@ -68,33 +62,21 @@ public:
     /// cannot be read.
     std::pair<snapshot_id, failure> end() {
         is_busy_ = false;
-        bool const is_wanted{waiters_.front().op};
+        bool const is_wanted = !empty() && all().front().is_served;
         if (!bad_ && is_wanted && read_.digest().chunks < what_.digest.chunks) return {};
         read_ = {};
-        end_first(bad_.code, bad_ ? nullptr : &opened_);
+        if (is_wanted) end_first(bad_.code, bad_ ? nullptr : &opened_);
         opened_ = {};
         return {what_, std::exchange(bad_, {})};
     }
 
-    void end_all(errc why) {
-        for (auto& w : waiters_)
-            if (w.op) complete(w.op, why, nullptr);
-    }
-    /// The execution context is gone: destroys all handlers uncalled.
-    void drop() { auto const dropped = std::exchange(waiters_, {}); }
-
 private:
-    struct waiter {
-        lend_operation op;  ///< empty once it was answered
-        std::uint64_t id = 0;
-        log_index from;
-    };
     void end_first(errc why, void* source) {
-        auto op = std::move(waiters_.front().op);
-        waiters_.erase(waiters_.begin());
-        if (op) complete(op, why, source);
+        auto op = std::move(all().front().op);
+        all().erase(all().begin());
+        complete(op, as_error_code(why), source);
     }
-    /// Has the first caller's snapshot been opened, and not been read to its end?
+    /// Has a snapshot been opened, and not been read to its end?
     bool is_under_way() const { return read_.digest().chunks != 0; }
     failure read_piece() {
         if (!is_under_way())
@@ -112,7 +94,6 @@ private:
     }
 
     snapshot_shelf<Policies>& shelf_;
-    std::vector<waiter> waiters_;
     bool is_busy_ = false;
     // What a job uses:
     snapshot_id what_;

@@ -47,7 +47,6 @@ template <class Policies, class Network>
 class snapshots {
     using pump_type = pump<Policies, Network>;
     using announcer_type = announcer<typename Policies::observer>;
-    using lender_type = snapshot_lender<Policies>;
 
 public:
     snapshots(pump_type& pump, Network& network, announcer_type& says,
@@ -63,7 +62,7 @@ public:
           maker_{shelf_, machine_.traits().freezes},
           receiver_{shelf_},
           sender_{shelf_, options},
-          callers_{{}, lender_type{shelf_}} {}
+          lender_{shelf_} {}
 
     /// Loads the machine, behind the opening of the log and where that runs.
     failure restore(recovered_log& log) {
@@ -93,33 +92,33 @@ public:
 
     void on(requests::snapshot& r, bool runs) {
         if (!runs) return complete(r.op, as_error_code(errc::not_running), snapshot_report{});
-        callers_.wait.add(std::move(r.op), r.id);
+        callers_.add({std::move(r.op), r.id});
         schedule_.ask();
     }
     void on(requests::lend& r, bool runs) {
-        if (!runs) return complete(r.op, errc::not_running, nullptr);
-        callers_.read.add(std::move(r.op), r.id, r.from);
+        if (!runs) return complete(r.op, as_error_code(errc::not_running), nullptr);
+        lender_.add({std::move(r.op), r.id, r.from});
     }
     void cancel(std::uint64_t id) {
-        callers_.wait.cancel(id);
-        callers_.read.cancel(id);
+        callers_.cancel(id);
+        lender_.cancel(id);
     }
     /// The node stops. If it was still being opened, this ends soon.
     void end() {
+        is_stopped_ = true;
         says_.board().opening().must_end = true;
         maker_.stop();
         receiver_.stop();
-        callers_.wait.begin();
-        callers_.wait.end(errc::not_running, {});
-        callers_.read.end_all(errc::not_running);
+        callers_.end_all(as_error_code(errc::not_running));
+        lender_.end_all(as_error_code(errc::not_running));
         snapshot_status rest;  // it does nothing with snapshots any more
         rest.newest = status_.newest;
         rest.bytes = status_.bytes;
         says_.board().tell(rest);
     }
     void drop() {
-        callers_.wait.drop();
-        callers_.read.drop();
+        callers_.drop();
+        lender_.drop();
     }
 
     /// A question for a chunk, or an answer. It waits for `settle`.
@@ -165,7 +164,7 @@ public:
         if (!is_at_work()) return false;
         if (which == lane::fetch) return receiver_.begin(kept());
         if (which == lane::send) return sender_.begin(pump_.now());
-        if (which == lane::lend) return callers_.read.begin(schedule_.newest());
+        if (which == lane::lend) return lender_.begin(schedule_.newest());
         // On a slow disk the old ones would come to be many otherwise.
         if (!maker_.is_busy() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
         return maker_.start_job();
@@ -174,7 +173,7 @@ public:
         if (which == lane::save) maker_.run(machine_.hosted());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_.run();
-        else callers_.read.run();
+        else lender_.run();
     }
     void end(lane which) {
         if (which == lane::save) return end_snapshot();
@@ -186,7 +185,7 @@ public:
             if (bad) tell_failure("no snapshot was received: ", bad, pause);
             return;
         }
-        if (which == lane::lend) return lose(callers_.read.end());
+        if (which == lane::lend) return lose(lender_.end());
         auto const sent = sender_.end(*pump_.raft(), network_, pump_.now());
         if (sent)
             pump_.step([&](auto& core, auto&) { core.snapshot_sent(sent->first, sent->second); });
@@ -195,7 +194,7 @@ public:
     }
     /// Is a job under way, in any lane?
     bool is_busy() const {
-        return maker_.runs() || receiver_.is_busy() || sender_.is_busy() || callers_.read.is_busy();
+        return maker_.runs() || receiver_.is_busy() || sender_.is_busy() || lender_.is_busy();
     }
     instant deadline() const { return sender_.deadline(); }
 
@@ -205,9 +204,7 @@ private:
         if constexpr (requires { store::chunk_bytes; }) return store::chunk_bytes;
         else return snapshot_stores::chunk_bytes_default;
     }
-    bool is_at_work() const {
-        return pump_.raft() && !pump_.bad() && !says_.board().opening().must_end;
-    }
+    bool is_at_work() const { return pump_.works() && !is_stopped_; }
     bool is_due() const {
         return machine_.is_at_point() ||
                schedule_.is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());
@@ -259,7 +256,7 @@ private:
         for (auto const& p : sender_.queue().places())
             status_.sends.push_back(
                 {p.who.id, p.sent, p.what.digest.bytes, !sender_.queue().has_turn(p.who)});
-        if (status_ != says_.board().now().snapshots) says_.board().tell(status_);
+        if (status_ != shown_) says_.board().tell(shown_ = status_);
     }
     /// `what`: what was tried in vain.
     void tell_failure(char const* what, failure const& bad, duration pause) {
@@ -279,14 +276,14 @@ private:
         auto const& raft = *pump_.raft();
         auto const at = machine_.applied();
         if (machine_.is_busy() || raft.stable_index() < at) return;
-        if (schedule_.begun(machine_.applied_bytes())) callers_.wait.begin();
+        if (schedule_.begun(machine_.applied_bytes())) callers_.on_begun();
         machine_.pass_point();
         if (at <= schedule_.newest().at.index) {
             schedule_.taken(schedule_.newest());  // only marks have come
-            return callers_.wait.end(errc::ok, newest_report({}));
+            return callers_.on_ended(errc::ok, newest_report({}));
         }
         head_.base = raft.base_at(at);
-        head_.cluster = says_.board().now().cluster;
+        head_.cluster = network_.cluster();
         auto const& traits = machine_.traits();
         head_.version = traits.snapshot_version(traits.usable(machine_.past().era.level));
         head_.payload_bytes = machine_.past().payload_bytes;
@@ -301,7 +298,7 @@ private:
         if (auto const bad = maker_.take_failure()) {
             schedule_.failed(now);
             if (bad.code == errc::store_full) receiver_.make_room();
-            callers_.wait.end(bad.code, {});
+            callers_.on_ended(bad.code, {});
             return tell_failure("no snapshot was made: ", bad, schedule_.pause());
         }
         lose(maker_.take_damage());  // it must not count when the log is cut
@@ -315,7 +312,7 @@ private:
         if (pump_.raft()->current_role() == role::leader) compare(pump_.raft()->self().id, saved_);
         auto const report = newest_report(now - maker_.since());
         says_.tell(events::snapshot_made{report});
-        callers_.wait.end(errc::ok, report);
+        callers_.on_ended(errc::ok, report);
     }
     snapshot_report newest_report(duration took) const {
         auto const& newest = schedule_.newest();
@@ -390,15 +387,15 @@ private:
     snapshot_maker<Policies> maker_;
     snapshot_receiver<Policies> receiver_;
     snapshot_sender<Policies> sender_;
-    struct {
-        snapshot_waiters wait;  ///< until one is made
-        lender_type read;       ///< the newest one
-    } callers_;
+    snapshot_lender<Policies> lender_;
+    snapshot_waiters callers_;
     std::vector<parcel> chunks_;          ///< of this batch
     std::optional<instant> rests_since_;  ///< the machine, at a point
     messages::state_report saved_;        ///< of the newest snapshot that was made here
     state_comparison states_;             ///< while this node leads
     snapshot_status status_;              ///< kept, so that no batch needs memory for it
+    snapshot_status shown_;               ///< on the status board
+    bool is_stopped_ = false;
 };
 
 }  // namespace quorate::inline v1::driver
