@@ -438,14 +438,14 @@ private:
         // Only the timer looks at these.
         for (bool flag : {p.answered, p.active, p.was_active, p.declines})
             add(flag && !without_.beats);
-        for (auto n : {p.number, p.probe_from, p.round, p.asked}) add(n);
+        for (auto n : {p.number, p.probe_from, p.round, p.reads.highest}) add(n);
         add(p.told_commit);
         add(std::uint64_t{p.refusals});
         if (p.mode == quorate::core::peer_mode::snapshot) {
             add(p.receives.at);
             add(p.receives.done);
         }
-        add(p.asker);
+        add(p.reads.start);
         add(p.inflight.bytes());  // says how many there are
         p.inflight.for_each([&](quorate::log_index last, std::uint64_t bytes) {
             add(last);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/core/decided_requests.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/message.hpp>
 #include <quorate/options.hpp>
@@ -113,10 +114,7 @@ struct peer {
     std::uint64_t round = 0;  ///< the newest read round that it answered; <= the leader's
     /// The commit index that was sent to it last. If it should know a higher one, it is told.
     log_index told_commit;
-    start_number asker;  ///< the newest start of this member that asked for a read index
-    /// The highest number of such a request of that start. Requests up to it are decided; a
-    /// duplicate is not decided again.
-    std::uint64_t asked = 0;
+    decided_requests reads;               ///< its requests for a read index
     inflight_window inflight;             ///< what is on its way in replicate mode; else empty
     received_snapshot receives;           ///< until it has all that the newest snapshot covers
     instant left_until = instant::min();  ///< it is offered no snapshot before: see leave_slowest

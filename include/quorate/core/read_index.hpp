@@ -156,12 +156,7 @@ void on(state<Rules>& s, message const& m, messages::read_index const& ask, effe
     auto const at = s.voters.position(m.from);
     // The question is for a leader of another term, or from a node that is no member.
     if (!l || m.term != s.ballot.term || !at) return;
-    // A request is decided once, however often the network delivers it
-    // (rule: forward-decided-once).
-    auto& p = l->peers[*at];
-    if (m.start < p.asker || (m.start == p.asker && ask.number <= p.asked)) return;
-    p.asker = m.start;
-    p.asked = ask.number;
+    if (!l->peers[*at].reads.take(m.start, ask.number)) return;
     take_read(s, *l, {ask.number, 0, {}, m.from, m.start}, out);
 }
 

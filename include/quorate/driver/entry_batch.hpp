@@ -73,6 +73,25 @@ void for_last_entries(entry_runs const& runs, std::uint32_t count, F f) {
     }
 }
 
+/// Of entries that the disk has read, those from the first one on that the log still holds, up to
+/// `last`. While the disk read, a new leader may have cut them off, and other entries at these
+/// indexes may be committed (rule: apply-what-the-log-holds).
+template <class Raft>
+entry_runs still_in_log(entry_runs const& read, Raft const& raft, log_index last) {
+    entry_runs held;
+    for (auto const& run : read) {
+        std::uint32_t same = 0;
+        bool all = true;
+        for_each_entry(run, [&](entry_view const& e) {
+            all = all && e.header.index <= last && raft.term_at(e.header.index) == e.header.term;
+            if (all) ++same;
+        });
+        if (same != 0) held.push_back(sub_run(run, 0, same));
+        if (!all) break;
+    }
+    return held;
+}
+
 /// Says why a configuration entry cannot be decoded here, and what to do.
 template <class Rules>
 failure foreign_configuration(log_index at, bytes_view payload) {

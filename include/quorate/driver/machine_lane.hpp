@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/ring.hpp>
+#include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
@@ -248,29 +249,15 @@ private:
     /// the disk, and come in a later batch.
     template <class Raft>
     void fetch(Raft const& raft) {
-        if (!read_.empty()) return keep_what_the_log_holds(raft, std::exchange(read_, {}));
+        if (!read_.empty()) {
+            runs_ = still_in_log(std::exchange(read_, {}), raft, raft.last_index());
+            return;
+        }
         if (asked_for_ || due(raft) <= cursor_.applied()) return;
         auto const first = next(cursor_.applied());
         if (disk_.store().load(first, entries_max, bytes_max, runs_) != 0) return;
         asked_for_ = true;
         disk_.want({std::nullopt, first, entries_max, bytes_max});
-    }
-
-    /// While the disk read, a new leader may have cut off what was read, and other entries that
-    /// stand there now may be committed. So only entries whose term the core knows at their index
-    /// are applied (rule: apply-what-the-log-holds).
-    template <class Raft>
-    void keep_what_the_log_holds(Raft const& raft, entry_runs const& read) {
-        for (auto const& run : read) {
-            std::uint32_t same = 0;
-            bool all = true;
-            for_each_entry(run, [&](entry_view const& e) {
-                all = all && raft.term_at(e.header.index) == e.header.term;
-                if (all) ++same;
-            });
-            if (same != 0) runs_.push_back(sub_run(run, 0, same));
-            if (!all) break;
-        }
     }
 
     hosted_machine hosted_;

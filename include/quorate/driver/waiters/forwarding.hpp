@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/core/decided_requests.hpp>
 #include <quorate/types.hpp>
 #include <vector>
 
@@ -45,21 +46,16 @@ public:
         auto const at = std::ranges::lower_bound(notes_, origin.who, {}, &seen::who);
         if (at == notes_.end() || at->who != origin.who) {
             if (notes_.size() == origins_max) return false;
-            notes_.insert(at, {origin.who, origin.start, origin.number});
+            notes_.insert(at, {origin.who, {origin.start, origin.number}});
             return true;
         }
-        if (origin.start < at->start) return false;
-        if (origin.start == at->start && origin.number <= at->highest) return false;
-        at->start = origin.start;
-        at->highest = origin.number;
-        return true;
+        return at->writes.take(origin.start, origin.number);
     }
 
 private:
     struct seen {
         member_id who;
-        start_number start;
-        std::uint64_t highest = 0;
+        core::decided_requests writes;
     };
 
     quorate::term term_;       ///< that all the notes are of

@@ -165,29 +165,22 @@ private:
         return true;
     }
 
-    /// While the disk read, a new leader may have cut off what was read. So only entries whose term
-    /// the core knows at their index count (rule: apply-what-the-log-holds). False if none does,
-    /// or if the watcher only skips entries that are no commands, and goes on waiting.
+    /// Gives the watcher what is applied of these entries. False if nothing is, or if the watcher
+    /// only skips entries that are no commands, and goes on waiting.
     template <class Raft>
     static bool give(watcher& w, Raft const& raft, cluster_id const& own, log_index applied,
                      entry_runs const& runs) {
         applied_entries given;
-        auto at = w.after.at;
+        for (auto& run : still_in_log(runs, raft, applied)) given.runs.push_back(std::move(run));
+        if (given.runs.empty() || given.runs.front().first != next(w.after.at)) return false;
+        // The log may have been cut since, and then the next look says so.
+        if (w.after.at < raft.base().index) return false;
+        auto const at = given.runs.back().last();
         bool has_command = false;
-        for (auto const& run : runs) {
-            std::uint32_t same = 0;
+        for (auto const& run : given.runs)
             for_each_entry(run, [&](entry_view const& e) {
-                bool const counts = e.header.index == next(at) && e.header.index <= applied &&
-                                    raft.term_at(e.header.index) == e.header.term;
-                if (!counts) return;
-                at = e.header.index;
-                ++same;
                 has_command = has_command || e.header.kind == entry_kind::command;
             });
-            if (same != 0) given.runs.push_back(sub_run(run, 0, same));
-        }
-        // The log may have been cut since, and then the next look says so.
-        if (at == w.after.at || w.after.at < raft.base().index) return false;
         if (w.confirm_at && !has_command) {
             w.after = {own, at};
             return give_nothing(w);
