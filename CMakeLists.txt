@@ -69,24 +69,7 @@ if(MSVC)
     target_compile_options(quorate INTERFACE $<$<COMPILE_LANGUAGE:CXX>:/bigobj>)
 endif()
 
-# The engine of nodes with the default policies, as a library that is built in the user's own build.
-# What links it instead of quorate::quorate compiles calls only (doc/compile_time.md). The installed
-# package has headers only, and makes the target in the same way.
-file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/quorate-compiled.cmake" @ONLY CONTENT [=[
-if(NOT TARGET quorate::compiled)
-    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine.cpp"
-        CONTENT "#include <quorate/src.hpp>\n")
-    add_library(quorate_compiled STATIC EXCLUDE_FROM_ALL
-        "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine.cpp")
-    target_link_libraries(quorate_compiled PUBLIC quorate::quorate)
-    target_compile_definitions(quorate_compiled PUBLIC QUORATE_SEPARATE_COMPILATION)
-    if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)  # a shared library may link it
-        set_target_properties(quorate_compiled PROPERTIES POSITION_INDEPENDENT_CODE ON)
-    endif()
-    add_library(quorate::compiled ALIAS quorate_compiled)
-endif()
-]=])
-include("${PROJECT_BINARY_DIR}/quorate-compiled.cmake")
+include(packaging/cmake/quorate-compiled.cmake)
 
 # --- the package ----------------------------------------------------------------------------------
 if(QUORATE_INSTALL)
@@ -104,13 +87,14 @@ endif()
 include("${CMAKE_CURRENT_LIST_DIR}/quorate-targets.cmake")
 include("${CMAKE_CURRENT_LIST_DIR}/quorate-compiled.cmake")
 ]=])
+    # What compiles with a release does so with every later one, also before 1.0.
     write_basic_package_version_file("${PROJECT_BINARY_DIR}/quorate-config-version.cmake"
-        COMPATIBILITY SameMinorVersion ARCH_INDEPENDENT)
+        COMPATIBILITY SameMajorVersion ARCH_INDEPENDENT)
     install(TARGETS quorate EXPORT quorate-targets)
     install(EXPORT quorate-targets NAMESPACE quorate:: DESTINATION "${quorate_package_dir}")
     install(FILES
         "${PROJECT_BINARY_DIR}/quorate-boost.cmake"
-        "${PROJECT_BINARY_DIR}/quorate-compiled.cmake"
+        packaging/cmake/quorate-compiled.cmake
         "${PROJECT_BINARY_DIR}/quorate-config.cmake"
         "${PROJECT_BINARY_DIR}/quorate-config-version.cmake"
         DESTINATION "${quorate_package_dir}")

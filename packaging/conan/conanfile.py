@@ -7,6 +7,8 @@ from conan import ConanFile
 from conan.tools.build import valid_min_cppstd
 from conan.tools.files import copy
 
+ENGINES = "packaging/cmake/quorate-compiled.cmake"
+
 
 class Quorate(ConanFile):
     name = "quorate"
@@ -27,7 +29,7 @@ class Quorate(ConanFile):
         self.version = re.search('VERSION_STRING "(.*)"', text)[1]
 
     def export_sources(self):
-        for pattern in "include/*.hpp", "LICENSE":
+        for pattern in "include/*.hpp", "LICENSE", ENGINES:
             copy(self, pattern, self._sources(), self.export_sources_folder)
 
     def requirements(self):
@@ -41,12 +43,14 @@ class Quorate(ConanFile):
                                 "cxx_std_20 on the targets that include it")
 
     def package(self):
-        copy(self, "*.hpp", self.source_folder, self.package_folder)
+        for pattern in "*.hpp", ENGINES:
+            copy(self, pattern, self.source_folder, self.package_folder)
         copy(self, "LICENSE", self.source_folder, f"{self.package_folder}/licenses")
 
     def package_info(self):
         self.cpp_info.bindirs = []
         self.cpp_info.libdirs = []
+        self.cpp_info.set_property("cmake_build_modules", [ENGINES])
         if self.settings.os == "Windows":
             self.cpp_info.system_libs = ["ws2_32", "mswsock", "bcrypt"]
         elif self.settings.os in ("Linux", "FreeBSD"):

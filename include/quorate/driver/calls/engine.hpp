@@ -14,6 +14,13 @@
 #include <quorate/shared_bytes.hpp>
 #include <string_view>
 
+// Becomes part of a function's symbol, so that a linker which misses the engine says what to do.
+#if __has_cpp_attribute(gnu::abi_tag)
+#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
+#else
+#define QUORATE_OF_ENGINE
+#endif
+
 namespace quorate::inline v1::driver {
 
 /// The engine of a node, as its callers know it: from any thread. What is declared here and not
@@ -29,41 +36,42 @@ public:
     using quorum = quorum_of<Policies>;
     using pointer = boost::intrusive_ptr<engine>;
 
-    static pointer make(executor_type const&, node_options<Policies>, hosted_machine);
+    QUORATE_OF_ENGINE static pointer make(executor_type const&, node_options<Policies>,
+                                          hosted_machine);
     engine(engine const&) = delete;
     engine& operator=(engine const&) = delete;
 
     executor_type const& executor() const { return executor_; }
     /// A number that names an operation, so that it can be cancelled.
     std::uint64_t next_id() { return last_id_.fetch_add(1, std::memory_order_relaxed) + 1; }
-    node_status status() const;
-    log_position seen() const;
+    QUORATE_OF_ENGINE node_status status() const;
+    QUORATE_OF_ENGINE log_position seen() const;
 
     /// Takes a write. Its encoded command is copied.
-    void submit(bytes_view command, write_operation op, std::uint64_t id);
-    void submit(pending_read read);
+    QUORATE_OF_ENGINE void submit(bytes_view command, write_operation op, std::uint64_t id);
+    QUORATE_OF_ENGINE void submit(pending_read read);
     /// Ends a write or a read. They go through the inbox, and so does this; otherwise the
     /// cancellation could overtake what it ends.
-    void cancel(cancellation c);
+    QUORATE_OF_ENGINE void cancel(cancellation c);
 
     /// These hand a request to the strand, or drop it if the context is gone. Requests are obeyed
     /// in the order in which they came.
-    void ask(requests::start<quorum> r);
-    void ask(requests::transfer r);
-    void ask(requests::change<quorum> r);
-    void ask(requests::report<quorum> r);
-    void ask(requests::snapshot r);
-    void ask(requests::lend r);
-    void ask(requests::changes r);
-    void ask(requests::sole_office r)
+    QUORATE_OF_ENGINE void ask(requests::start<quorum> r);
+    QUORATE_OF_ENGINE void ask(requests::transfer r);
+    QUORATE_OF_ENGINE void ask(requests::change<quorum> r);
+    QUORATE_OF_ENGINE void ask(requests::report<quorum> r);
+    QUORATE_OF_ENGINE void ask(requests::snapshot r);
+    QUORATE_OF_ENGINE void ask(requests::lend r);
+    QUORATE_OF_ENGINE void ask(requests::changes r);
+    QUORATE_OF_ENGINE void ask(requests::sole_office r)
         requires quorums::lease_holder<quorum>;
-    void ask(requests::stop r);
-    void ask(requests::wait r);
-    void ask(requests::abandon r);
-    void cancel_request(cancellation c);
+    QUORATE_OF_ENGINE void ask(requests::stop r);
+    QUORATE_OF_ENGINE void ask(requests::wait r);
+    QUORATE_OF_ENGINE void ask(requests::abandon r);
+    QUORATE_OF_ENGINE void cancel_request(cancellation c);
 
     /// The error of a read whose query threw this.
-    static error_code query_threw(std::string_view what);
+    QUORATE_OF_ENGINE static error_code query_threw(std::string_view what);
 
 protected:
     explicit engine(executor_type const& executor) : executor_{executor} {}
@@ -76,7 +84,7 @@ private:
     friend void intrusive_ptr_release(engine const* e) noexcept {
         if (e->shares_.fetch_sub(1, std::memory_order_acq_rel) == 1) destroy(e);
     }
-    static void destroy(engine const*) noexcept;
+    QUORATE_OF_ENGINE static void destroy(engine const*) noexcept;
 
     executor_type executor_;
     std::atomic<std::uint64_t> last_id_{0};
@@ -92,5 +100,7 @@ struct engine_access {
 };
 
 }  // namespace quorate::inline v1::driver
+
+#undef QUORATE_OF_ENGINE
 
 #endif

@@ -1,0 +1,68 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+# The engines of nodes, compiled once in the user's own build (doc/compile_time.md). The source
+# tree, the installed package and Conan's package include this file after quorate::quorate exists.
+
+# quorate_add_engine(TARGET target POLICIES type... [HEADER file...])
+#
+# Adds to an existing program or library a generated source file with the engine of nodes that have
+# these policies, and links quorate. The other files of the target, and of those that link it, then
+# compile only calls. HEADER declares the policies: it is a file of the current source directory, or
+# a name that the target's include path has.
+function(quorate_add_engine)
+    cmake_parse_arguments(PARSE_ARGV 0 arg "" TARGET "POLICIES;HEADER")
+    if(NOT arg_TARGET OR NOT arg_POLICIES OR arg_UNPARSED_ARGUMENTS OR arg_KEYWORDS_MISSING_VALUES)
+        message(FATAL_ERROR "quorate_add_engine needs a target and a type, as in "
+            "quorate_add_engine(TARGET main POLICIES my::policies HEADER policies.hpp)")
+    endif()
+    set(type "")
+    if(TARGET ${arg_TARGET})
+        get_target_property(type ${arg_TARGET} TYPE)
+    endif()
+    if(NOT type MATCHES "^(EXECUTABLE|(STATIC|SHARED|MODULE|OBJECT)_LIBRARY)$")
+        message(FATAL_ERROR "quorate_add_engine: ${arg_TARGET} is no target that compiles sources. "
+            "Call add_executable(${arg_TARGET} ...) or add_library(${arg_TARGET} STATIC) first")
+    endif()
+
+    set(text "// Written by quorate_add_engine.\n#include <quorate.hpp>\n")
+    string(APPEND text "#include <quorate/driver/engine.hpp>\n")
+    foreach(header IN LISTS arg_HEADER)
+        cmake_path(ABSOLUTE_PATH header NORMALIZE OUTPUT_VARIABLE file)
+        if(EXISTS "${file}")
+            set(header "${file}")
+        endif()
+        string(APPEND text "#include \"${header}\"\n")
+    endforeach()
+    foreach(policies IN LISTS arg_POLICIES)
+        string(MAKE_C_IDENTIFIER "${policies}" name)
+        set(source "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine-${arg_TARGET}-${name}.cpp")
+        file(CONFIGURE OUTPUT "${source}" @ONLY
+            CONTENT "@text@template class quorate::driver::engine<@policies@>;\n")
+        target_sources(${arg_TARGET} PRIVATE "${source}")
+        # In one unit with other files, it would be compiled again whenever they change.
+        set_source_files_properties("${source}" TARGET_DIRECTORY ${arg_TARGET}
+            PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    endforeach()
+
+    # target_link_libraries would refuse a target for which it was called without PRIVATE or PUBLIC.
+    set_property(TARGET ${arg_TARGET} APPEND PROPERTY LINK_LIBRARIES quorate::quorate)
+    set_property(TARGET ${arg_TARGET} APPEND PROPERTY INTERFACE_LINK_LIBRARIES quorate::quorate)
+    target_compile_features(${arg_TARGET} PUBLIC cxx_std_20)
+    target_compile_definitions(${arg_TARGET} PUBLIC QUORATE_SEPARATE_COMPILATION)
+endfunction()
+
+# quorate::compiled: a library with the engine of the default policies.
+if(NOT TARGET quorate::compiled)
+    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine.cpp"
+        CONTENT "#include <quorate/src.hpp>\n")
+    add_library(quorate_compiled STATIC EXCLUDE_FROM_ALL
+        "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine.cpp")
+    target_link_libraries(quorate_compiled PUBLIC quorate::quorate)
+    target_compile_features(quorate_compiled PUBLIC cxx_std_20)
+    target_compile_definitions(quorate_compiled PUBLIC QUORATE_SEPARATE_COMPILATION)
+    if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)  # a shared library may link it
+        set_target_properties(quorate_compiled PROPERTIES POSITION_INDEPENDENT_CODE ON)
+    endif()
+    add_library(quorate::compiled ALIAS quorate_compiled)
+endif()
