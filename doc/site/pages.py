@@ -27,13 +27,12 @@ class Book:
 
     def __init__(self, to):
         self.to, self.sources = to, set()
-        self.places = {ROOT / "README.md": "index.md",
-                       ROOT / "include/quorate": "reference/index.md"}
+        self.places = {ROOT / "README.md": "index.md"}
         for path in (ROOT / "doc").rglob("*"):
             if path.suffix in (".md", ".svg", ".png"):
                 self.places.setdefault(path, path.relative_to(ROOT / "doc").as_posix())
-        for header in reference.public_headers():
-            self.places[ROOT / f"include/quorate/{header}.hpp"] = reference.page_of(header)
+        for header in reference.headers_with_pages():
+            self.places[ROOT / "include" / header.path] = reference.page_of(header.path)
 
     def lead(self, text, path, page, anchor=""):
         """A link to where a file of the repository stands in the book."""
@@ -74,8 +73,7 @@ def navigation():
     text = (ROOT / "README.md").read_text()
     for caption, table in re.findall(r"(?m)^\| (To .*) \| \|\n\|---\|---\|\n((?:\|.*\n)+)", text):
         pages = re.findall(r"\[([^\]]*)\]\((?:doc/)?([^)\s]*?)(?:\.md)?\)", table)
-        lines = (f"{title} <{place.replace('include/quorate', 'reference/index')}>"
-                 for title, place in pages)
+        lines = (f"{title} <{place}>" for title, place in pages)
         yield f"\n```{{toctree}}\n:hidden:\n:caption: {caption}\n\n" + "\n".join(lines) + "\n```\n"
 
 
@@ -89,6 +87,7 @@ def make(to):
         elif path.suffix == ".md":
             made[page] = book.turn(path).encode()
     made["index.md"] += "".join(navigation()).encode()
+    made["reference.md"] += reference.navigation().encode()
     for page, content in made.items():
         path = to / page
         path.parent.mkdir(parents=True, exist_ok=True)

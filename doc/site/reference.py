@@ -1,7 +1,9 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""The reference of the book: one page for each header of which a user names something, made of its
-declarations and comments."""
+"""The pages of the book to which doc/reference.md leads: one for each header that has names in
+test/tools/public_names.txt, made of the declarations and comments of these names."""
+import dataclasses
+import functools
 import itertools
 import pathlib
 import re
@@ -11,36 +13,21 @@ import textwrap
 import headers
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-INCLUDE = ROOT / "include/quorate"
 sys.path.insert(0, str(ROOT / "test/tools"))
+import supported  # noqa: E402
 from names import head_of, name_of, tokens_of  # noqa: E402
 
-# Which headers hold names of namespace quorate stands in public_names.txt. In these a user names
-# something of the namespace of a folder: a model of a contract, or a tool.
-MODELS = re.compile(r"(backups|clocks)/\w+|observers/(both|metrics|none|trace)"
-                    r"|log_stores/(memory|wal|rocksdb)|snapshot_stores/(memory|files)"
-                    r"|transports/((in_process|tcp|tls)(_options)?|in_process_hub)"
-                    r"|analysis/(advice|deployment|judge|leaders|search|strategy\w*)"
-                    r"|membership/(plan|survival)|sim/(campaign|cluster|subject)|testing/\w+_suite")
-# Of these namespaces users need only so much.
-NEEDED = {"quorate::testing": r"\w+_suite\(|struct crash_(counts|scope)",
-          "quorate::analysis": r"struct (?!score)|enum |using result| (place|tolerance_of|pick"
-                               r"|(best|make|uniform)_strategy|figures_of|leaders_of|raft_capacity"
-                               r"|best_system|advise|steps_between)\(",
-          "quorate::codecs": r"concept ", "quorate::quorums": r"concept "}
+# The definition of a member class, such as `class steady::timer`. It is shown with the outer class.
+MEMBER_CLASS = re.compile(r"(?m)^(class|struct) \w+::")
 
 
-def public_headers():
-    """Their names below include/quorate, without the ending."""
-    listed = (ROOT / "test/tools/public_names.txt").read_text()
-    names = set(re.findall(r"(?m)^quorate/(\S+)\.hpp", listed)) - {"fwd"}
-    names |= {name for path in INCLUDE.rglob("*.hpp")
-              if MODELS.fullmatch(name := path.relative_to(INCLUDE).with_suffix("").as_posix())}
-    return sorted(names)
+def headers_with_pages() -> list[supported.Header]:
+    return [header for header in supported.read().values() if header.names]
 
 
-def page_of(header):
-    return f"reference/{header.replace('/', '_')}.md"
+def page_of(path: str) -> str:
+    name = path.removeprefix("quorate/").removesuffix(".hpp")
+    return f"reference/{name.replace('/', '_')}.md"
 
 
 def prose(comment):
@@ -55,9 +42,11 @@ def prose(comment):
     return "".join(parts)
 
 
-def name(declaration):
+def name(declaration: headers.Declaration) -> str:
+    """Empty for a specialization."""
     known = name_of(head_of(tokens_of(declaration.code + ";"), 0)[0])
-    return known or re.search(r"operator[^\w(]+", declaration.code)[0]
+    operator = re.search(r"operator[^\w(]+", declaration.code)
+    return known or (operator[0] if operator else "")
 
 
 def members_of(declaration, level):
@@ -86,42 +75,53 @@ def entry(declaration, level):
     return "\n".join([*text, prose(declaration.comment), "", *members_of(declaration, level)])
 
 
-def is_needed(declaration):
-    pattern = NEEDED.get(declaration.space)
-    if pattern and declaration.code:
-        return re.search(pattern, declaration.code)
-    return declaration.comment or declaration.space == "quorate" or "concept " in declaration.code
+@functools.cache
+def named_declarations(path: str) -> list[tuple[str, headers.Declaration]]:
+    """What a header declares, with each name as the list has it. The comment of a namespace has an
+    empty name."""
+    return [("::".join([*d.space.split("::")[1:], name(d)]) if d.code else "", d)
+            for d in headers.read_header(supported.INCLUDE / path)]
 
 
-def page(header):
-    """The text of the page, and the names on it."""
-    text = [f"# {header}.hpp", "", f"`#include <quorate/{header}.hpp>`", ""]
-    names, space = [], "quorate"
-    for declaration in filter(is_needed, headers.read_header(INCLUDE / f"{header}.hpp")):
+def declarations_of(path: str, listed_name: str) -> list[headers.Declaration]:
+    """The overloads of a name, from the header itself or else from the nearest included one."""
+    for file in supported.with_includes(path):
+        if found := [d for its_name, d in named_declarations(file)
+                     if its_name == listed_name and not MEMBER_CLASS.search(d.code)]:
+            return found
+    sys.exit(f"{supported.LIST.name}: {path} does not provide {listed_name}")
+
+
+def shown_declarations(header: supported.Header) -> list[headers.Declaration]:
+    """The listed ones in the order of the file, and then those from included files."""
+    own = [d for its_name, d in named_declarations(header.path)
+           if not d.code or its_name in header.names]
+    return own + [d for listed_name in header.names
+                  for d in declarations_of(header.path, listed_name) if d not in own]
+
+
+def page(header: supported.Header) -> str:
+    text = [f"# {header.path.removeprefix('quorate/')}", "", f"`#include <{header.path}>`", ""]
+    space = "quorate"
+    for declaration in shown_declarations(header):
         if not declaration.code:
             text += ["", prose(declaration.comment), ""]
             continue
         if declaration.space != space:
             space = declaration.space
             text += ["", f'<p class="space">namespace {space}</p>', ""]
-        names.append(name(declaration))
+        if space == "quorate::driver":  # users instantiate the engine, and call none of its members
+            declaration = dataclasses.replace(declaration, members=[])
         text.append(entry(declaration, 2))
-    return "\n".join(text), dict.fromkeys(names)
+    return "\n".join(text)
 
 
-def pages():
-    """{where it stands: its text} of all pages."""
-    made, folders = {}, {}
-    for header in public_headers():
-        made[page_of(header)], names = page(header)
-        folder, _, file = header.rpartition("/")
-        link = f"[{file}.hpp]({pathlib.PurePath(page_of(header)).name})"
-        row = f"| {link} | {', '.join(f'`{n}`' for n in names)} |"
-        folders.setdefault(folder or "quorate", []).append(row)
-    index = ["# Headers", "", "What the headers say of themselves. `#include <quorate.hpp>` is all "
-             "that most programs need; tests and optional parts have headers of their own.", ""]
-    for folder in sorted(folders, key=lambda f: (f != "quorate", f != "node", f)):
-        index += [f"## {folder}", "", "| Header | Names |", "|---|---|", *folders[folder], ""]
-    inner = [pathlib.PurePath(place).name for place in made]
-    index += ["```{toctree}", ":hidden:", "", *inner, "```"]
-    return {**made, "reference/index.md": "\n".join(index)}
+def pages() -> dict[str, str]:
+    """The text of each page, by its place in the book."""
+    return {page_of(header.path): page(header) for header in headers_with_pages()}
+
+
+def navigation() -> str:
+    """What makes these pages the children of doc/reference.md."""
+    places = (page_of(header.path) for header in headers_with_pages())
+    return "\n```{toctree}\n:hidden:\n\n" + "\n".join(places) + "\n```\n"

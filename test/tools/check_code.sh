@@ -10,7 +10,8 @@ check_code() {
     check "format: clang-format changes nothing" test/tools/fix --check
     check "layers: the arrows of doc/design.md" python3 test/tools/layers.py
     check "macros: headers hide those of other libraries" python3 test/tools/macros.py
-    check "names: the public ones are those of the list" python3 test/tools/names.py
+    check "names: headers and pages agree with the supported ones" python3 test/tools/names.py
+    check "reference: doc/reference.md is current" python3 test/tools/reference_page.py
     check "citations: each leads to a rule or a bug of the documents" \
         python3 test/tools/citations.py
     check "readme: the C++ of the documents is code that is built" python3 test/tools/readme.py
@@ -20,7 +21,7 @@ check_code() {
 
     later "lint: the usual linters and mypy, on new files" python3 test/tools/lint.py
     later "budget: what it costs to compile" test/budget/run
-    later "headers: each public one compiles alone" \
+    later "headers: each one with a name of namespace quorate compiles alone" \
         python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
     later "must_not_compile: misuse is refused in our words" \
         python3 test/tools/must_not_compile.py g++ clang++-16

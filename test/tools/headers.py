@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Compiles each header with a public name, or each at all with --all, as if it stood alone: it must
-include what it uses and guard itself.
+"""Compiles each header with a name in namespace quorate itself, or each at all with --all, as if it
+stood alone: it must include what it uses and guard itself. The other supported headers, such as the
+simulator and the conformance kits, are slow to compile and are left to --all.
 
 A header may stand behind another one in a translation unit if that one can not help it: because it
 includes it, or because it includes all that the other one includes and names nothing that the other

@@ -1,21 +1,27 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Fails unless the names that namespace quorate itself holds are those of public_names.txt: what a
-user may name is a decision. All else is in the namespace of its folder, and so is a name of the
-headers that have another one: those of FAMILIES.
+"""Checks public_names.txt, the list of supported headers and names: what a user may name is a
+decision. Fails on
 
-  names.py            compares
-  names.py --write    writes the list: look at its diff before you commit it"""
-import pathlib
+ - a listed header that does not exist, and a listed name that its header does not provide;
+ - a name of namespace quorate itself that is not listed under its header;
+ - any other name outside the namespace of its folder, or the one that FAMILIES gives its header;
+ - a header that the README or a page of doc/ includes, and that is not listed."""
+import functools
 import re
 import sys
+from collections.abc import Iterator
 
+import supported
 from layers import FORMER
+from supported import INCLUDE, LIST
 from tidy import ROOT, without_comments
 
-INCLUDE = ROOT / "include"
-LIST = pathlib.Path(__file__).with_name("public_names.txt")
+FORWARD_DECLARATIONS = "quorate/fwd.hpp"  # its names are listed where they are defined
+# A header as a program includes it, also in prose. A path from the root of the repository, such as
+# a link to the source, tells nobody to include the file.
+INCLUDE_PATH = re.compile(r"(?<![\w/])quorate/[\w/]+\.hpp")
 ABI = "v1"  # the inline namespace of version.hpp
 # A header of the root has its namespace in the plural: for the alternatives of a variant, and for
 # what a contract needs to be stated and its models share.
@@ -35,11 +41,11 @@ TOKEN = re.compile(r"[A-Za-z_]\w*|\d[\w'.]*|::|&&|\|\||<=>|<<|->|[^\s\w]")
 CLOSING = {"(": ")", "[": "]", "{": "}"}
 
 
-def tokens_of(text):
+def tokens_of(text: str) -> list[str]:
     return TOKEN.findall(re.sub(r"(?m)^[ \t]*#(.*\\\n)*.*$", "", without_comments(text)))
 
 
-def behind(tokens, at):
+def behind(tokens: list[str], at: int) -> int:
     """The position behind the bracket that opens at `at`."""
     closing, depth = CLOSING[tokens[at]], 0
     for i in range(at, len(tokens)):
@@ -49,7 +55,7 @@ def behind(tokens, at):
     raise ValueError(f"no {closing}")
 
 
-def behind_angle(tokens, at):
+def behind_angle(tokens: list[str], at: int) -> int:
     """The position behind the `<` at `at` and what it opens."""
     depth = 0
     while at < len(tokens):
@@ -63,7 +69,7 @@ def behind_angle(tokens, at):
     raise ValueError("no >")
 
 
-def behind_constraint(tokens, at):
+def behind_constraint(tokens: list[str], at: int) -> int:
     """The position behind a requires clause; `at` is behind the word."""
     while True:
         if tokens[at] == "requires":
@@ -87,7 +93,7 @@ def behind_constraint(tokens, at):
         at += 1
 
 
-def head_of(tokens, at):
+def head_of(tokens: list[str], at: int) -> tuple[list[str], int]:
     """The words of the declaration that begins at `at`, without what brackets hold, and the
     position behind it."""
     head = []
@@ -112,7 +118,7 @@ def head_of(tokens, at):
     return head, at + 1
 
 
-def name_of(head):
+def name_of(head: list[str]) -> str | None:
     """What a declaration declares; nothing for a specialization, an operator, a static_assert, and
     the definition of a member."""
     if not head or "operator" in head or head[0] in ("static_assert", "extern"):
@@ -125,12 +131,13 @@ def name_of(head):
         at = 2 if head[1] in ("class", "struct") else 1
         return None if at + 1 < len(head) and head[at + 1] == "<>" else head[at]
     for at, word in enumerate(head[1:], 1):
-        if word in ("(", "{", "=") and re.match(r"[A-Za-z_]", head[at - 1]):
+        if word in ("(", "{", "=") and re.match(r"(?!decltype$)[A-Za-z_]", head[at - 1]):
             return None if at > 1 and head[at - 2] == "::" else head[at - 1]
     return head[-1] if re.match(r"[A-Za-z_]", head[-1]) else None
 
 
-def declared(tokens, at=0, space=()):
+def declared(tokens: list[str], at: int = 0,
+             space: tuple[str, ...] = ()) -> Iterator[tuple[tuple[str, ...], str]]:
     """(namespace, name) of each declaration at namespace scope."""
     while at < len(tokens) and tokens[at] != "}":
         if tokens[at] == "namespace" and tokens[at + 2] == "=":
@@ -146,15 +153,20 @@ def declared(tokens, at=0, space=()):
                 yield space, name
 
 
-def read_headers():
-    """({header: its sorted public names}, what stands in the namespace of another folder)."""
+@functools.cache
+def declared_in(header: str) -> list[tuple[tuple[str, ...], str]]:
+    return list(declared(tokens_of((INCLUDE / header).read_text())))
+
+
+def read_headers() -> tuple[dict[str, list[str]], list[str]]:
+    """({header: its names in namespace quorate itself}, the names in a wrong namespace)."""
     found, misplaced = {}, []
     for path in sorted(INCLUDE.rglob("*.hpp")):
         header = path.relative_to(INCLUDE).as_posix()
         folder = FAMILIES.get(header) or (header.split("/")[1] if header.count("/") > 1 else None)
         if header.removeprefix("quorate/").removesuffix(".hpp") in FORMER:
             continue  # names that nobody should write any more
-        for space, name in declared(tokens_of(path.read_text())):
+        for space, name in declared_in(header):
             if space == ("quorate",):
                 found.setdefault(header, set()).add(name)
             elif space[:2] != ("quorate", folder):
@@ -163,34 +175,48 @@ def read_headers():
     return {header: sorted(names) for header, names in found.items()}, misplaced
 
 
-def listing(names):
-    lines = [
-        "# What namespace quorate itself holds, by header; test/tools/names.py compares.",
-        "# A name is here because a user may need it. All else is in the namespace of its folder.",
-    ]
-    for header, of_header in names.items():
-        lines += ["", header] + [f"    {name}" for name in of_header]
-    return "\n".join(lines) + "\n"
+def check_listed_exist(listed: dict[str, supported.Header]) -> Iterator[str]:
+    for path, header in listed.items():
+        if not (INCLUDE / path).is_file():
+            yield f"{LIST.name}: there is no header {path}"
+            continue
+        provided = {"::".join((*space[1:], name))
+                    for file in supported.with_includes(path) for space, name in declared_in(file)}
+        for name in header.names:
+            if name not in provided:
+                yield f"{LIST.name}: {path} does not provide {name}"
 
 
-def main():
-    names, misplaced = read_headers()
-    count = len({name for of_header in names.values() for name in of_header})
-    if "--write" in sys.argv[1:]:
-        LIST.write_text(listing(names))
-    elif LIST.read_text() != listing(names):
-        now, before = set(listing(names).splitlines()), set(LIST.read_text().splitlines())
-        for name in sorted(now - before):
-            print(f"{name.strip()}: not in {LIST.name}: may a user need it? Else it belongs to the "
-                  "namespace of its folder")
-        for name in sorted(before - now):
-            print(f"{name.strip()}: in {LIST.name}, and no longer in a header")
-        print("names: the list differs")
-        return 1
-    for problem in misplaced:
+def check_public_are_listed(listed: dict[str, supported.Header],
+                            public: dict[str, list[str]]) -> Iterator[str]:
+    anywhere = {name for header in listed.values() for name in header.names}
+    for path, names in public.items():
+        here = listed[path].names if path in listed else {}
+        for name in names:
+            if name not in (anywhere if path == FORWARD_DECLARATIONS else here):
+                yield (f"{path}: quorate::{name} is not in {LIST.name}: list it if users need it, "
+                       "or else move it to the namespace of its folder")
+
+
+def check_pages(listed: dict[str, supported.Header]) -> Iterator[str]:
+    for page in [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]:
+        for number, line in enumerate(page.read_text().splitlines(), 1):
+            for path in INCLUDE_PATH.findall(line):
+                if path not in listed:
+                    yield (f"{page.relative_to(ROOT)}:{number}: {path} is not in {LIST.name}: show "
+                           "a supported header, or list this one")
+
+
+def main() -> int:
+    listed = supported.read()
+    public, misplaced = read_headers()
+    problems = [*check_listed_exist(listed), *check_public_are_listed(listed, public), *misplaced,
+                *check_pages(listed)]
+    for problem in problems:
         print(problem)
-    print(f"names: {count} public ones, {len(misplaced)} misplaced")
-    return 1 if misplaced else 0
+    count = len({name for header in listed.values() for name in header.names})
+    print(f"names: {count} supported ones in {len(listed)} headers, {len(problems)} problems")
+    return 1 if problems else 0
 
 
 if __name__ == "__main__":

@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Makes doc/reference.md from public_names.txt and the comments of the headers. Fails if the page
+is out of date, or if a name has no description."""
+import argparse
+import difflib
+import itertools
+import re
+import sys
+import textwrap
+
+import supported
+from tidy import LINE_COLUMNS_MAX, ROOT
+
+sys.path.insert(0, str(ROOT / "doc/site"))
+import reference  # noqa: E402
+
+PAGE = ROOT / "doc/reference.md"
+INTRODUCTION = """\
+<!-- Written by `test/tools/reference_page.py --write` from test/tools/public_names.txt. -->
+
+These are the supported headers and names. Most programs need only `#include <quorate.hpp>`. All
+names are in namespace `quorate`, and a supported class includes its public members. Each header
+links to its declarations and their full comments.
+
+**Everything else may change** in any release: other headers, and other names in the headers below.
+If a public member has a type that is not listed here, do not rely on the name of that type.
+
+**What a release has shown keeps compiling.** Code from the examples and documents of a release
+compiles with every later release, even if it uses a name that is not listed here. A name that was
+replaced may cause a deprecation warning.
+"""
+# Citations of safety rules and test cases mean nothing to a user.
+CITATION = re.compile(r" \((?:rule:|Z\d)[^)]*\)")
+
+
+def first_sentence(comment: str) -> str:
+    text = CITATION.sub("", " ".join(comment.split("\n\n")[0].split()))
+    parts = re.split(r"(`[^`]*`)", re.split(r"(?<=[.?]) ", text)[0])
+    parts[::2] = (part.replace("<", r"\<") for part in parts[::2])  # or Markdown sees HTML
+    return "".join(parts)
+
+
+def description_of(header: supported.Header, name: str) -> str:
+    declarations = reference.declarations_of(header.path, name)
+    description = header.names[name] or first_sentence(declarations[0].comment)
+    if not description:
+        sys.exit(f"{header.path}: {name} has no description: give it a /// comment, or write one "
+                 f"line in {supported.LIST.name}")
+    return description
+
+
+def row(*cells: str) -> str:
+    return "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
+
+
+def block_of(header: supported.Header) -> str:
+    """A table of the names of a header, or a paragraph if it has none."""
+    if not (supported.INCLUDE / header.path).is_file():
+        sys.exit(f"{supported.LIST.name}: there is no header {header.path}")
+    link = f"[{header.path}](../include/{header.path})"
+    if header.names:
+        rows = (row(f"`{name}`", description_of(header, name)) for name in header.names)
+        return "\n".join([row(link, header.description), "|---|---|", *rows])
+    if not header.description:
+        sys.exit(f"{supported.LIST.name}: {header.path} needs names or a description")
+    return textwrap.fill(f"{link}: {header.description}", LINE_COLUMNS_MAX,
+                         break_long_words=False, break_on_hyphens=False)
+
+
+def page() -> str:
+    blocks = ["# Reference", INTRODUCTION.rstrip()]
+    for topic, headers in itertools.groupby(supported.read().values(), lambda h: h.topic):
+        blocks += [f"## {topic}", *map(block_of, headers)]
+    return "\n\n".join(blocks) + "\n"
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--write", action="store_true", help="write the page")
+    options = parser.parse_args()
+    text = page()
+    if options.write:
+        PAGE.write_text(text)
+    written = PAGE.read_text() if PAGE.exists() else ""
+    if written == text:
+        print("reference: doc/reference.md is current")
+        return 0
+    sys.stdout.writelines(difflib.unified_diff(
+        written.splitlines(True), text.splitlines(True), "as it is", "as it should be", n=0))
+    print("reference: doc/reference.md is out of date: run test/tools/reference_page.py --write")
+    return 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

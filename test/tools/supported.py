@@ -1,0 +1,64 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Reads public_names.txt, the list of supported headers and names. Its head describes its form."""
+import dataclasses
+import functools
+import pathlib
+import re
+import sys
+
+LIST = pathlib.Path(__file__).resolve().with_name("public_names.txt")
+INCLUDE = LIST.parents[2] / "include"
+
+# An entry with the lines that continue it, or any other line that is no comment.
+ENTRY = re.compile(r"(?m)^(?!#).*\S.*(?:\n {5,}\S.*)*")
+TOPIC = re.compile(r"\[(.+)\]")
+HEADER = re.compile(r"([\w/]+\.hpp)(?:: (.+))?")
+NAME = re.compile(r" {4}(\w+(?:::\w+)*)(?:: (.+))?")
+
+
+@dataclasses.dataclass
+class Header:
+    path: str  # as in an #include
+    topic: str
+    description: str
+    # name without `quorate::` -> description; empty if the comment of the name is to be used
+    names: dict[str, str] = dataclasses.field(default_factory=dict)
+
+
+def read() -> dict[str, Header]:
+    """The headers by their paths, in the order of the list. Exits if the list is malformed."""
+    text = LIST.read_text()
+    headers: dict[str, Header] = {}
+    topic, header = "", None
+    for entry in ENTRY.finditer(text):
+        line = re.sub(r"\s*\n\s*", " ", entry[0]).rstrip()
+        number = text.count("\n", 0, entry.start()) + 1
+        place = f"{LIST.name}:{number}"
+        if match := TOPIC.fullmatch(line):
+            topic, header = match[1], None
+        elif topic and (match := HEADER.fullmatch(line)):
+            if match[1] in headers:
+                sys.exit(f"{place}: {match[1]} is listed twice")
+            header = headers[match[1]] = Header(match[1], topic, match[2] or "")
+        elif header and (match := NAME.fullmatch(line)):
+            if match[1] in header.names:
+                sys.exit(f"{place}: {match[1]} is listed twice under {header.path}")
+            header.names[match[1]] = match[2] or ""
+        else:
+            sys.exit(f"{place}: expected a [heading], a header below a heading, or a name below a "
+                     "header, indented by four spaces")
+    return headers
+
+
+@functools.cache
+def direct_includes(path: str) -> list[str]:
+    return re.findall(r"(?m)^#include <(quorate/[^>]+)>", (INCLUDE / path).read_text())
+
+
+def with_includes(path: str) -> list[str]:
+    """A header and all headers of the library that it includes, the nearest first."""
+    found = [path]
+    for header in found:  # grows while it is read
+        found += [other for other in direct_includes(header) if other not in found]
+    return found
