@@ -93,11 +93,13 @@ def declarations_of(path: str, listed_name: str) -> list[headers.Declaration]:
 
 
 def shown_declarations(header: supported.Header) -> list[headers.Declaration]:
-    """The listed ones in the order of the file, and then those from included files."""
+    """The listed ones in the order of the file, then those from included files, and then the
+    definitions of their member classes."""
     own = [d for its_name, d in named_declarations(header.path)
            if not d.code or its_name in header.names]
-    return own + [d for listed_name in header.names
-                  for d in declarations_of(header.path, listed_name) if d not in own]
+    included = [d for listed_name in header.names
+                for d in declarations_of(header.path, listed_name) if d not in own]
+    return sorted(own + included, key=lambda d: bool(MEMBER_CLASS.search(d.code)))
 
 
 def page(header: supported.Header) -> str:
