@@ -9,6 +9,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/recycling_allocator.hpp>
 #include <cassert>
+#include <cstddef>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -145,6 +146,9 @@ private:
             std::is_same_v<Map, pass_through> || requires { Map::is_request; };
         if (!is_at_home || is_request) work_.emplace(counted(executor));
     }
+    ~handler_operation() {
+        if (is_due_) values_.~values_type();
+    }
 
     static bool is_same(executor_type const& a, Executor const& b) {
         if constexpr (std::is_same_v<executor_type, Executor>) return a == b;
@@ -155,7 +159,9 @@ private:
         auto* const self = static_cast<handler_operation*>(base);
         if (!args) return static_cast<void>(self->release());
         operation_ptr<Args...> mine{base};  // destroyed if a result cannot be moved
-        self->values_.emplace(self->map_, std::move(*args));
+        // Made in place: each copy of an error code that was just written stalls the processor.
+        ::new (static_cast<void*>(&self->values_)) values_type(self->map_(std::move(*args)));
+        self->is_due_ = true;
         mine.release();
         if (others && self->is_at_home_) return others->add(self);
         due_handlers alone;
@@ -166,7 +172,7 @@ private:
     /// called this function.
     static void end(due_handlers::element* base, bool call) {
         auto* const self = static_cast<handler_operation*>(base);
-        auto values = std::move(self->values_->all);
+        auto values = std::move(self->values_);
         auto [work, handler] = self->release();
         if (!call) return;
         // The handler of the slot names an operation that is over. It is cleared here and not
@@ -174,7 +180,11 @@ private:
         // from two threads.
         auto slot = boost::asio::get_associated_cancellation_slot(handler);
         if (slot.is_connected()) slot.clear();
-        std::apply(std::move(handler), std::move(values));
+        invoke(handler, values, std::make_index_sequence<std::tuple_size_v<values_type>>{});
+    }
+    template <std::size_t... I>
+    static void invoke(Handler& handler, values_type& values, std::index_sequence<I...>) {
+        std::move(handler)(std::get<I>(std::move(values))...);
     }
     /// Gives the operation's memory back, and what it held. The handler is destroyed first: it may
     /// own something of the context that the work keeps alive.
@@ -190,18 +200,15 @@ private:
     }
     static constexpr due_handlers::element::functions functions{&end, &post};
 
-    /// Made in place: each copy of an error code that was just written stalls the processor.
-    struct mapped {
-        mapped(Map& map, std::tuple<Args&&...> args) : all{map(std::move(args))} {}
-        values_type all;
-    };
-
-    bool is_at_home_;  ///< it runs on the node's executor, as the others do
+    bool is_at_home_;      ///< it runs on the node's executor, as the others do
+    bool is_due_ = false;  ///< `values_` exists
     executor_type executor_;
     std::optional<counted_executor<executor_type>> work_;
     Handler handler_;
     Map map_;
-    std::optional<mapped> values_;  ///< once it is due
+    union {  // std::optional would add 35 functions to compile for each signature
+        values_type values_;
+    };
 };
 
 /// An operation that calls `handler` with the arguments that it is completed with. `fallback` is
