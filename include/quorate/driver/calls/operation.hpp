@@ -182,9 +182,9 @@ private:
         if (slot.is_connected()) slot.clear();
         invoke(handler, values, std::make_index_sequence<std::tuple_size_v<values_type>>{});
     }
-    template <std::size_t... I>
-    static void invoke(Handler& handler, values_type& values, std::index_sequence<I...>) {
-        std::move(handler)(std::get<I>(std::move(values))...);
+    template <std::size_t... Index>
+    static void invoke(Handler& handler, values_type& values, std::index_sequence<Index...>) {
+        std::move(handler)(std::get<Index>(std::move(values))...);
     }
     /// Gives the operation's memory back, and what it held. The handler is destroyed first: it may
     /// own something of the context that the work keeps alive.
