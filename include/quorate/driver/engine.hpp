@@ -254,89 +254,91 @@ running_engine<Policies>& running(engine<Policies>& e) {
 }
 
 template <class Policies>
-auto engine<Policies>::make(executor_type const& executor, node_options<Policies> options,
-                            hosted_machine machine) -> pointer {
+QUORATE_OF_ENGINE auto engine<Policies>::make(executor_type const& executor,
+                                              node_options<Policies> options,
+                                              hosted_machine machine) -> pointer {
     boost::intrusive_ptr const made{
         new running_engine<Policies>{executor, std::move(options), std::move(machine)}};
     made->watch_context();
     return made;
 }
 template <class Policies>
-void engine<Policies>::destroy(engine const* e) noexcept {
+QUORATE_OF_ENGINE void engine<Policies>::destroy(engine const* e) noexcept {
     delete static_cast<running_engine<Policies> const*>(e);
 }
 template <class Policies>
-node_status engine<Policies>::status() const {
+QUORATE_OF_ENGINE node_status engine<Policies>::status() const {
     return static_cast<running_engine<Policies> const*>(this)->status();
 }
 template <class Policies>
-log_position engine<Policies>::seen() const {
+QUORATE_OF_ENGINE log_position engine<Policies>::seen() const {
     return static_cast<running_engine<Policies> const*>(this)->seen();
 }
 template <class Policies>
-void engine<Policies>::submit(bytes_view command, write_operation op, std::uint64_t id) {
+QUORATE_OF_ENGINE void engine<Policies>::submit(bytes_view command, write_operation op,
+                                                std::uint64_t id) {
     running(*this).submit(command, pending_write{std::move(op), id});
 }
 template <class Policies>
-void engine<Policies>::submit(pending_read read) {
+QUORATE_OF_ENGINE void engine<Policies>::submit(pending_read read) {
     running(*this).submit(std::move(read));
 }
 template <class Policies>
-void engine<Policies>::cancel(cancellation c) {
+QUORATE_OF_ENGINE void engine<Policies>::cancel(cancellation c) {
     running(*this).cancel(c);
 }
 template <class Policies>
-void engine<Policies>::ask(requests::start<quorum> r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::start<quorum> r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::transfer r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::transfer r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::change<quorum> r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::change<quorum> r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::report<quorum> r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::report<quorum> r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::snapshot r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::snapshot r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::lend r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::lend r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::changes r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::changes r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::sole_office r)
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::sole_office r)
     requires quorums::lease_holder<quorum>
 {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::stop r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::stop r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::wait r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::wait r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
-void engine<Policies>::ask(requests::abandon r) {
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::abandon r) {
     running(*this).ask(r);
 }
 template <class Policies>
-void engine<Policies>::cancel_request(cancellation c) {
+QUORATE_OF_ENGINE void engine<Policies>::cancel_request(cancellation c) {
     running(*this).ask(requests::cancel{c});
 }
 template <class Policies>
-error_code engine<Policies>::query_threw(std::string_view what) {
+QUORATE_OF_ENGINE error_code engine<Policies>::query_threw(std::string_view what) {
     return as_error_code(errc::machine_failed,
                          codecs::concat({"the query threw an exception: ", what}));
 }
