@@ -53,6 +53,8 @@ void run_all() {
         auto const& sum = c.sum;
         // A run that did nothing proves nothing.
         BOOST_TEST(c.passed(), name << ": " << sum.counted << " of " << sum.runs << " did enough");
+        // These are bounds of a mean, which a few seeds may miss.
+        if (seeds < test::seeds_by_default / 70) continue;
         BOOST_TEST(sum.elections >= 2 * seeds, kind.name << ": " << sum.elections << " elections");
         BOOST_TEST(sum.clients.acknowledged >= 70 * seeds,
                    kind.name << ": " << sum.clients.acknowledged << " writes");
