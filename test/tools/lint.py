@@ -27,7 +27,8 @@ PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKS
 # These replace syscall(2), as a benchmark does. So each is read with other files.
 REPLACE_SYSCALL = {"test/devices/faulty_system.cpp": "preloaded",
                    "test/node/late_signal.cpp": "units"}
-FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything",
+FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything", "-Wnonnull",
+         "-Wreserved-identifier",
          *(f'-DQUORATE_{name}="."' for name in PATHS)]
 
 
