@@ -13,7 +13,6 @@
 #include <iterator>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/little_endian.hpp>
-#include <quorate/codecs/match.hpp>
 #include <quorate/codecs/obstacles.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -106,7 +105,7 @@ void write(writer& out, T const& value) {
         // read.
         out.u8(value.valueless_by_exception() ? 255 : static_cast<std::uint8_t>(value.index()));
         if (!value.valueless_by_exception())
-            codecs::match(value, [&](auto const& v) { codecs::write(out, v); });
+            std::visit([&](auto const& v) { codecs::write(out, v); }, value);
     } else if constexpr (is == kind::product)
         with_parts(value, [&](auto const&... part) { (codecs::write(out, part), ...); });
     else if constexpr (is == kind::duration)
