@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <quorate/analysis/analyze.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/membership/survival.hpp>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/analysis.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>

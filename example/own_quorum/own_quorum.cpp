@@ -15,8 +15,8 @@
 #include <iterator>
 #include <list>
 #include <quorate.hpp>
+#include <quorate/analysis/analyze.hpp>
 #include <quorate/log_stores/memory.hpp>
-#include <quorate/quorums/analysis.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/testing/quorum_suite.hpp>

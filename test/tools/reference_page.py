@@ -29,7 +29,8 @@ If a public member has a type that is not listed here, do not rely on the name o
 
 **What a release has shown keeps compiling.** Code from the examples and documents of a release
 compiles with every later release, even if it uses a name that is not listed here. A name that was
-replaced may cause a deprecation warning.
+replaced may cause a deprecation warning. Some examples, such as `kv` and `inspect`, use internal
+headers; that does not make the rest of those headers supported.
 """
 # Citations of safety rules and test cases mean nothing to a user.
 CITATION = re.compile(r" \((?:rule:|Z\d)[^)]*\)")

@@ -248,6 +248,9 @@ void running_engine<Policies>::on_context_gone() {
 
 // ---- what callers know
 
+// As in calls/engine.hpp. Clang needs the tag at the definitions, too.
+#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
+
 template <class Policies>
 running_engine<Policies>& running(engine<Policies>& e) {
     return static_cast<running_engine<Policies>&>(e);
@@ -342,6 +345,8 @@ QUORATE_OF_ENGINE error_code engine<Policies>::query_threw(std::string_view what
     return as_error_code(errc::machine_failed,
                          codecs::concat({"the query threw an exception: ", what}));
 }
+
+#undef QUORATE_OF_ENGINE
 
 }  // namespace quorate::inline v1::driver
 

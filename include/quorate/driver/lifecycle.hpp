@@ -10,7 +10,7 @@
 #include <quorate/node/status.hpp>
 
 /// The way of a node from its making to its end, as decisions on values: an event comes in, and
-/// what the engine must do comes out. The table `transitions` is all of it.
+/// what the conductor must do comes out. The table `transitions` is all of it.
 namespace quorate::inline v1::driver {
 
 enum class stage : std::uint8_t {

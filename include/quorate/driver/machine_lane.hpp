@@ -77,7 +77,7 @@ private:
 /// that wait for them.
 ///
 /// A turn goes like a call of the disk: `begin` on the strand, `run` where the machine may be slow,
-/// `end` on the strand, which does not touch the turn meanwhile.
+/// `end` on the strand, which does not touch the turn meanwhile, except to cancel a read.
 template <class Policies>
 class machine_lane {
     using store_type = typename Policies::log_store;

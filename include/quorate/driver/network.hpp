@@ -122,7 +122,7 @@ public:
     }
     bool is_open() const { return endpoint_.has_value(); }
 
-    // What the pump calls. Before the node listens it sends nothing: `send` gives false.
+    // Before the node listens it sends nothing: `send` gives false.
 
     bool send(parcel&& p) { return endpoint_ && endpoint_->send(std::move(p)); }
     void flush() {

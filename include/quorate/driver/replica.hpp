@@ -401,7 +401,8 @@ private:
         else types_pause_ = {};
     }
 
-    // Each part uses only those before it. The waiters get the pump as an argument.
+    // Each part uses only those before it. The waiters get the pump as an argument. The state
+    // machine is destroyed before the store, whose lock guards the node's files.
     node_options<Policies>& options_;
     network_type network_;
     store_lane<store_type> disk_;

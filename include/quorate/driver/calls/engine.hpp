@@ -15,12 +15,7 @@
 #include <string_view>
 
 // Becomes part of a function's symbol, so that a linker which misses the engine says what to do.
-// Clang needs it at the definition, too.
-#if __has_cpp_attribute(gnu::abi_tag)
 #define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
-#else
-#define QUORATE_OF_ENGINE
-#endif
 
 namespace quorate::inline v1::driver {
 
@@ -101,5 +96,7 @@ struct engine_access {
 };
 
 }  // namespace quorate::inline v1::driver
+
+#undef QUORATE_OF_ENGINE
 
 #endif

@@ -159,8 +159,8 @@ std::tuple<error_code, Values...> with_code(error_code const& why, Values... val
     return {why ? why : success, std::move(values)...};
 }
 
-/// Runs the query on the strand, where entries are applied too, and turns its result into the
-/// handler's arguments. A query that throws ends the read with machine_failed.
+/// Runs the query where entries are applied, and turns its result into the handler's arguments.
+/// A query that throws ends the read with machine_failed.
 template <class Engine, class Machine, class Query>
 struct query_map {
     using value = typename read_signature<Machine, Query>::value;

@@ -14,8 +14,10 @@
 #include <quorate/driver/waiters/watchers.hpp>
 #include <quorate/driver/waiters/write_waiters.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/time.hpp>
+#include <quorate/transport.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <variant>
