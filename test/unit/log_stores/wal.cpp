@@ -265,10 +265,13 @@ BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_is_named) {
     temporary_directory dir;
     std::ofstream{dir.path() + "/file"} << "not a directory";
     system_wal in_file{{.directory = dir.path() + "/file/store"}};
+    auto const named = [&](char const* name) {  // with the separator of this system
+        return (std::filesystem::path{dir.path()} / name).string();
+    };
     BOOST_TEST(says(in_file.open(make_it).second, errc::store_io,
-                    dir.path() + "/file: cannot use as a directory"));
+                    named("file") + ": cannot use as a directory"));
     system_wal missing{{.directory = dir.path() + "/typo"}};
-    BOOST_TEST(says(missing.open(open_it).second, errc::store_not_found, dir.path() + "/typo"));
+    BOOST_TEST(says(missing.open(open_it).second, errc::store_not_found, named("typo")));
     BOOST_TEST(!std::filesystem::exists(dir.path() + "/typo"));
     system_wal empty{{.directory = dir.path()}};
     BOOST_TEST(says(empty.open(open_it).second, errc::store_not_found, dir.path()));
