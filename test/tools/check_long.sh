@@ -80,10 +80,16 @@ run_simulation() {
         side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
 }
 
-start_exhaustive() { QUORATE_LONG=1 keeps_running 2 build/gcc/bin/exhaustive; }
+long_scopes() { # long_scopes FILTER [WORD...]: these test cases, started by these words
+    QUORATE_LONG=1 "${@:2}" build/gcc/bin/exhaustive "--run_test=$1" "${boost_test[@]}"
+}
+rivals='exhaustive_changes/of_two_changes*' # half of the time
+start_exhaustive() {
+    long_scopes "$rivals" keeps_running 1 && long_scopes "!$rivals" keeps_running 1
+}
 run_exhaustive() {
     built gcc exhaustive && check "exhaustive: the larger scopes" \
-        env QUORATE_LONG=1 build/gcc/bin/exhaustive "${boost_test[@]}"
+        side_by_side long_scopes "$rivals" -- long_scopes "!$rivals"
 }
 
 start_sanitizers() { # g++ has compiled all its files, and clang most
