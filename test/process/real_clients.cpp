@@ -29,10 +29,9 @@ struct client_test {
         BOOST_TEST_MESSAGE(program.output());
         return "";
     }
-    bool installed(std::vector<std::string> words) {
-        auto const name = words.front();
+    bool installed(std::string const& client, std::vector<std::string> words) {
         if (!run(std::move(words)).empty()) return true;
-        BOOST_TEST_MESSAGE("skipped: " << name << " or its Redis library is not installed");
+        BOOST_TEST_MESSAGE("skipped: the test with " << client << ", which is not installed");
         return false;
     }
     std::string write(std::string const& name, char const* text) const {
@@ -185,7 +184,9 @@ BOOST_FIXTURE_TEST_CASE(redis_py, client_test) {
     for (auto const& [path, python] :
          {std::pair{"PYTHONPATH=" QUORATE_TEST_DIR "/../build/redis-py", "python3"},
           std::pair{"PYTHONPATH=", "/usr/bin/python3"}}) {
-        if (!installed({path, python, "-c", "import redis; print(redis.__version__)"})) continue;
+        if (!installed(std::string{"redis-py for "} + python,
+                       {path, python, "-c", "import redis; print(redis.__version__)"}))
+            continue;
         run({path, python, "-c", "import redis; redis.Redis(port=" + port() + ").flushall()"});
         BOOST_TEST(run({path, python, "-c", python_session, port()}) == "good\n");
     }
@@ -194,13 +195,16 @@ BOOST_FIXTURE_TEST_CASE(redis_py, client_test) {
 BOOST_FIXTURE_TEST_CASE(node_redis, client_test) {
     // Debian's libraries are there, and another Node than Debian's does not look there.
     std::string const place = "NODE_PATH=/usr/share/nodejs";
-    if (!installed({place, "node", "-e", "console.log(typeof require('redis'))"})) return;
+    if (!installed("node-redis", {place, "node", "-e", "console.log(typeof require('redis'))"}))
+        return;
     BOOST_TEST(run({place, "node", "-e", node_session, port()}) ==
                "[\"v\",null,1,2,\"OK\",\"w\",\"k\"]\n");
 }
 
 BOOST_FIXTURE_TEST_CASE(hiredis, client_test) {
-    if (!installed({"c++", "-E", write("header.cpp", "#include <hiredis/hiredis.h>\n")})) return;
+    if (!installed("hiredis (libhiredis-dev)",
+                   {"c++", "-E", write("header.cpp", "#include <hiredis/hiredis.h>\n")}))
+        return;
     auto const source = write("hiredis.cpp", hiredis_session);
     auto const program = nodes.path("hiredis");
     run({"c++", source, "-lhiredis", "-o", program});
@@ -215,14 +219,14 @@ BOOST_FIXTURE_TEST_CASE(redigo, client_test, *boost::unit_test::disabled()) {
         words.insert(words.end(), more.begin(), more.end());
         return words;
     };
-    if (!installed(with({"list", "github.com/gomodule/redigo/redis"}))) return;
+    if (!installed("redigo for Go", with({"list", "github.com/gomodule/redigo/redis"}))) return;
     auto const source = write("redigo.go", redigo_session);
     BOOST_TEST(run(with({"run", source, port()}), std::chrono::minutes{10}) ==
                "OK <nil>\n1 <nil>\n[v ] <nil>\ntrue\n");
 }
 
 BOOST_FIXTURE_TEST_CASE(redis_cli_in_both_versions_of_the_protocol, client_test) {
-    if (!installed({"redis-cli", "--version"})) return;
+    if (!installed("redis-cli", {"redis-cli", "--version"})) return;
     for (std::string const version : {"-2", "-3"}) {
         BOOST_TEST(run({"redis-cli", "-p", port(), version, "SET", "k", "v"}) == "OK\n");
         BOOST_TEST(run({"redis-cli", "-p", port(), version, "GET", "k"}) == "v\n");

@@ -111,7 +111,8 @@ prometheus_unpack() {
 redis_py_install() {
     local to
     to="$(dirname "$packages_beside")/redis-py"
-    [ -d "$to/redis" ] || python3 -m pip install --quiet --target "$to" redis
+    [ -d "$to/redis" ] ||
+        PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --target "$to" redis
 }
 
 # packages_removed_for NAME...: what apt-get would remove to install them
