@@ -27,7 +27,7 @@ links to its declarations and their full comments.
 **Everything else may change** in any release: other headers, and other names in the headers below.
 If a public member has a type that is not listed here, do not rely on the name of that type.
 
-**What a release has shown keeps compiling.** Code from the examples and documents of a release
+**Released examples keep compiling.** Code from the examples and documents of a release
 compiles with every later release, even if it uses a name that is not listed here. A name that was
 replaced may cause a deprecation warning. Some examples, such as `kv` and `inspect`, use internal
 headers; that does not make the rest of those headers supported.
