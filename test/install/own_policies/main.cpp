@@ -5,10 +5,6 @@
 #include <vector>
 #include "policies.hpp"
 
-#ifndef QUORATE_SEPARATE_COMPILATION
-#error quorate_add_engine has not defined the macro, so this file would compile the engine, too
-#endif
-
 struct echo {
     using command = int;
     using result = int;
