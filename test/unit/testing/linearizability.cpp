@@ -219,7 +219,7 @@ BOOST_AUTO_TEST_CASE(a_violation_is_found_beside_keys_that_are_too_hard) {
     auto const easy = check(refuted_slowly(5, 9));
     BOOST_TEST((easy.is == verdict::not_linearizable));
     BOOST_TEST(easy.steps > 10'000U);
-    std::uint64_t const steps = test::sanitized ? 10'000 : 100'000;
+    std::uint64_t const steps = 100'000;
     for (auto const& hard : {std::vector{1}, {9}, {1, 2, 8, 9}}) {
         auto h = refuted_slowly(5, 9);
         for (int const key : hard) {
