@@ -211,18 +211,19 @@ quorate_compile(quorate_compiled)
 quorate_calls_only(quorate_compiled)
 
 # quorate_optimized(target): seeds or states per second decide how much it finds. -O2 would make it
-# 3 % faster and a third longer to compile. With a sanitizer even -O1 costs more than it saves.
+# 3 % faster and a third longer to compile. For whole nodes with a sanitizer, even -O1 costs more
+# than it saves.
 function(quorate_optimized target)
-    if(NOT QUORATE_SANITIZE)
-        target_compile_options(${target} PRIVATE -O1)
-        set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-    endif()
+    target_compile_options(${target} PRIVATE -O1)
+    set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endfunction()
 
 add_library(quorate_simulated STATIC EXCLUDE_FROM_ALL test/support/simulated_engine.cpp)
 quorate_compile(quorate_simulated)
 quorate_calls_only(quorate_simulated)
-quorate_optimized(quorate_simulated)
+if(NOT QUORATE_SANITIZE)
+    quorate_optimized(quorate_simulated)
+endif()
 
 # quorate_program(name file...): an executable of ours.
 function(quorate_program name)

@@ -81,13 +81,12 @@ if(TARGET inspect)
 endif()
 
 # These run seeds, and two of them simulate nodes.
-foreach(name conformance simulate own_machine)
-    if(TARGET ${name})
-        quorate_optimized(${name})
-    endif()
-endforeach()
+if(TARGET conformance)
+    quorate_optimized(conformance)
+endif()
 foreach(name simulate own_machine)
     if(TARGET ${name} AND NOT QUORATE_SANITIZE)  # CI sanitizes only one, so nothing would be shared
+        quorate_optimized(${name})
         quorate_calls_only(${name} quorate_simulated)
     endif()
 endforeach()

@@ -37,7 +37,10 @@ quorate_unit(sim_engines sim/engines.cpp)
 # --- suites ---------------------------------------------------------------------------------------
 # The longest come first, so that no large unit is left alone on one processor at the end. ASan gets
 # what reads bytes of others and whole nodes, and TSan gets what has threads.
-quorate_suite(simulation 1800 sim OPTIMIZED CALLS_ONLY LINK quorate_simulated)
+quorate_suite(simulation 1800 sim CALLS_ONLY LINK quorate_simulated)
+if(TARGET simulation AND NOT QUORATE_SANITIZE)
+    quorate_optimized(simulation)
+endif()
 quorate_suite(node_tests 300 node EXCEPT ${elsewhere}
     ASAN node TSAN node/instantiation.cpp node/late_signal.cpp node/real.cpp node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere} LINK ${tls}

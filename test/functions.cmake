@@ -113,7 +113,7 @@ set(quorate_report --report_level=short --log_level=message --color_output=no)
 #   EXCEPT path...   these files are left out
 #   LINK library...
 #   STARTS program...  the tests find each as QUORATE_<PROGRAM>_BINARY, if this build has it
-#   OPTIMIZED        it is compiled with -O1, unless a sanitizer is on
+#   OPTIMIZED        it is compiled with -O1
 #   CALLS_ONLY       its engines are instantiated explicitly, in one of its files or in a library
 #   ASAN path...     the files that are built with ASan and UBSan, unless QUORATE_SANITIZE_ALL is on
 #   TSAN path...     the files that are built with TSan

@@ -3,6 +3,7 @@
 
 // Random seeds for every quorum system, with both term policies: the same faults and oracles as for
 // a majority, and changes from any kind to any other.
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <cstdlib>
@@ -33,7 +34,8 @@ struct any_subject : sim::default_subject {
 template <class Terms>
 void run_all() {
     auto const first = test::from_environment("QUORATE_FIRST_SEED", 1);
-    auto const seeds = test::from_environment("QUORATE_SEEDS", test::seeds_by_default) / 70;
+    auto const seeds = std::max<std::uint64_t>(
+        1, test::from_environment("QUORATE_SEEDS", test::seeds_by_default) / 70);
     char const* const wanted = std::getenv("QUORATE_SYSTEM");
     for (auto const& kind : quorate_test::kinds<Terms>()) {
         auto const name = std::string{kind.name} + ", " + std::string{Terms::name};
@@ -54,7 +56,7 @@ void run_all() {
         // A run that did nothing proves nothing.
         BOOST_TEST(c.passed(), name << ": " << sum.counted << " of " << sum.runs << " did enough");
         // These are bounds of a mean, which a few seeds may miss.
-        if (seeds < test::seeds_by_default / 70) continue;
+        if (seeds < 14) continue;
         BOOST_TEST(sum.elections >= 2 * seeds, kind.name << ": " << sum.elections << " elections");
         BOOST_TEST(sum.clients.acknowledged >= 70 * seeds,
                    kind.name << ": " << sum.clients.acknowledged << " writes");
