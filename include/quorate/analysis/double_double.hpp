@@ -25,7 +25,7 @@ public:
     friend double_double operator-(double_double a, double_double b) { return a + -b; }
     friend double_double operator*(double_double a, double_double b) {
         auto const product = rounded(a.high_ * b.high_);
-        auto const lost = rounded(std::fma(a.high_, b.high_, -product));
+        auto const lost = rounded(fused(a.high_, b.high_, -product));
         return sum(product, lost + (a.high_ * b.low_ + a.low_ * b.high_));
     }
     friend double_double operator/(double_double a, double_double b) {
@@ -44,6 +44,15 @@ private:
         return stored;
 #else
         return value;
+#endif
+    }
+    // With -ffast-math Clang would round the product first, unless it cannot see what is called.
+    static double fused(double a, double b, double c) {
+#if defined(__FAST_MATH__) || defined(__ASSOCIATIVE_MATH__)
+        double (*const volatile call)(double, double, double) = ::fma;
+        return call(a, b, c);
+#else
+        return std::fma(a, b, c);
 #endif
     }
     // The exact sum of two doubles.
