@@ -7,4 +7,4 @@
 #include <wmmintrin.h>
 
 #undef __cpuid
-#define __cpuid(registers, leaf) __cpuidex(registers, leaf, 0)
+#define __cpuid(r, leaf) __cpuid_count(leaf, 0, (r)[0], (r)[1], (r)[2], (r)[3])
