@@ -143,7 +143,7 @@ public:
         hosted_.use_level(past.era.level);
     }
 
-    /// Makes the next turn. False if nothing is due, or a turn is under way. `has_callers`: writes
+    /// Makes the next turn. False if nothing is due, or a turn is in flight. `has_callers`: writes
     /// wait for their results.
     template <class Raft>
     bool begin(Raft const& raft, read_waiters& reads, bool has_callers, cluster_id cluster,
@@ -233,7 +233,7 @@ private:
     /// replace (rule: snapshot-within-the-log).
     template <class Raft>
     log_index due(Raft const& raft) const {
-        return within_disk_ || is_durable_ ? raft.stable_index() : raft.commit();
+        return within_disk_ || traits().is_durable ? raft.stable_index() : raft.commit();
     }
 
     void end_reads(read_waiters& reads) {
@@ -270,7 +270,6 @@ private:
     std::uint64_t point_ = never;  ///< machine_turn::save_at
     entry_runs runs_;              ///< that the turn is about
     std::uint64_t applied_bytes_ = 0;
-    bool is_durable_ = traits().is_durable;
     bool busy_ = false;
     bool rests_ = false;
     bool within_disk_ = false;

@@ -273,7 +273,7 @@ private:
 
     // ---- the state machine
 
-    /// Starts the next turn, if none is under way. A machine without an executor of its own takes
+    /// Starts the next turn, if none is in flight. A machine without an executor of its own takes
     /// it in place. True if another one may follow at once.
     template <class Engine>
     bool use_machine(Engine& engine) {

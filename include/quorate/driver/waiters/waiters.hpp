@@ -191,7 +191,7 @@ public:
 
     // ---- at the end of the node
 
-    /// Ends all operations. A write that stands in a log, here (if there is a core) or at the
+    /// Ends all operations. A write that is in a log, here (if there is a core) or at the
     /// leader, ends as unknown; all others end with `why`, which says not_running.
     template <class Raft>
     void end_all(error_code const& why, Raft const* raft) {
