@@ -62,10 +62,15 @@ BOOST_AUTO_TEST_CASE(a_future_gets_the_result_or_throws) {
 namespace {
 
 /// What the exception says that the future holds.
+///
+/// `future::get` would release the shared state before the text is read, and the promise's thread
+/// could then free the exception. Only a count inside libstdc++ orders that after the read, and
+/// TSan does not see it. A shared future keeps the state until the text is copied.
 template <class Future>
 std::string complaint(Future future) {
+    auto const shared = future.share();
     try {
-        static_cast<void>(future.get());
+        static_cast<void>(shared.get());
     } catch (boost::system::system_error const& e) {
         return e.what();
     }
