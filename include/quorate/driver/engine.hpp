@@ -56,6 +56,7 @@ public:
 
     node_status status() const { return replica_.status(); }
     log_position seen() const { return replica_.seen(); }
+    auto disk() const { return options_.disk; }
     void submit(bytes_view command, pending_write write);
     void submit(pending_read read);
     void cancel(cancellation c);
@@ -276,6 +277,11 @@ QUORATE_OF_ENGINE node_status engine<Policies>::status() const {
 template <class Policies>
 QUORATE_OF_ENGINE log_position engine<Policies>::seen() const {
     return static_cast<running_engine<Policies> const*>(this)->seen();
+}
+template <class Policies>
+QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> engine<Policies>::disk()
+    const {
+    return static_cast<running_engine<Policies> const*>(this)->disk();
 }
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::submit(bytes_view command, write_operation op,

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -50,6 +51,9 @@ struct change_report {
     std::string text;  ///< one line for people: who decides now, or what is wrong
     /// Where the configuration that decides now stands in the log; none if nothing was appended.
     log_index index{};
+    /// After node_not_found: why the node that answered at that address was refused, such as
+    /// wrong_cluster or wrong_identity. `ok` if nothing answered there, or another store did.
+    errc refusal = errc::ok;
 };
 
 /// A member, as the node that reports sees it.
@@ -79,6 +83,11 @@ struct member_report {
     /// It answers, but refuses entries again and again without progress: its directory may be an
     /// older copy (doc/repair.md). Only the leader knows this.
     bool refuses = false;
+    /// Where clients reach this member, as it announced in its last handshake with the reporting
+    /// node. If it announced only an admin address, this is that address. Empty if unknown.
+    std::string client_address{};
+    /// Where its `admin_server` listens; empty if it has none, or if that is unknown.
+    std::string admin_address{};
 };
 
 /// The membership, as this node knows it.

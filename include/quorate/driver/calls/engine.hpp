@@ -6,6 +6,7 @@
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstdint>
+#include <optional>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/fwd.hpp>
@@ -42,6 +43,8 @@ public:
     std::uint64_t next_id() { return last_id_.fetch_add(1, std::memory_order_relaxed) + 1; }
     QUORATE_OF_ENGINE node_status status() const;
     QUORATE_OF_ENGINE log_position seen() const;
+    /// `node_options::disk`, for blocking work that is done on behalf of this node.
+    QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> disk() const;
 
     /// Takes a write. Its encoded command is copied.
     QUORATE_OF_ENGINE void submit(bytes_view command, write_operation op, std::uint64_t id);

@@ -91,11 +91,11 @@ public:
         end(e.why, std::move(text), raft.configured_at());
     }
     /// Completes the call that waits, if there is one.
-    void end(errc why, std::string text, log_index at = {}) {
+    void end(errc why, std::string text, log_index at = {}, errc refusal = errc::ok) {
         asks_ = false;
         if (!op_) return;
         auto const ec = as_error_code(why, text);
-        complete(op_, ec, change_report{std::move(text), at});
+        complete(op_, ec, change_report{std::move(text), at, refusal});
     }
     /// Whether a call waits and the core was asked for its change. Before that nothing was
     /// appended.
@@ -221,7 +221,8 @@ private:
     /// Asks who has not answered, or asks the core for the change.
     void go_on(instant now) {
         if (auto text = questions_.missing(); !text.empty()) {
-            if (give_up_ <= now) return end(errc::node_not_found, std::move(text));
+            if (give_up_ <= now)
+                return end(errc::node_not_found, std::move(text), {}, questions_.refusal());
             return questions_.ask(network_, now);
         }
         auto const& raft = *pump_.raft();

@@ -45,6 +45,7 @@ public:
             return each.id == id && each.address == peer.answered_at;
         });
         if (q == all_.end()) return;
+        q->refusal = why.code == errc::node_not_found ? errc::ok : why.code;
         if (why) q->why = why.code == errc::node_not_found ? "" : why.text;
         else if (!q->store || q->store == peer.who.store)
             q->answer = peer.who.store, q->level_most = peer.level_most;
@@ -69,6 +70,11 @@ public:
         return codecs::concat({"change: nobody answers as node ", q->id.value, " at ", q->address,
                                q->why.empty() ? "" : ": " + q->why});
     }
+    /// Why the answer for that same node was refused; `ok` if it was not.
+    errc refusal() const {
+        auto const q = std::ranges::find_if(all_, [](auto const& each) { return !each.answer; });
+        return q == all_.end() ? errc::ok : q->refusal;
+    }
     instant next() const {
         auto at = instant::max();
         for (question const& q : all_)
@@ -87,6 +93,7 @@ private:
         std::uint32_t level_most = 0;
         std::string why;  ///< the last answer did not do, because of that
         instant again{};  ///< asked again then
+        errc refusal = errc::ok;
     };
     std::vector<question> all_;
 };
