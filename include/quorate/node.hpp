@@ -18,6 +18,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/membership/report.hpp>
+#include <quorate/node/announced_address.hpp>
 #include <quorate/node/check_policies.hpp>
 #include <quorate/node/former_calls.hpp>
 #include <quorate/node/options.hpp>
@@ -403,6 +404,23 @@ public:
     /// Where others reach this node; empty before it listens.
     std::string local_address() const { return engine_->status().address; }
 
+    /// Announces where clients reach this program, in place of `node_options::client_address` and
+    /// in the same form; empty withdraws it. Every member reports it as
+    /// `member_report::client_address`. It does not wait for the node's strand, and takes effect
+    /// before any start or `async_membership` that is called after it.
+    ///
+    /// Peers learn the address in a handshake, so call this before the start: after a later call, a
+    /// peer that is connected already keeps the previous address until it connects again.
+    ///
+    /// Returns option_invalid, and changes nothing, if the address does not have that form.
+    failure announce_client_address(std::string address) {
+        return announce(&announced_addresses::client, "client_address", std::move(address));
+    }
+    /// The same for `member_report::admin_address`. An `admin_server` calls this itself.
+    failure announce_admin_address(std::string address) {
+        return announce(&announced_addresses::admin, "admin_address", std::move(address));
+    }
+
 private:
     template <class, class>
     friend class node;
@@ -415,6 +433,12 @@ private:
         return driver::initiate<Token, signature>(
             driver::initiate_read<engine_type, Machine>{engine_}, token, std::move(query),
             std::make_unique<driver::read_condition>(condition));
+    }
+    failure announce(std::string announced_addresses::*which, char const* name,
+                     std::string address) {
+        if (auto bad = announcements::validate(name, address)) return bad;
+        engine_->ask(driver::requests::announce{which, std::move(address)});
+        return {};
     }
     template <class Request>
     driver::initiate_request<engine_type, Request> ask() const {

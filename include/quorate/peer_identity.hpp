@@ -3,11 +3,22 @@
 #ifndef QUORATE_PEER_IDENTITY_HPP
 #define QUORATE_PEER_IDENTITY_HPP
 
+#include <cstddef>
 #include <cstdint>
 #include <quorate/types.hpp>
 #include <string>
 
 namespace quorate::inline v1 {
+
+/// Where a node serves others than its peers, as "host:port"; empty if it announces none. The host
+/// may be missing or a wildcard here; `member_report` has the completed form.
+struct announced_addresses {
+    static constexpr std::size_t size_max = 255;  ///< of each, in bytes
+
+    std::string client{};  ///< for the program's clients
+    std::string admin{};   ///< for operators' tools
+    friend bool operator==(announced_addresses const&, announced_addresses const&) = default;
+};
 
 /// What the handshake told about a peer.
 struct peer_identity {
@@ -20,6 +31,7 @@ struct peer_identity {
     std::string first_members{};  ///< of the cluster that it bootstraps; empty if it does not
     /// The highest level that it knows (membership_report::level); 0: it is of protocol version 2.
     std::uint32_t level_most = 0;
+    announced_addresses announced{};  ///< empty before protocol version 4
 };
 
 }  // namespace quorate::inline v1

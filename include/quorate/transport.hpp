@@ -59,6 +59,8 @@ struct local_identity {
     std::uint32_t level = 0;  ///< of that configuration (membership::era)
     known_types commands{};   ///< of its machine; none of protocol version 2
     known_types results{};
+    /// A transport passes these on in `peer_identity`. With one that does not, peers know none.
+    announced_addresses announced{};
 };
 
 /// What an endpoint calls. (An endpoint is a template on its receiver, so no message passes through

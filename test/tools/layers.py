@@ -21,7 +21,8 @@ CONTRACTS = {"log_store", "snapshot_store", "transport", "clock", "state_machine
 DECISIONS = {"quorum_system", "quorum_kind", "term_policy"}
 
 # What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
-NODE_VALUES = {"node/blocking_executor", "node/check_contracts", "node/check_policies",
+NODE_VALUES = {"node/announced_address",
+               "node/blocking_executor", "node/check_contracts", "node/check_policies",
                "node/changes", "node/default_parts", "node/lost_quorum_report", "node/office",
                "node/options",
                "node/policies", "node/position",

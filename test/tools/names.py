@@ -34,6 +34,7 @@ FAMILIES = {"quorate/message.hpp": "messages", "quorate/codec.hpp": "codecs",
             "quorate/node/until.hpp": "until", "quorate/node/office.hpp": "until",
             "quorate/node/retry.hpp": "retries", "quorate/node/session.hpp": "retries",
             "quorate/node/rehearsal.hpp": "rehearsals",
+            "quorate/node/announced_address.hpp": "announcements",
             "quorate/known_types.hpp": "levels",
             "quorate/state_machine.hpp": "machines", "quorate/observer.hpp": "events"}
 

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <mutex>
+#include <optional>
 #include <quorate/certificate_status.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
@@ -32,6 +33,7 @@ struct batch_figures {
     std::uint64_t pending_write_bytes = 0;
     std::uint64_t pending_reads = 0;
     bool behind = false;
+    std::optional<std::string> leader_client_address{};  ///< only if it may have changed
 };
 
 /// The status as other threads see it. The numbers are written once per batch; the texts only when
@@ -75,6 +77,8 @@ public:
         status_.role = raft.current_role();
         status_.term = raft.current_term();
         status_.leader = raft.leader().id;
+        if (figures.leader_client_address)
+            status_.leader_client_address = *figures.leader_client_address;
         status_.commit = raft.commit();
         status_.applied = figures.applied;
         status_.last_index = raft.last_index();
@@ -119,6 +123,7 @@ public:
         status_.state = run_state::stopping;
         status_.role = role::follower;
         status_.leader = {};
+        status_.leader_client_address.clear();
         status_.office_began = {};
     }
     /// `why` is a failure if the node was not told to stop.

@@ -75,7 +75,9 @@ public:
           pump_{all.pump},
           waiters_{all.waiters},
           admin_{all.admin},
-          snapshots_{all.snapshots} {}
+          snapshots_{all.snapshots} {
+        identity_.announced().client = options.client_address;
+    }
 
     /// Whether the node was started, and its operations have not ended yet.
     bool is_open() const { return stage::idle < life_.at() && life_.at() < stage::closing; }
@@ -134,6 +136,10 @@ public:
             return complete(r.op, not_running(pump_.bad()));
         bool const leads = runs() && pump_.raft()->current_role() == role::leader;
         advance(leads ? event::must_end_as_leader : event::must_end);
+    }
+    void on(requests::announce& r) {
+        identity_.announced().*r.which = std::move(r.address);
+        if (is_open() && network_.is_open()) introduce();
     }
     void on(requests::abandon&) {
         calls_.abandon();

@@ -339,6 +339,10 @@ QUORATE_OF_ENGINE void engine<Policies>::ask(requests::wait r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::announce r) {
+    running(*this).ask(std::move(r));
+}
+template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::ask(requests::abandon r) {
     running(*this).ask(r);
 }

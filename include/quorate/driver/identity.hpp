@@ -110,6 +110,9 @@ public:
         return from;
     }
 
+    /// The addresses for clients and tools that it announces in handshakes.
+    announced_addresses& announced() { return announced_; }
+
     /// What it says in handshakes.
     template <class Raft>
     local_identity introduce(Raft const& raft, machine_traits const& machine) const {
@@ -126,7 +129,8 @@ public:
                 .first_members = bootstrapping_.text(),
                 .level = c ? c->era.level : 0,
                 .commands = machine.commands,
-                .results = machine.results};
+                .results = machine.results,
+                .announced = announced_};
     }
     /// It listens here, as others see it. That is its address, unless the list of first members has
     /// another one. A port that differs from that list is an error: nobody would reach this node,
@@ -212,6 +216,7 @@ private:
     start_number start_;
     cluster_id cluster_;
     std::string address_;
+    announced_addresses announced_;
     bool told_misdirected_ = false;
     bool sought_elsewhere_ = false;
 };

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <quorate/driver/address_book.hpp>
 #include <quorate/driver/dial_list.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/failure.hpp>
@@ -116,6 +117,7 @@ public:
     failure listen(Strand const& strand, typename Transport::options const& options,
                    local_identity const& self, std::map<node_id, std::string> hints) {
         peers_.begin(self.self.id, std::move(hints));
+        addresses_.introduce(self);
         cluster_ = self.cluster;
         endpoint_.emplace(strand, options, receiver_);
         return endpoint_->listen(self);
@@ -156,11 +158,13 @@ public:
     template <class Quorum>
     void follow(membership::configuration<Quorum> const& c, log_id at) {
         peers_.follow(c, at);
+        addresses_.follow(c);
         settle();
     }
     /// Later handshakes say this of the node.
     void introduce(local_identity const& self) {
         assert(is_open());
+        addresses_.introduce(self);
         endpoint_->introduce(self);
     }
     /// Asks who answers there as node `id`, beside any connection. The receiver gets the answer.
@@ -171,6 +175,7 @@ public:
     /// Gives what is worth telling of that; mostly empty.
     std::string meet(peer_identity const& peer) {
         auto text = peers_.meet(peer);
+        addresses_.meet(peer);
         settle();
         repeat_kept();
         return text;
@@ -195,6 +200,8 @@ public:
     }
 
     std::optional<std::uint32_t> level_of(member_id who) const { return peers_.level_of(who); }
+    /// Where clients and tools reach this node and its peers.
+    address_book& addresses() { return addresses_; }
     /// None as long as this node belongs to none.
     cluster_id cluster() const { return cluster_; }
 
@@ -229,6 +236,7 @@ private:
     mail& receiver_;
     std::optional<endpoint_type> endpoint_;
     dial_list peers_;
+    address_book addresses_;
     cluster_id cluster_;  // none as long as this node is bound to none
     parcel kept_;         // from nobody if there is none
 };

@@ -41,7 +41,8 @@ template <class Quorum, class... More>
 using usual_request =
     std::variant<requests::start<Quorum>, requests::transfer, requests::change<Quorum>,
                  requests::report<Quorum>, requests::snapshot, requests::lend, requests::changes,
-                 requests::stop, requests::wait, requests::cancel, requests::abandon, More...>;
+                 requests::stop, requests::wait, requests::announce, requests::cancel,
+                 requests::abandon, More...>;
 /// What callers ask of a node as a whole, in the order in which they ask.
 template <class Quorum>
 using any_request =
@@ -266,8 +267,11 @@ private:
         admin_.settle();
         if (conductor_.stop_if_handed_over() || !pump_.raft()) return;
         auto const applied = machine_.applied();
-        says_.show(*pump_.raft(), {applied, budget().count(), budget().bytes(),
-                                   waiters_.reads.size(), pump_.measure_lag(applied)});
+        batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads.size(),
+                              pump_.measure_lag(applied)};
+        if (auto const leader = pump_.raft()->leader(); network_.addresses().take_change(leader))
+            figures.leader_client_address = network_.addresses().of(leader).client;
+        says_.show(*pump_.raft(), figures);
         conductor_.note_waiting();
     }
 

@@ -84,9 +84,11 @@ struct member_report {
     /// older copy (doc/repair.md). Only the leader knows this.
     bool refuses = false;
     /// Where clients reach this member, as it announced in its last handshake with the reporting
-    /// node. If it announced only an admin address, this is that address. Empty if unknown.
+    /// node. If it announced only an admin address, this is that address. It is "host:port" in at
+    /// most 255 bytes of printable ASCII, with a wildcard host replaced by that of `what.address`,
+    /// and stays when the connection breaks. Empty if unknown.
     std::string client_address{};
-    /// Where its `admin_server` listens; empty if it has none, or if that is unknown.
+    /// Where its `admin_server` listens, in the same form. Empty if it has none, or if unknown.
     std::string admin_address{};
 };
 

@@ -10,6 +10,7 @@
 #include <quorate/entry_run.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
+#include <quorate/node/announced_address.hpp>
 #include <quorate/node/check_policies.hpp>
 #include <quorate/options.hpp>
 #include <quorate/options_of.hpp>
@@ -88,6 +89,11 @@ struct node_options {
     /// its options have one): if this node was a member of a cluster and lost its disk, others will
     /// call it.
     bool nobody_else = false;
+    /// Where clients reach this program, as "host:port" in at most 255 bytes of printable ASCII.
+    /// The node announces it to its peers, and does not listen there. If the host is missing
+    /// (":7379"), "0.0.0.0" or "[::]", the host of this member's address is meant. Empty: none.
+    /// `node::announce_client_address` replaces it.
+    std::string client_address{};
 };
 
 /// A failure (option_invalid) that names the option which is out of its bounds, or success. The
@@ -107,6 +113,7 @@ failure validate(node_options<Policies> const& o) {
     if (o.snapshot_receivers_max == 0) return bad("snapshot_receivers_max: must be positive");
     if (o.forward_timeout <= duration{0}) return bad("forward_timeout: must be positive");
     if (o.leader_wait < duration{0}) return bad("leader_wait: must not be negative");
+    if (auto f = announcements::validate("client_address", o.client_address)) return f;
     return validate(o.core);
 }
 

@@ -108,6 +108,9 @@ struct node_status {
     /// the start until the node has caught up, and whenever a committed entry has waited for three
     /// election timeouts. Entries count that the leader has reported and this node still lacks.
     bool behind = false;
+    /// Where clients reach `leader`, as in `member_report::client_address`. Empty if the leader or
+    /// its address is unknown.
+    std::string leader_client_address{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

@@ -47,7 +47,8 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
             who.configuration,
             std::move(answered_at),
             printable(who.first_members),
-            who.commands.level};
+            who.commands.level,
+            {printable(who.announced.client), printable(who.announced.admin)}};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.

@@ -107,6 +107,9 @@ inline void write_hello(writer& out, hello const& h) {
         out.u32(known.level);
         out.u64(known.fingerprint);
     }
+    if (h.versions.most < 4) return;
+    out.text(std::string_view{h.sender.announced.client}.substr(0, announced_addresses::size_max));
+    out.text(std::string_view{h.sender.announced.admin}.substr(0, announced_addresses::size_max));
 }
 
 inline std::string read_text(reader& in, std::size_t size_max) {
@@ -142,6 +145,10 @@ inline hello read_hello(reader& in) {
             known->level = in.u32();
             known->fingerprint = in.u64();
         }
+    }
+    if (4 <= h.versions.most) {
+        h.sender.announced.client = read_text(in, announced_addresses::size_max);
+        h.sender.announced.admin = read_text(in, announced_addresses::size_max);
     }
     // A later version may say more behind this. An older one can accept or refuse without knowing
     // what that is.

@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(a_frame_has_the_documented_header) {
     std::vector<unsigned char> const documented{0x71, 0x33, 0x7b, 0xaf, 0x58, 0, 0, 0, 3, 0, 6, 0,
                                                 0x58, 0,    0,    0,    1,    0, 0, 0, 0, 0, 0, 0};
     frame_head head;
-    encode_head(head, 1, p);
+    encode_head(head, 1, p, 3);
     BOOST_TEST(head.size == 112U);
     BOOST_TEST(same_bytes(head.view().first(24), std::as_bytes(std::span{documented})));
 }

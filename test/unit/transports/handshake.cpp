@@ -37,6 +37,23 @@ hello hello_of(local_identity who, std::uint64_t expected) {
     return {{}, group, {expected}, std::move(who)};
 }
 
+hello documented_hello() {
+    auto h = hello_of(node(1), 2);
+    h.sender.self.store = {0x0A, 0x0B};
+    h.sender.level = 2;
+    h.sender.commands = {3, 0x4E};
+    h.sender.results = {1, 0x4F};
+    h.sender.announced = {":7379", ":7579"};
+    return h;
+}
+
+std::vector<std::byte> recorded(std::string const& name) {
+    std::ifstream in{QUORATE_TEST_DIR "/data/" + name, std::ios::binary};
+    std::string const said{std::istreambuf_iterator<char>{in}, {}};
+    auto const bytes = std::as_bytes(std::span{said});
+    return {bytes.begin(), bytes.end()};
+}
+
 bool contains(std::string const& text, std::string const& part) {
     return text.find(part) != std::string::npos;
 }
@@ -187,21 +204,16 @@ BOOST_AUTO_TEST_CASE(a_hello_and_its_answers_survive_the_wire) {
 
 // The same example stands in doc/formats/wire.md.
 BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
-    auto h = hello_of(node(1), 2);
-    h.sender.self.store = {0x0A, 0x0B};
-    h.sender.level = 2;
-    h.sender.commands = {3, 0x4E};
-    h.sender.results = {1, 0x4F};
     std::string got;
-    for (std::byte const b : encode(h)) {
+    for (std::byte const b : encode(documented_hello())) {
         got += "0123456789abcdef"[static_cast<unsigned>(b) >> 4U];
         got += "0123456789abcdef"[static_cast<unsigned>(b) & 15U];
     }
     BOOST_TEST(got ==
                "71756f7261746501"
-               "46a725d0c3000000"
+               "1d55b058d5000000"
                "01"
-               "0200000003000000"
+               "0200000004000000"
                "0100000000000000"
                "0200000000000000"
                "0100000000000000"
@@ -217,20 +229,76 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
                "00000000"
                "02000000"
                "030000004e00000000000000"
-               "010000004f00000000000000");
+               "010000004f00000000000000"
+               "050000003a37333739"
+               "050000003a37353739");
+}
+
+// test/data has the same hello as a program of version 3 writes it.
+BOOST_AUTO_TEST_CASE(a_node_of_version_3_is_accepted_and_announces_nothing) {
+    auto const bytes = recorded("hello_of_protocol_3");
+    auto const old = decode_hello(bytes);
+    BOOST_REQUIRE(old.has_value());
+    BOOST_TEST(common_version(old->versions) == 3U);
+    BOOST_TEST((to_peer(old->sender).announced == announced_addresses{}));
+    auto self = documented_hello().sender;
+    self.self = node(2).self;
+    BOOST_TEST(!judge(self, group, *old));
+    auto h = documented_hello();
+    h.versions.most = 3;
+    BOOST_TEST((encode(h) == bytes));
+}
+
+// Version 3 reads its own fields, ignores the rest if the sender knows a later version, and then
+// needs the version ranges to overlap.
+BOOST_AUTO_TEST_CASE(a_node_of_version_3_finds_its_fields_in_a_hello_of_today) {
+    auto const old = recorded("hello_of_protocol_3");
+    auto const now = encode(documented_hello());
+    reader theirs{open_handshake(old).value()};
+    reader ours{open_handshake(now).value()};
+    BOOST_TEST(ours.u8() == theirs.u8());
+    BOOST_TEST(ours.u32() == theirs.u32());
+    BOOST_TEST(ours.u32() > theirs.u32());
+    while (theirs.remaining() != 0) BOOST_REQUIRE(ours.u8() == theirs.u8());
+    BOOST_TEST(ours.ok());
+}
+
+// (rule: members-announce-their-address)
+BOOST_AUTO_TEST_CASE(a_hello_and_its_answer_carry_the_announced_addresses) {
+    auto h = hello_of(node(2), 1);
+    h.sender.announced = {"kv2:7379", ":7579"};
+    BOOST_TEST((to_peer(decode_hello(encode(h)).value().sender).announced == h.sender.announced));
+    auto const reply = decode_hello_reply(encode(hello_reply{{}, h})).value();
+    BOOST_TEST((to_peer(reply.identity.sender).announced == h.sender.announced));
+    h.sender.announced = {"\x1b[2J:1", "\n"};
+    BOOST_TEST((to_peer(h.sender).announced == announced_addresses{"\\x1b[2J:1", "\\x0a"}));
+}
+
+BOOST_AUTO_TEST_CASE(an_announced_address_above_its_bound_does_not_decode) {
+    auto const decodes = [](std::size_t client_size, std::size_t admin_size) {
+        writer empty;
+        write_hello(empty, hello_of(node(2), 1));
+        writer payload;
+        payload.u8(1);
+        payload.bytes(empty.view().first(empty.size() - 8));  // without the two empty texts
+        payload.text(std::string(client_size, 'c'));
+        payload.text(std::string(admin_size, 'a'));
+        return decode_hello(seal_handshake(payload)).has_value();
+    };
+    BOOST_TEST(decodes(255, 255));
+    BOOST_TEST(!decodes(256, 0));
+    BOOST_TEST(!decodes(0, 256));
 }
 
 // test/data has what a node said that knew no snapshots. Neither side may be silent: the connection
 // would be tried again for ever, and nobody would know why.
 BOOST_AUTO_TEST_CASE(a_node_of_the_version_before_hears_why_it_is_refused) {
-    std::ifstream in{QUORATE_TEST_DIR "/data/hello_of_protocol_1", std::ios::binary};
-    std::string const said{std::istreambuf_iterator<char>{in}, {}};
-    auto const old = decode_hello(std::as_bytes(std::span{said}));
+    auto const old = decode_hello(recorded("hello_of_protocol_1"));
     BOOST_REQUIRE(old.has_value());
     BOOST_TEST(old->versions.most == 1U);
     auto const why = judge(node(1), old->group, *old);
     BOOST_TEST((why.code == errc::wrong_version));
-    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 3"), why.text);
+    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 4"), why.text);
 }
 
 // Otherwise a program of tomorrow could not be told by one of today what separates them.
@@ -257,6 +325,8 @@ BOOST_AUTO_TEST_CASE(the_largest_hello_fits_its_bound) {
     h.sender.terms.assign(1000, 't');
     h.sender.quorum.assign(1000, 'q');
     h.sender.quorum_kinds.assign(100, std::string(1000, 'q'));
+    h.sender.first_members.assign(2000, 'f');
+    h.sender.announced = {std::string(1000, 'c'), std::string(1000, 'a')};
     auto const back = decode_hello(encode(h));
     BOOST_REQUIRE(back.has_value());
     BOOST_TEST(back->sender.quorum_kinds.size() == quorum_kinds_max);

@@ -66,6 +66,7 @@ public:
         requires quorums::lease_holder<quorum>;
     QUORATE_OF_ENGINE void ask(requests::stop r);
     QUORATE_OF_ENGINE void ask(requests::wait r);
+    QUORATE_OF_ENGINE void ask(requests::announce r);
     QUORATE_OF_ENGINE void ask(requests::abandon r);
     QUORATE_OF_ENGINE void cancel_request(cancellation c);
 

@@ -13,9 +13,11 @@
 #include <quorate/membership/era.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/node/until.hpp>
+#include <quorate/peer_identity.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <vector>
 
 namespace quorate::inline v1::driver {
@@ -127,6 +129,11 @@ struct wait {
     condition until;
     wait_operation op{};
     std::uint64_t id = 0;
+};
+/// Replaces one of the addresses in this node's later handshakes.
+struct announce {
+    std::string announced_addresses::*which;
+    std::string address;
 };
 /// Ends the wait of an operation.
 struct cancel {

@@ -130,9 +130,11 @@ public:
             auto const other = met == m.who.store ? std::nullopt : met;
             auto const reachable = seen ? seen->reachable : reachability{};
             bool const repairs = seen ? seen->repairs : m.who == raft.self() && raft.is_repairing();
+            auto announced = network_.addresses().of(m.who);
             r.members.push_back({m, r.configuration.is_voter(m.who), reachable,
                                  seen ? seen->match : log_index{}, other, repairs, reachable, other,
-                                 network_.round_trip(m.who), seen && seen->refuses});
+                                 network_.round_trip(m.who), seen && seen->refuses,
+                                 std::move(announced.client), std::move(announced.admin)});
             r.level_possible = levels::common(r.level_possible, level_of(m.who).value_or(r.level));
         });
         return r;
