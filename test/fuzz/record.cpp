@@ -136,6 +136,9 @@ void record_handshakes(fuzz::tape const& tape, corpus& to) {
                  encode(tape.hellos[tape.hellos.size() - number]));
     }
     add_pair(to, "accepted", encode(h), encode(hello_reply{{}, {{}, 1, {}, self}}));
+    auto announcing = h;
+    announcing.sender.announced = {"kv1:7379", ":7579"};
+    add_pair(to, "announcing", encode(announcing), encode(hello_reply{{}, {{}, 1, {}, self}}));
     std::map<std::string, hello> wrong;
     for (auto const* what : {"cluster", "group", "terms", "quorum", "codec", "id"}) wrong[what] = h;
     self.cluster = {3, 3};
