@@ -209,6 +209,10 @@ function(quorate_calls_only target)
 endfunction()
 quorate_compile(quorate_compiled)
 quorate_calls_only(quorate_compiled)
+quorate_compile(quorate_service)
+set_target_properties(quorate_service PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+# No write goes through it, and optimized in full it takes half as long again to compile.
+target_compile_options(quorate_service PRIVATE "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # quorate_optimized(target): seeds or states per second decide how much it finds. -O2 would make it
 # 3 % faster and a third longer to compile. For whole nodes with a sanitizer, even -O1 costs more

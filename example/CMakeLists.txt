@@ -42,7 +42,7 @@ if(TARGET tls_cluster)
 endif()
 
 if(TARGET kv)  # its engine.cpp has the node
-    quorate_calls_only(kv)
+    quorate_calls_only(kv quorate::service)
 endif()
 
 # Redis uses this allocator, too. Most of the work of a key-value server is small allocations.
@@ -52,14 +52,14 @@ if(TARGET kv AND QUORATE_JEMALLOC AND QUORATE_SANITIZE STREQUAL "")
 endif()
 
 # Optimized in full these would take half as long again to compile, and nobody waits for them.
-set_source_files_properties(kv/metrics_port.cpp kv_client/main.cpp kv_ctl/main.cpp PROPERTIES
+set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # The same server with its values in RocksDB. What does not depend on that is compiled once.
 if(TARGET kv AND QUORATE_ROCKSDB)
     quorate_program(kv_rocksdb kv/main.cpp
-        $<FILTER:$<TARGET_OBJECTS:kv>,INCLUDE,engine|metrics_port>)
-    quorate_calls_only(kv_rocksdb quorate_rocksdb OpenSSL::SSL quorate_crypt)
+        $<FILTER:$<TARGET_OBJECTS:kv>,INCLUDE,engine>)
+    quorate_calls_only(kv_rocksdb quorate_rocksdb quorate::service_tls quorate_crypt)
 endif()
 
 # What the tests of whole processes start.

@@ -27,7 +27,7 @@ quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores
     unit/membership unit/observers unit/sim unit/snapshot_stores)
 quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/quorum_kind.cpp
     unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node)
-quorate_unit(network unit/example_kv unit/transports)
+quorate_unit(network unit/example_kv unit/service unit/transports)
 quorate_unit(quorums unit/analysis unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
@@ -43,8 +43,10 @@ if(TARGET simulation AND NOT QUORATE_SANITIZE)
 endif()
 quorate_suite(node_tests 300 node EXCEPT ${elsewhere}
     ASAN node TSAN node/instantiation.cpp node/late_signal.cpp node/real.cpp node/tokens.cpp)
-quorate_suite(unit 600 unit contract EXCEPT ${elsewhere} LINK ${tls}
-    ASAN unit/codecs unit/example_kv unit/log_stores unit/snapshot_stores unit/transports
+quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
+    LINK ${tls} $<LINK_ONLY:quorate::service>
+    ASAN unit/codecs unit/example_kv unit/log_stores unit/service unit/snapshot_stores
+         unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}

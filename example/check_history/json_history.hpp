@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <istream>
 #include <iterator>
+#include <quorate/service/text/text_file.hpp>
 #include <quorate/testing/linearizability.hpp>
 #include <sstream>
 #include <string>
@@ -17,7 +18,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-#include "../kv/text_file.hpp"
 #include "values.hpp"
 
 /// Histories as lines of JSON. A line that is not as documented is refused: a verdict on a file
@@ -81,7 +81,7 @@ inline std::variant<timed_operation, std::string> read_operation(std::string con
     boost::system::error_code bad;
     auto parsed = json::parse(line, bad);
     if (bad || !parsed.is_object()) {
-        auto const odd = kv::name_odd_character(line);
+        auto const odd = quorate::service::name_odd_character(line);
         return "the line must be a JSON object" + (odd.empty() ? "" : "; it has " + odd + " in it");
     }
     if (!by_worth(parsed))
@@ -142,17 +142,18 @@ inline std::string overlap(history all) {
 /// A history, or what is wrong with the file.
 inline std::variant<history, std::string> read_history(std::istream& in) {
     std::string text;
-    if (!kv::read_rest(in, text))
+    if (!quorate::service::read_rest(in, text))
         return "line " + std::to_string(1 + std::ranges::count(text, '\n')) +
                ": cannot be read; the file must be whole";
-    if (auto wrong = kv::make_plain(text); !wrong.empty()) return wrong;
+    if (auto wrong = quorate::service::make_plain(text); !wrong.empty()) return wrong;
     history all;
     std::istringstream lines{std::move(text)};
     std::string line;
     std::size_t number = 1;
     for (; std::getline(lines, line); ++number) {
         if (line.starts_with("\uFEFF")) line.erase(0, 3);  // of a file that was put behind another
-        if (kv::with_plain_blanks(line).find_first_not_of(" \t") == std::string::npos) continue;
+        if (quorate::service::with_plain_blanks(line).find_first_not_of(" \t") == std::string::npos)
+            continue;
         auto one = read_operation(line);
         if (auto* wrong = std::get_if<std::string>(&one))
             return "line " + std::to_string(number) + ": " + *wrong;

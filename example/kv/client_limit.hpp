@@ -6,10 +6,11 @@
 #include <sys/resource.h>
 #include <cstddef>
 #include <quorate/quorum_system.hpp>
+#include <quorate/service/admin/ports.hpp>
 #include <quorate/transports/tcp_options.hpp>
 #include <string>
-#include "metrics_port.hpp"
-#include "rocks_files.hpp"
+#include "service_layer.hpp"
+#include "values/rocks_files.hpp"
 
 /// How many clients there may be. Each takes a file descriptor, and so do the log and the peers. If
 /// clients could take them all, idle ones could keep a node from writing its log (Z71).
@@ -18,7 +19,7 @@ namespace kv {
 /// What the node needs: connections with peers in both directions, and files, timers and the like.
 inline std::size_t const node_descriptors = quorate::transports::tcp_options{}.accepted_max +
                                             2 * quorate::quorum_members_max +
-                                            metrics_port::visits_max + rocks_files::all + 32;
+                                            monitor_connections_max + rocks_files::all + 32;
 
 /// How many of so many descriptors are for clients. Where there are few, each side gets half.
 inline std::size_t descriptors_for_clients(std::size_t all) {

@@ -7,16 +7,17 @@
 #include <exception>
 #include <new>
 #include <optional>
+#include <quorate/service/text/odd_characters.hpp>
 #include <string>
 #include <vector>
 #include "log_line.hpp"
-#include "odd_characters.hpp"
 #include "options.hpp"
 #include "own_process.hpp"
 #include "peer_place.hpp"
 #include "recover.hpp"
 #include "restore.hpp"
-#include "server.hpp"
+#include "server/server.hpp"
+#include "service_layer.hpp"
 #include "worker_pool.hpp"
 
 namespace {

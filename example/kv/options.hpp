@@ -9,15 +9,17 @@
 #include <filesystem>
 #include <optional>
 #include <quorate/quorum_system.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/text_file.hpp>
+#include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
+#include "service_layer.hpp"
 #include "store.hpp"
-#include "text_file.hpp"
-#include "words.hpp"
 
 namespace kv {
 
@@ -153,50 +155,6 @@ struct server_options {
     bool yes_lose_data = false;
     bool help = false;
 };
-
-inline std::optional<quorate::node_id> parse_id(std::string_view text) {
-    auto const id = parse_integer(text);
-    if (!id || *id <= 0) return std::nullopt;
-    return quorate::node_id{static_cast<std::uint64_t>(*id)};
-}
-
-/// A name or an IPv4 address. Addresses stand in lists and in lines of text, so they must not
-/// contain what separates there.
-inline bool is_host(std::string_view text) {
-    constexpr std::string_view good =
-        "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
-    return !text.empty() && text.find_first_not_of(good) == std::string_view::npos;
-}
-/// An IPv6 address without its brackets, perhaps with a zone: "fe80::1%eth0".
-inline bool is_ipv6(std::string_view text) {
-    auto const number = text.substr(0, text.find('%'));
-    bool const good_zone = number.size() == text.size() || is_host(text.substr(number.size() + 1));
-    bool const good =
-        number.find_first_not_of("0123456789abcdefABCDEF:.") == std::string_view::npos;
-    return good && good_zone && number.find(':') != std::string_view::npos;
-}
-
-/// Splits "host:port"; an IPv6 host stands in brackets.
-inline std::optional<std::pair<std::string, std::string>> split_address(std::string_view address) {
-    auto const colon = address.rfind(':');
-    if (colon == std::string_view::npos) return std::nullopt;
-    auto host = address.substr(0, colon);
-    auto const port = parse_integer(address.substr(colon + 1));
-    if (!port || *port < 0 || *port > 65535) return std::nullopt;
-    bool const in_brackets = host.size() > 2 && host.starts_with('[') && host.ends_with(']');
-    if (in_brackets) host = host.substr(1, host.size() - 2);
-    if (in_brackets ? !is_ipv6(host) : !is_host(host)) return std::nullopt;
-    return std::pair{std::string{host}, std::to_string(*port)};
-}
-
-/// What is wrong with the address that an option gives, in one line; empty if nothing is.
-inline std::string refuse_address(std::string const& option, std::string_view address) {
-    if (split_address(address)) return "";
-    bool const lacks_port = split_address(std::string{address} + ":1").has_value();
-    return option + ": " + in_quotes(address) +
-           (lacks_port ? " lacks the port: give host:port"
-                       : " is no address: host:port, an IPv6 host in brackets");
-}
 
 /// Reads "1=host:port,2=host:port". Gives one line that says what is wrong, beginning with `name`;
 /// empty if nothing is.

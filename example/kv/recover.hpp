@@ -6,11 +6,12 @@
 #include <cstdio>
 #include <quorate/entropy.hpp>
 #include <quorate/node/lost_quorum.hpp>
+#include <quorate/service/admin/system_text.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include "options.hpp"
 #include "quorum.hpp"
-#include "system_text.hpp"
+#include "service_layer.hpp"
 
 namespace kv {
 

@@ -7,14 +7,15 @@
 #include <unistd.h>
 #include <cstdio>
 #include <quorate/backups/restore.hpp>
+#include <quorate/service/admin/system_text.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include "options.hpp"
 #include "piped_backup.hpp"
 #include "progress_line.hpp"
 #include "quorum.hpp"
+#include "service_layer.hpp"
 #include "store.hpp"
-#include "system_text.hpp"
 
 namespace kv {
 

@@ -19,14 +19,14 @@
 #include <string_view>
 #include <utility>
 #include <variant>
-#include "commands.hpp"
-#include "kept_answer.hpp"
-#include "key_view.hpp"
-#include "keyspace.hpp"
-#include "operations.hpp"
-#include "result.hpp"
-#include "server_clock.hpp"
-#include "session_words.hpp"
+#include "machine/kept_answer.hpp"
+#include "machine/key_view.hpp"
+#include "machine/keyspace.hpp"
+#include "machine/operations.hpp"
+#include "machine/result.hpp"
+#include "machine/server_clock.hpp"
+#include "machine/session_words.hpp"
+#include "protocol/commands.hpp"
 
 /// The replicated state machine: what the log means. Its results depend only on the state and the
 /// command. So all nodes get the same results, and so does a node that applies its log again.

@@ -13,15 +13,15 @@
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
+#include <quorate/service/text/odd_characters.hpp>
+#include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <thread>
 #include <utility>
 #include <vector>
-#include "../kv/odd_characters.hpp"
 #include "../kv/own_process.hpp"
-#include "../kv/words.hpp"
 #include "free_ports.hpp"
 #include "redis_connection.hpp"
 
@@ -83,7 +83,7 @@ std::string parse(std::vector<std::string> const& words, options& o) {
         if (i + 1 == words.size()) return words[i] + " needs a value";
         auto const& value = words[i + 1];
         if (words[i] == "--nodes") {
-            for (auto const node : kv::split_list(value)) {
+            for (auto const node : quorate::service::split_list(value)) {
                 if (node.empty()) continue;
                 o.nodes.emplace_back(node);
                 auto const port = o.nodes.back().find_last_not_of("0123456789");
@@ -219,7 +219,7 @@ std::string read_log(std::string const& path, std::vector<noted_write>& writes) 
     if (!in) return "cannot read " + path;
     std::string what, key, value, ms;
     while (in >> what >> key >> value >> ms) {
-        auto const end = kv::as_typed(what);
+        auto const end = quorate::service::as_typed(what);
         if (end != "ack" && end != "unknown") return path + " is no log of kv_client write";
         writes.push_back({end == "ack", key, value});
     }
@@ -287,7 +287,7 @@ int verify(options const& o) {
 
 int main(int argc, char** argv) {
     kv::keep_standard_streams();
-    auto const words = kv::words_as_typed(argc, argv);
+    auto const words = quorate::service::words_as_typed(argc, argv);
     if (words.empty() || words[0] == "--help" || words[0] == "-h") {
         std::fputs(usage, stdout);
         return words.empty() ? 2 : 0;

@@ -17,11 +17,11 @@
 #include <cstdlib>
 #include <memory>
 #include <optional>
+#include <quorate/service/text/odd_characters.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "../kv/odd_characters.hpp"
 #include "access.hpp"
 #include "tcp_socket.hpp"
 
@@ -206,7 +206,7 @@ private:
             return false;
         }
         if (how.password.empty()) return true;
-        std::string const typed{kv::as_typed(how.password)};
+        std::string const typed{quorate::service::as_typed(how.password)};
         auto said = call({"AUTH", how.user, typed});
         if (said && said->is_error("WRONGPASS") && typed != how.password)
             said = call({"AUTH", how.user, how.password});

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <kv/words.hpp>
 #include <optional>
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/deployment.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
 #include <quorum_lab/plan_text.hpp>
 #include <quorum_lab/table.hpp>
@@ -49,8 +49,8 @@ struct seen_member {
 /// "1,2,3"; empty if the text is anything else.
 inline std::vector<quorate::node_id> read_ids(std::string_view text) {
     std::vector<quorate::node_id> ids;
-    for (auto const item : kv::split_list(text)) {
-        auto const id = kv::parse_integer(item);
+    for (auto const item : quorate::service::split_list(text)) {
+        auto const id = quorate::service::parse_integer(item);
         if (!id || *id < 1) return {};
         ids.push_back({static_cast<std::uint64_t>(*id)});
     }
@@ -64,21 +64,24 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
         auto const word = [&](std::size_t ahead) -> std::string_view {
             return i + ahead < words.size() ? words[i + ahead] : std::string_view{};
         };
-        auto const count = kv::parse_integer(word(1)).value_or(-1);
-        bool const survives = kv::same_word(word(0), "SURVIVE") && count >= 0;
-        if (kv::same_word(word(0), "CLIENTS") && !read_ids(word(1)).empty()) {
+        auto const count = quorate::service::parse_integer(word(1)).value_or(-1);
+        bool const survives = quorate::service::same_word(word(0), "SURVIVE") && count >= 0;
+        if (quorate::service::same_word(word(0), "CLIENTS") && !read_ids(word(1)).empty()) {
             r.clients = read_ids(word(1));
             i += 2;
             continue;
         }
-        if (kv::same_word(word(0), "ZONE") && !word(1).empty() && !read_ids(word(2)).empty())
+        if (quorate::service::same_word(word(0), "ZONE") && !word(1).empty() &&
+            !read_ids(word(2)).empty())
             r.zones.push_back({std::string{word(1)}, read_ids(word(2))});
-        else if (survives && (kv::same_word(word(2), "NODES") || kv::same_word(word(2), "NODE")))
+        else if (survives && (quorate::service::same_word(word(2), "NODES") ||
+                              quorate::service::same_word(word(2), "NODE")))
             r.survive_nodes = static_cast<std::size_t>(count);
-        else if (survives && (kv::same_word(word(2), "ZONES") || kv::same_word(word(2), "ZONE")))
+        else if (survives && (quorate::service::same_word(word(2), "ZONES") ||
+                              quorate::service::same_word(word(2), "ZONE")))
             r.survive_zones = static_cast<std::size_t>(count);
         else
-            return analysis::bad_input("wrong words from " + kv::in_quotes(word(0)) +
+            return analysis::bad_input("wrong words from " + quorate::service::in_quotes(word(0)) +
                                        " on; it is " + std::string{advise_words});
         i += 3;
     }
@@ -91,9 +94,10 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
 inline std::optional<double> round_trip(seen_member const& from, seen_member const& to) {
     for (auto const& [asker, asked] : {std::pair{&from, &to}, std::pair{&to, &from}}) {
         auto const head = std::to_string(asked->id.value) + "=";
-        for (auto const item : kv::split_list(asker->round_trips)) {
-            auto const time =
-                item.starts_with(head) ? kv::parse_integer(item.substr(head.size())) : std::nullopt;
+        for (auto const item : quorate::service::split_list(asker->round_trips)) {
+            auto const time = item.starts_with(head)
+                                  ? quorate::service::parse_integer(item.substr(head.size()))
+                                  : std::nullopt;
             // An older server reports 0 where the system measures nothing.
             if (time && *time > 0) return static_cast<double>(*time) / 1000;
         }

@@ -7,9 +7,9 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdio>
-#include <kv/cluster_words.hpp>
-#include <kv/odd_characters.hpp>
 #include <kv/own_process.hpp>
+#include <quorate/service/admin/cluster_words.hpp>
+#include <quorate/service/text/odd_characters.hpp>
 #include <quorate/version.hpp>
 #include <string>
 #include <string_view>
@@ -78,7 +78,7 @@ std::string usage() {
         what.resize(std::max<std::size_t>(what.size(), 42), ' ');
         out.append("  ").append(what).append(" ").append(does).append("\n");
     };
-    for (auto const& c : kv::cluster_words) {
+    for (auto const& c : quorate::service::cluster_words) {
         std::string words{c.word};
         if (!c.arguments.empty()) words.append(" ").append(c.arguments);
         line(words, c.what);
@@ -122,21 +122,22 @@ std::string set(options& o, std::string const& name, std::string const& value) {
         return "";
     }
     if (name == "--rate") {
-        auto const rate = kv::parse_integer(value);
+        auto const rate = quorate::service::parse_integer(value);
         if (!rate || *rate < 1 || *rate > 1'000'000)
-            return "--rate: " + kv::in_quotes(value) + " is no rate";
+            return "--rate: " + quorate::service::in_quotes(value) + " is no rate";
         o.rate = static_cast<std::uint64_t>(*rate);
         return "";
     }
     if (name == "--wait") {
-        auto const seconds = kv::parse_integer(value);
+        auto const seconds = quorate::service::parse_integer(value);
         if (!seconds || *seconds < 1 || *seconds > 86400)
-            return "--wait: " + kv::in_quotes(value) + " is no number of seconds";
+            return "--wait: " + quorate::service::in_quotes(value) + " is no number of seconds";
         o.wait = std::chrono::seconds{*seconds};
         return "";
     }
-    for (auto const address : kv::split_list(value)) {
-        if (auto error = kv::refuse_address("--at", address); !error.empty()) return error;
+    for (auto const address : quorate::service::split_list(value)) {
+        if (auto error = quorate::service::refuse_address("--at", address); !error.empty())
+            return error;
         o.at.emplace_back(address);
     }
     return "";
@@ -155,7 +156,7 @@ std::string parse(std::vector<std::string> const& words, options& o) {
         if (word == "--json" || word == "--once") continue;
         // A document makes one dash of two. Then the option would count as a command.
         if (word.starts_with("\u2013") || word.starts_with("\u2014"))
-            return "unknown option " + kv::in_quotes(word) + "; --help lists them";
+            return "unknown option " + quorate::service::in_quotes(word) + "; --help lists them";
         if (!word.starts_with("--")) {
             o.words.push_back(word);
             continue;
@@ -163,15 +164,15 @@ std::string parse(std::vector<std::string> const& words, options& o) {
         auto const equals = word.find('=');
         auto const name = word.substr(0, equals);
         if (name != "--at" && name != "--wait" && name != "--rate" && !access_option(name))
-            return "unknown option " + kv::in_quotes(name) + "; --help lists them";
+            return "unknown option " + quorate::service::in_quotes(name) + "; --help lists them";
         bool const apart = equals == std::string::npos;
         if (apart && ++i == words.size()) return name + " needs a value";
         auto const wrong = set(o, name, apart ? words[i] : word.substr(equals + 1));
         if (!wrong.empty()) return wrong;
     }
     if (o.words.empty()) return "a command is missing; --help lists them";
-    bool const needs_server =
-        !kv::same_word(o.words[0], "VERIFY") && !kv::same_word(o.words[0], "USER");
+    bool const needs_server = !quorate::service::same_word(o.words[0], "VERIFY") &&
+                              !quorate::service::same_word(o.words[0], "USER");
     if (o.at.empty() && needs_server) return "--at is needed: where servers are, host:port";
     return kv_client::refuse_files(kv_client::redis_connection::how);
 }
@@ -206,7 +207,8 @@ ending show_members(kv_ctl::servers const& s, std::vector<std::string> const& wo
 
 /// Adds the store at the new address to the words of REPLACE. The server there tells its own store,
 /// if it is one of --at, and if it waits or is a member here.
-std::vector<std::string> with_store(std::vector<std::string> words, kv::cluster_request const& r,
+std::vector<std::string> with_store(std::vector<std::string> words,
+                                    quorate::service::cluster_request const& r,
                                     std::vector<kv_ctl::seen_server> const& seen) {
     auto const leader = std::ranges::find_if(seen, &kv_ctl::seen_server::leads);
     for (auto const& server : seen) {
@@ -239,7 +241,7 @@ ending advise(options const& o) {
     std::vector<kv_ctl::seen_member> members;
     kv_ctl::for_each_member(answer.said.text, [&](std::string_view line) {
         auto const number = [&](char const* name) {
-            return kv::parse_integer(kv_ctl::part(line, name)).value_or(0);
+            return quorate::service::parse_integer(kv_ctl::part(line, name)).value_or(0);
         };
         members.push_back({{static_cast<std::uint64_t>(number("id"))}, number("priority"), ""});
         for (auto const& server : seen)
@@ -255,7 +257,7 @@ ending advise(options const& o) {
 /// BACKUP and VERIFY.
 ending run_file_command(options const& o) {
     if (o.words.size() != 2) return fail(wrong_words, "name the file of the backup, and no more");
-    auto [text, bad] = kv::same_word(o.words[0], "VERIFY")
+    auto [text, bad] = quorate::service::same_word(o.words[0], "VERIFY")
                            ? kv_ctl::verify_backup(o.words[1])
                            : kv_ctl::take_backup({o.at, o.wait}, o.words[1], o.rate << 20U);
     if (bad) return fail(refused, std::move(bad.text));
@@ -263,30 +265,33 @@ ending run_file_command(options const& o) {
 }
 
 ending run(options const& o) {
-    if (kv::same_word(o.words[0], "USER")) {
+    if (quorate::service::same_word(o.words[0], "USER")) {
         auto [text, bad] = kv_ctl::new_user(o.words);
         return {bad.empty() ? done : wrong_words, std::move(text), std::move(bad), ""};
     }
-    if (kv::same_word(o.words[0], "BACKUP") || kv::same_word(o.words[0], "VERIFY"))
+    if (quorate::service::same_word(o.words[0], "BACKUP") ||
+        quorate::service::same_word(o.words[0], "VERIFY"))
         return run_file_command(o);
-    if (kv::same_word(o.words[0], "TOP")) {
+    if (quorate::service::same_word(o.words[0], "TOP")) {
         if (o.words.size() != 1) return fail(wrong_words, "top takes no more words");
         auto [text, bad] = kv_ctl::top({o.at, o.wait}, o.once || o.json);
         return {bad.empty() ? done : refused, std::move(text), std::move(bad), ""};
     }
-    if (kv::same_word(o.words[0], "ADVISE")) return advise(o);
-    auto parsed = kv::parse_cluster(o.words);
+    if (quorate::service::same_word(o.words[0], "ADVISE")) return advise(o);
+    auto parsed = quorate::service::parse_cluster(o.words);
     if (auto const* error = std::get_if<std::string>(&parsed)) {
-        bool const is_unknown = error->starts_with("unknown command");
+        bool const is_unknown = !quorate::service::is_cluster_word(o.words[0]);
         return fail(wrong_words, *error + (is_unknown ? "; --help lists them" : ""));
     }
-    auto const& request = std::get<kv::cluster_request>(parsed);
+    auto const& request = std::get<quorate::service::cluster_request>(parsed);
     kv_ctl::servers const servers{o.at, o.wait};
     auto words = o.words;
     words[0].insert(0, "CLUSTER.");
-    if (request.verb == kv::cluster_verb::members) return show_members(servers, words);
+    if (request.verb == quorate::service::cluster_verb::members)
+        return show_members(servers, words);
 
-    bool const lacks_store = request.verb == kv::cluster_verb::replace && !request.store;
+    bool const lacks_store =
+        request.verb == quorate::service::cluster_verb::replace && !request.store;
     auto const whole = [&](std::vector<kv_ctl::seen_server> const& seen) {
         return lacks_store ? with_store(words, request, seen) : words;
     };
@@ -305,7 +310,7 @@ ending run(options const& o) {
 int main(int argc, char** argv) {
     kv::keep_standard_streams();
     options o;
-    auto const error = parse(kv::words_as_typed(argc, argv), o);
+    auto const error = parse(quorate::service::words_as_typed(argc, argv), o);
     if (o.help) return print({done, usage(), "", ""}, false);
     if (o.version) return print({done, "kv_ctl " QUORATE_VERSION_STRING, "", ""}, false);
     return print(error.empty() ? run(o) : fail(wrong_words, error), o.json);

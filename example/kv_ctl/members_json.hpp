@@ -14,7 +14,7 @@
 namespace kv_ctl {
 
 inline boost::json::value number_or_null(std::string_view text) {
-    auto const number = kv::parse_integer(text);
+    auto const number = quorate::service::parse_integer(text);
     return number ? boost::json::value(*number) : nullptr;
 }
 

@@ -8,11 +8,11 @@
 #include <csignal>
 #include <cstdio>
 #include <iostream>
-#include <kv/odd_characters.hpp>
 #include <kv/password_hash.hpp>
-#include <kv/text_file.hpp>
-#include <kv/users.hpp>
-#include <kv/users_file.hpp>
+#include <kv/users/users.hpp>
+#include <kv/users/users_file.hpp>
+#include <quorate/service/text/odd_characters.hpp>
+#include <quorate/service/text/text_file.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -41,25 +41,27 @@ inline std::string read_secret(std::string const& prompt) {
     std::string line;
     std::getline(std::cin, line);
     // There a line end has two bytes, so the first line is found only after the text is decoded.
-    if (kv::is_utf16(line)) line.append("\n").append(std::istreambuf_iterator<char>{std::cin}, {});
+    if (quorate::service::is_utf16(line))
+        line.append("\n").append(std::istreambuf_iterator<char>{std::cin}, {});
     if (is_terminal) {
         ::tcsetattr(STDIN_FILENO, TCSAFLUSH, &before);
         std::signal(SIGINT, SIG_DFL);
         std::fputc('\n', stderr);
     }
-    return kv::make_plain(line).empty() ? line.substr(0, line.find('\n')) : "";
+    return quorate::service::make_plain(line).empty() ? line.substr(0, line.find('\n')) : "";
 }
 
 /// The words of the command are `user NAME RIGHT`. Gives the line, or what is wrong.
 inline std::pair<std::string, std::string> new_user(std::vector<std::string> const& words) {
-    if (words.size() != 3 || !kv::is_user_name(words[1]) || !kv::parse_right(words[2]))
+    if (words.size() != 3 || !quorate::service::is_user_name(words[1]) ||
+        !quorate::service::parse_right(words[2]))
         return {"", "say user NAME RIGHT; a right is read, write or admin"};
     auto const password = read_secret("Password of " + words[1] + ": ");
     if (::isatty(STDIN_FILENO) == 1 && read_secret("Once more: ") != password)
         return {"", "these are two different passwords"};
     auto const hash = password.empty() ? "" : kv::hash_password(password);
     if (hash.empty()) return {"", "a password has 1 to 511 bytes, and no zero byte"};
-    if (auto const odd = kv::name_odd_character(password); !odd.empty())
+    if (auto const odd = quorate::service::name_odd_character(password); !odd.empty())
         std::fprintf(stderr, "kv_ctl: this password has %s in it: nobody can log in without\n",
                      odd.c_str());
     return {words[1] + " " + words[2] + " " + hash, ""};

@@ -7,8 +7,8 @@
 #include <chrono>
 #include <cstdlib>
 #include <future>
-#include <kv/odd_characters.hpp>
 #include <kv_client/redis_connection.hpp>
+#include <quorate/service/text/odd_characters.hpp>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -48,7 +48,7 @@ inline std::string absence(kv_client::trouble why) {
         case silence: return " did not answer";
         case no_trust: return " has no certificate that --cacert vouches for, or no TLS";
         case no_login: {
-            auto const odd = kv::name_odd_character(how.user + how.password);
+            auto const odd = quorate::service::name_odd_character(how.user + how.password);
             return " refuses the user or the password: --user, and REDISCLI_AUTH" +
                    (odd.empty() ? "" : "; there is " + odd + " in them");
         }

@@ -10,13 +10,13 @@
 #include <quorate/analysis/deployment.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
-#include "../kv/words.hpp"
 #include "names.hpp"
 #include "options.hpp"
 #include "report.hpp"
@@ -87,22 +87,23 @@ private:
         if (option != "--nodes" && option != "--zone") return "";
         if (option == "--nodes" && !value.empty() &&
             value.find_first_not_of("0123456789 ") == value.npos)
-            return kv::in_quotes(value) +
+            return quorate::service::in_quotes(value) +
                    " is a lone number, and --nodes takes no count: list all nodes, such as a,b,c "
                    "or 1,2,3";
         std::string zone;
         if (option == "--zone") {
             auto const parts = split_at('=', value);
             if (!parts || parts->first.empty() || parts->first.find_first_of(",:") != value.npos)
-                return kv::in_quotes(value) + " is no zone with its nodes, such as eu=a,b,c";
+                return quorate::service::in_quotes(value) +
+                       " is no zone with its nodes, such as eu=a,b,c";
             zone = parts->first;
             value = parts->second;
         }
-        for (auto const name : kv::split_list(value)) {
+        for (auto const name : quorate::service::split_list(value)) {
             // A name is what a system takes as one.
             quorate::threshold_tree alone;
             if (quorate::threshold_tree::parse("{" + std::string{name} + "}", names_, alone))
-                return kv::in_quotes(name) +
+                return quorate::service::in_quotes(name) +
                        " is no name of a node: " + std::string{node_names::rule};
             auto& node = add(alone.members().front());
             if (!zone.empty() && !node.zone.empty() && node.zone != zone)
@@ -137,7 +138,7 @@ private:
         std::vector<option> items;
         for (auto const& [name, value] : o.of_nodes)
             if (name != "--nodes" && name != "--zone")
-                for (auto const item : kv::split_list(value))
+                for (auto const item : quorate::service::split_list(value))
                     items.push_back({name, std::string{item}});
         auto const rank = [&](std::string_view name) {
             if (named(name).empty()) return 0;
@@ -163,18 +164,19 @@ private:
         return found;
     }
     static std::string unknown(std::string_view name) {
-        return kv::in_quotes(name) + " is no node or zone: name it in a system, --nodes or --zone";
+        return quorate::service::in_quotes(name) +
+               " is no node or zone: name it in a system, --nodes or --zone";
     }
     // One item of a list: "name=number" or "name:name=number".
     std::string describe(std::string const& option, std::string_view item) {
         auto const parts = split_at('=', item);
         auto const value = parts ? number_of(parts->second) : std::nullopt;
         if (!value && option == "--latency" && item.find(':') != item.npos)
-            return kv::in_quotes(item) +
+            return quorate::service::in_quotes(item) +
                    " is no round trip: write two names and milliseconds without sign or unit, such "
                    "as eu:us=80";
         if (!value)
-            return kv::in_quotes(item) +
+            return quorate::service::in_quotes(item) +
                    " is no name with a number: write it without sign or unit, such as a=2.5" +
                    (option == "--latency" ? ", or a round trip as a:b=80" : " or all=2.5");
         auto const name = parts->first;

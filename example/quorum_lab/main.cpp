@@ -8,12 +8,12 @@
 #include <iostream>
 #include <optional>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/text/odd_characters.hpp>
 #include <sstream>
 #include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
-#include "../kv/odd_characters.hpp"
 #include "choosing.hpp"
 #include "known_systems.hpp"
 #include "names.hpp"
@@ -238,7 +238,7 @@ int main(int argc, char** argv) {
         for (auto const& [name, text] : lab::known_systems)
             texts.push_back(std::string{name}.append("=").append(text));
     for (auto const& text : texts) {
-        auto d = read(kv::with_plain_blanks(text), c.names, c.designs.size() + 1);
+        auto d = read(quorate::service::with_plain_blanks(text), c.names, c.designs.size() + 1);
         if (!d) return 1;
         c.designs.push_back(std::move(*d));
     }

@@ -10,12 +10,12 @@
 #include <cstdlib>
 #include <optional>
 #include <quorate/analysis/search.hpp>
+#include <quorate/service/text/odd_characters.hpp>
+#include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "../kv/odd_characters.hpp"
-#include "../kv/words.hpp"
 
 /// The command line of quorum_lab. Each function that reads gives what is wrong, or an empty text.
 namespace lab {
@@ -73,7 +73,7 @@ inline std::optional<std::pair<std::string_view, std::string_view>> split_at(
 /// "0.9", or fractions with weights: "0.9:3,0.5:1". In a list the weights must be there, lest the
 /// decimal comma of "0,1" be read as two fractions.
 inline std::string read_mixes(std::string_view text, options& o) {
-    auto const items = kv::split_list(text);
+    auto const items = quorate::service::split_list(text);
     o.reads.clear();
     o.has_reads = true;
     for (auto const item : items) {
@@ -81,7 +81,7 @@ inline std::string read_mixes(std::string_view text, options& o) {
         auto const fraction = number_of(parts ? parts->first : item);
         auto const weight = parts ? number_of(parts->second) : 1.0;
         if (!fraction || *fraction > 1 || !weight || (!parts && items.size() > 1))
-            return "--reads: " + kv::in_quotes(text) +
+            return "--reads: " + quorate::service::in_quotes(text) +
                    " is neither a fraction such as 0.9 nor fractions with weights: 0.9:3,0.5:1";
         o.reads.push_back({*fraction, *weight});
     }
@@ -123,7 +123,7 @@ inline constexpr number_option number_options[] = {
 
 inline std::string set(options& o, std::string const& name, std::string const& value) {
     if (value.ends_with(','))
-        return name + ": " + kv::in_quotes(value) +
+        return name + ": " + quorate::service::in_quotes(value) +
                " ends with a comma: write the list without blanks, or put it in quotes";
     for (auto const& known : number_options) {
         if (known.name != name) continue;
@@ -169,9 +169,9 @@ inline std::string parse(std::vector<std::string> const& words, options& o) {
         else if (before == "--lease" && has_value) return std::string{lease_has_no_value};
         else if (before == "--lease") o.lease = true;
         else if (!has_value && ++i == words.size()) return word + " needs a value";
-        else if (auto bad =
-                     set(o, before,
-                         kv::with_plain_blanks(has_value ? word.substr(equals + 1) : words[i]));
+        else if (auto bad = set(o, before,
+                                quorate::service::with_plain_blanks(
+                                    has_value ? word.substr(equals + 1) : words[i]));
                  !bad.empty())
             return bad;
     }
@@ -183,7 +183,7 @@ inline std::string stray_word(options const& o, std::size_t at) {
     auto const& before = o.option_before[at];
     if (before.empty() || o.words[at].find_first_of("({") != std::string::npos) return "";
     if (before == "--lease") return std::string{lease_has_no_value};
-    return kv::in_quotes(o.words[at]) + " is no system: if it belongs to " + before +
+    return quorate::service::in_quotes(o.words[at]) + " is no system: if it belongs to " + before +
            ", write the value without blanks, and a list with commas";
 }
 

@@ -101,6 +101,12 @@ enum class errc : std::uint8_t {
     /// No lease says until when a node leads alone: the quorum system holds none, or the quorum
     /// takes longer than the lease.
     no_lease,
+
+    // A request to a service was refused before it reached the node.
+    request_invalid,    ///< it is malformed or incomplete, or names no route
+    request_too_large,  ///< its head or its body exceeds the limit
+    not_authenticated,  ///< it has no credentials, or unknown ones
+    access_denied,      ///< the caller lacks the right, or the request comes from a web page
 };
 
 }  // namespace quorate::inline v1

@@ -78,6 +78,10 @@ inline char const* to_string(errc e) {
             return "the log does not go back to there; begin with the state, and its position";
         case errc::no_lease:
             return "no lease says so: the quorum system holds none, or the others are too slow";
+        case errc::request_invalid: return "the request is malformed";
+        case errc::request_too_large: return "the request exceeds a size limit";
+        case errc::not_authenticated: return "the request has no valid credentials";
+        case errc::access_denied: return "the caller may not make this request";
         case errc::session_busy:
             return "another write of this session is under way; take one more session, or wait";
         case errc::position_unknown: return "no leader has the entry that this read waits for";

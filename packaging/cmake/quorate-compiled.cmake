@@ -80,3 +80,30 @@ if(NOT TARGET quorate::compiled)
     endif()
     add_library(quorate::compiled ALIAS quorate_compiled)
 endif()
+
+# quorate::service: a library with the HTTP port of admin_server, for any policies. Boost.JSON is an
+# archive member of its own, so the linker leaves it out if the program brings its own.
+# quorate::service_tls: the same with OpenSSL, for with_tls.
+if(NOT TARGET quorate::service)
+    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-service.cpp"
+        CONTENT "#include <quorate/service/src.hpp>\n")
+    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-json.cpp"
+        CONTENT "#include <boost/json/src.hpp>\n")
+    add_library(quorate_service STATIC EXCLUDE_FROM_ALL
+        "${CMAKE_CURRENT_BINARY_DIR}/quorate-service.cpp"
+        "${CMAKE_CURRENT_BINARY_DIR}/quorate-json.cpp")
+    target_link_libraries(quorate_service PUBLIC quorate::quorate)
+    target_compile_features(quorate_service PUBLIC cxx_std_20)
+    target_compile_definitions(quorate_service PUBLIC QUORATE_SEPARATE_SERVICE
+        PRIVATE QUORATE_SEPARATE_COMPILATION BOOST_JSON_NO_LIB BOOST_CONTAINER_NO_LIB)
+    set_target_properties(quorate_service PROPERTIES UNITY_BUILD OFF)
+    if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
+        set_target_properties(quorate_service PROPERTIES POSITION_INDEPENDENT_CODE ON)
+    endif()
+    add_library(quorate::service ALIAS quorate_service)
+
+    # The program finds OpenSSL itself, so that nobody else has to.
+    add_library(quorate_service_tls INTERFACE)
+    target_link_libraries(quorate_service_tls INTERFACE quorate_service OpenSSL::SSL)
+    add_library(quorate::service_tls ALIAS quorate_service_tls)
+endif()

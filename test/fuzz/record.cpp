@@ -17,7 +17,7 @@
 #include <fuzz/tapped_cluster.hpp>
 #include <fuzz/wal_files.hpp>
 #include <iostream>
-#include <kv/resp.hpp>
+#include <kv/protocol/resp.hpp>
 #include <map>
 #include <quorate/codec.hpp>
 #include <quorate/log_stores/wal.hpp>

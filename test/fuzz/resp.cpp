@@ -13,10 +13,10 @@
 #include <deque>
 #include <fuzz/input.hpp>
 #include <fuzz/require.hpp>
-#include <kv/conversation.hpp>
-#include <kv/operation_order.hpp>
-#include <kv/pipeline.hpp>
-#include <kv/resp.hpp>
+#include <kv/protocol/conversation.hpp>
+#include <kv/protocol/operation_order.hpp>
+#include <kv/protocol/pipeline.hpp>
+#include <kv/protocol/resp.hpp>
 #include <kv/store.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <span>

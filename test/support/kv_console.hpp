@@ -4,8 +4,8 @@
 #define QUORATE_TEST_SUPPORT_KV_CONSOLE_HPP
 
 #include <cstdint>
-#include <kv/conversation.hpp>
-#include <kv/pipeline.hpp>
+#include <kv/protocol/conversation.hpp>
+#include <kv/protocol/pipeline.hpp>
 #include <kv/store.hpp>
 #include <string>
 #include <utility>

@@ -28,6 +28,8 @@ NODE_VALUES = {"node/announced_address",
                "node/policies", "node/position",
                "node/quorum_of", "node/start", "node/until"}
 NODE = {"node", "src"}
+# What a user names of service/. No other layer includes it, and quorate.hpp does not.
+SERVICE = {"admin_server", "with_tls"}
 
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
@@ -79,6 +81,9 @@ ALLOWED = {
     "sim": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
                        "testing", "status", "calls", "driver", "node values", "node", "machines",
                        "sim"},
+    "service": BASE | {"quorums", "membership", "analysis", "log_stores", "snapshot_stores",
+                       "transports", "observers", "status", "calls", "node values", "node",
+                       "backups", "service"},
 }
 
 # The protocol and the quorum systems know no I/O and no Boost.System.
@@ -90,7 +95,7 @@ OTHERS = {"log_stores/rocksdb": "rocksdb/", "transports/tls": "openssl/"}
 # System headers that do I/O, and the layers that may use them. sys/auxv.h only tells what the
 # processor has.
 SYSTEM = re.compile(r"^(sys/(?!auxv)|netinet/|arpa/|linux/|unistd\.h|fcntl\.h|netdb\.h|poll\.h)")
-SYSTEM_LAYERS = {"log_stores", "transports"}
+SYSTEM_LAYERS = {"log_stores", "transports", "service"}
 # The one header of another layer that may: it waits for a store on the node's executor.
 SYSTEM_HEADER = "driver/sync_signal.hpp"
 
@@ -104,6 +109,8 @@ def layer_of(name):
         return "node values"
     if name.removesuffix(".hpp") in NODE:
         return "node"
+    if name.removesuffix(".hpp") in SERVICE:
+        return "service"
     if name.startswith(CALLS):
         return "calls"
     if name.removesuffix(".hpp") in BITS:
@@ -248,6 +255,9 @@ def check_calls(compiler, problems):
                  "boost/container/"):
         if word in run.stdout:
             problems.append(f"quorate.hpp: includes {word}, though the engine is elsewhere")
+    for word in ("quorate/service/", "boost/beast", "boost/json"):
+        if word in run.stdout:
+            problems.append(f"quorate.hpp: includes {word}, which only the service layer may")
 
 
 def main():

@@ -46,6 +46,10 @@ BANNED = {
     r"\b__COUNTER__\b": ("differs between translation units", set()),
 }
 
+# The service layer is compiled once for all policies, and no write passes through these.
+ERASED_IN_SERVICE = (r"\bstd::(move_only_)?function\b", r"\bany_io_executor\b", r"\bshared_ptr\b")
+SERVICE = ("include/quorate/service/", "include/quorate/with_tls.hpp")
+
 # Time, threads and chance come from policies. These would escape the simulator.
 SIMULATED_FOLDERS = ("", "node", "driver", "log_stores", "core", "sim", "membership", "quorums",
                      "analysis")
@@ -236,7 +240,9 @@ def check_file(path, problems, reports):
         if guarded:
             check_guard(name, lines, problems)
     if public:
-        check_words(name, no_comments, BANNED, problems)
+        allowed = ERASED_IN_SERVICE if name.startswith(SERVICE) else ()
+        check_words(name, no_comments, {w: b for w, b in BANNED.items() if w not in allowed},
+                    problems)
         if name.removeprefix("include/quorate/").rpartition("/")[0].split("/")[0] \
                 in SIMULATED_FOLDERS:
             check_words(name, no_comments, SIMULATED_BANNED, problems)

@@ -35,6 +35,31 @@ constexpr std::size_t utf8_size(std::string_view text) {
     return too_long || surrogate || too_large ? 0 : size;
 }
 
+/// Whether this UTF-8 character is one of the C0 or C1 controls or DEL, on which terminals act.
+constexpr bool is_control_character(std::string_view c) {
+    auto const last = static_cast<unsigned char>(c.back());
+    return c.size() == 1 ? last < 0x20 || last == 0x7F : c.front() == '\xC2' && last < 0xA0;
+}
+
+/// Appends any bytes as a JSON string with its quotes. C0 and C1 controls are escaped, and bytes
+/// that are not UTF-8 become U+FFFD (rule: text-stays-text).
+inline void append_json_string(std::string& out, std::string_view text) {
+    constexpr std::string_view digits = "0123456789abcdef";
+    out += '"';
+    while (!text.empty()) {
+        auto const size = utf8_size(text);
+        auto const c = text.substr(0, size == 0 ? 1 : size);
+        auto const code = static_cast<unsigned char>(c.back());
+        if (size == 0) out += not_utf8;
+        else if (c == "\"" || c == "\\") (out += '\\') += c;
+        else if (c == "\n") out += "\\n";
+        else if (c == "\x7F" || !is_control_character(c)) out += c;
+        else ((out += "\\u00") += digits[code >> 4U]) += digits[code & 15U];
+        text.remove_prefix(c.size());
+    }
+    out += '"';
+}
+
 /// Appends a duration in seconds, exactly, such as 0.0001. No stream and no printf: they write a
 /// comma in some locales. A negative one is 0.
 inline void append_seconds(std::string& out, duration d) {

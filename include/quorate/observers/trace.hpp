@@ -27,14 +27,7 @@ public:
 
     void text(std::string_view name, std::string_view value) {
         put_name(name);
-        line_ += '"';
-        while (!value.empty()) {
-            auto const size = utf8_size(value);
-            if (size == 0) line_ += not_utf8;
-            else put_character(value.substr(0, size));
-            value.remove_prefix(size == 0 ? 1 : size);
-        }
-        line_ += '"';
+        append_json_string(line_, value);
     }
     void number(std::string_view name, std::uint64_t value) {
         put_name(name);
@@ -59,13 +52,6 @@ private:
     void put_name(std::string_view name) {
         if (line_.size() > 1) line_ += ',';
         line_.append("\"").append(name).append("\":");
-    }
-    void put_character(std::string_view c) {
-        auto const code = static_cast<unsigned char>(c[0]);
-        if (c == "\"" || c == "\\") (line_ += '\\') += c;
-        else if (c == "\n") line_ += "\\n";
-        else if (code >= 0x20) line_ += c;
-        else ((line_ += "\\u00") += "01"[code >> 4U]) += "0123456789abcdef"[code & 15U];
     }
 
     std::string line_;

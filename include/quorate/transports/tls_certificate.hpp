@@ -47,24 +47,46 @@ inline std::string openssl_error() {
     return reason ? reason : "unknown error of OpenSSL";
 }
 
-/// The URIs among the names of a certificate (subjectAltName). One that holds a zero byte is left
-/// out: it would look like another one that ends there.
-inline std::vector<std::string> uris_of(X509 const& c) {
+/// The bytes of a string in a certificate.
+inline std::string text_of(ASN1_STRING const* text) {
+#if OPENSSL_VERSION_PREREQ(4, 1)
+    std::size_t const size = ASN1_STRING_get_length(text);
+#else
+    auto const size = static_cast<std::size_t>(ASN1_STRING_length(text));
+#endif
+    return {reinterpret_cast<char const*>(ASN1_STRING_get0_data(text)), size};
+}
+
+/// The alternative names of a certificate (subjectAltName) of one type: GEN_URI, GEN_DNS or
+/// GEN_EMAIL. A name with a zero byte is left out: it would look like another one that ends there.
+inline std::vector<std::string> alternative_names(X509 const& c, int type) {
     std::vector<std::string> all;
     std::unique_ptr<GENERAL_NAMES, openssl_free<&GENERAL_NAMES_free>> const names{
         static_cast<GENERAL_NAMES*>(X509_get_ext_d2i(&c, NID_subject_alt_name, nullptr, nullptr))};
     for (int i = 0; names && i < sk_GENERAL_NAME_num(names.get()); ++i) {
         auto const* const name = sk_GENERAL_NAME_value(names.get(), i);
-        if (name->type != GEN_URI) continue;
-        auto const* const text = name->d.uniformResourceIdentifier;
-#if OPENSSL_VERSION_PREREQ(4, 1)
-        std::size_t const size = ASN1_STRING_get_length(text);
-#else
-        auto const size = static_cast<std::size_t>(ASN1_STRING_length(text));
-#endif
-        std::string uri{reinterpret_cast<char const*>(ASN1_STRING_get0_data(text)), size};
-        if (uri.find('\0') == std::string::npos) all.push_back(std::move(uri));
+        if (name->type != type) continue;
+        auto text = text_of(name->d.ia5);
+        if (text.find('\0') == std::string::npos) all.push_back(std::move(text));
     }
+    return all;
+}
+inline std::vector<std::string> uris_of(X509 const& c) { return alternative_names(c, GEN_URI); }
+
+/// The names by which an access file can refer to a client's certificate: its common name in UTF-8,
+/// and its DNS names, e-mail addresses and URIs.
+inline std::vector<std::string> client_names_of(X509 const& c) {
+    std::vector<std::string> all;
+    auto const* const subject = X509_get_subject_name(&c);
+    if (int const at = X509_NAME_get_index_by_NID(subject, NID_commonName, -1); at >= 0) {
+        unsigned char* text = nullptr;
+        int const size =
+            ASN1_STRING_to_UTF8(&text, X509_NAME_ENTRY_get_data(X509_NAME_get_entry(subject, at)));
+        if (size > 0) all.emplace_back(text, text + size);
+        OPENSSL_free(text);
+    }
+    for (int const type : {GEN_DNS, GEN_EMAIL, GEN_URI})
+        for (auto& name : alternative_names(c, type)) all.push_back(std::move(name));
     return all;
 }
 

@@ -150,6 +150,12 @@ public:
         auto const* const theirs = SSL_get0_peer_certificate(ssl_.get());
         return theirs && names_(*theirs, claim) ? failure{} : misnames(theirs, claim);
     }
+    /// See `client_names_of`. Empty unless the other side has shown a certificate that passed.
+    std::vector<std::string> peer_names() const {
+        auto const* const theirs = SSL_get0_peer_certificate(ssl_.get());
+        if (!theirs || SSL_get_verify_result(ssl_.get()) != X509_V_OK) return {};
+        return client_names_of(*theirs);
+    }
     /// Would its certificate still pass with these credentials? Whoever must show one, and has not
     /// yet, does not pass. When it expires does not count: it was good when the connection began,
     /// and all certificates of a cluster may expire together (Z114).

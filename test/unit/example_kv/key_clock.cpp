@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
-#include <kv/key_clock.hpp>
-#include <kv/server_clock.hpp>
+#include <kv/machine/key_clock.hpp>
+#include <kv/machine/server_clock.hpp>
 #include <kv/store.hpp>
 #include <optional>
 #include <random>

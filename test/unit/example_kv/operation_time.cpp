@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <kv/operation_time.hpp>
+#include <kv/machine/operation_time.hpp>
 #include <limits>
 #include <variant>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <kv/pipeline.hpp>
+#include <kv/protocol/pipeline.hpp>
 #include <kv/store.hpp>
 #include <memory>
 #include <string>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/read_commands.hpp>
+#include <kv/protocol/read_commands.hpp>
 #include <kv/store.hpp>
 #include <string>
 

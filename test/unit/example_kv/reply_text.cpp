@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <kv/reply_text.hpp>
+#include <kv/protocol/reply_text.hpp>
 #include <kv/store.hpp>
 #include <string>
 #include <utility>

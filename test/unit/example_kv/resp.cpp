@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <kv/resp.hpp>
+#include <kv/protocol/resp.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

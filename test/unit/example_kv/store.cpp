@@ -204,8 +204,8 @@ BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
 BOOST_AUTO_TEST_CASE(addresses_are_split_if_they_have_a_host_and_a_port) {
     for (auto const* text :
          {"h:1", "10.0.0.4:65535", "a-b.c_d.Example:0", "[::1]:1", "[fe80::A.1%eth0]:1"})
-        BOOST_TEST(kv::split_address(text).has_value(), text);
-    BOOST_TEST(kv::split_address("[::1]:7")->first == "::1");
+        BOOST_TEST(kv::parse_strict_address(text).has_value(), text);
+    BOOST_TEST(kv::parse_strict_address("[::1]:7")->host == "::1");
     for (auto const* text : {"",
                              ":",
                              "h",
@@ -229,7 +229,7 @@ BOOST_AUTO_TEST_CASE(addresses_are_split_if_they_have_a_host_and_a_port) {
                              "[::1%a b]:7",
                              "[%a]:7",
                              "[[::1]]:7"})
-        BOOST_TEST(!kv::split_address(text).has_value(), text);
+        BOOST_TEST(!kv::parse_strict_address(text).has_value(), text);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -7,10 +7,10 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <fstream>
-#include <kv/login_queue.hpp>
 #include <kv/password_hash.hpp>
-#include <kv/users.hpp>
-#include <kv/users_file.hpp>
+#include <kv/users/login_queue.hpp>
+#include <kv/users/users.hpp>
+#include <kv/users/users_file.hpp>
 #include <memory>
 #include <string>
 #include <support/temporary_directory.hpp>

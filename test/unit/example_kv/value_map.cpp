@@ -5,7 +5,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/value_map.hpp>
+#include <kv/values/value_map.hpp>
 #include <map>
 #include <random>
 #include <string>

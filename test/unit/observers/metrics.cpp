@@ -4,7 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <fstream>
-#include <kv/client_numbers.hpp>
+#include <kv/server/client_numbers.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/testing/observer_suite.hpp>

@@ -1,0 +1,123 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_KV_BACKEND_HPP
+#define QUORATE_EXAMPLE_KV_BACKEND_HPP
+
+#include <chrono>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <quorate.hpp>
+#include <quorate/observers/metrics.hpp>
+#include <quorate/service/admin/backup_desk.hpp>
+#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/port/read_gate.hpp>
+#include <quorate/service/port/turns.hpp>
+#include <string>
+#include <string_view>
+#include "../quorum.hpp"
+#include "../service_layer.hpp"
+#include "../store.hpp"
+#include "../users/login_queue.hpp"
+#include "client_numbers.hpp"
+#include "clock_keeper.hpp"
+
+namespace kv {
+
+using kv_node = quorate::node<store, policies>;
+
+inline std::string percent(std::uint64_t done, std::uint64_t of) {
+    return std::to_string(percent_of(done, of));
+}
+/// How much of it was sent.
+inline std::string percent(quorate::sent_snapshot const& s) {
+    return s.waits ? "waits" : percent(s.done, s.of);
+}
+
+/// What all sessions share: the node, and how its state and its errors are told to a client.
+struct backend {
+    kv_node& node;
+    node_handle const& admin;
+    backup_desk& backups;
+    std::string stopped;  ///< why the node no longer takes part, or not yet; empty while it does
+    std::shared_ptr<client_memory> memory;
+    std::chrono::milliseconds election_wait{};  ///< how long a request waits for a leader
+    std::int64_t const& saved_at;               ///< when the state was last saved, in Unix time
+    quorate::observers::metrics::numbers const& node_numbers;
+    turns strangers;     ///< those who have not logged in, or have not ended the TLS handshake
+    clock_keeper clock;  ///< the time by which keys end
+    read_gate reads;
+    client_numbers numbers{};
+    std::function<void()> shut_down{};  ///< ends the server, as a signal does
+    login_queue* logins = nullptr;      ///< null: everybody may do everything
+    std::int64_t clients = 0;           ///< that have connected so far
+    std::size_t clients_max = 0;        ///< at a time
+    std::uint16_t port = 0;             ///< of the clients
+
+    /// The error of a request that was certainly not executed.
+    std::string rejected(boost::system::error_code const& ec) const {
+        if (lacks_leader(ec) && removed()) return std::string{"REMOVED "} + removal_text;
+        if (lacks_leader(ec) && !node.status().cluster)
+            return "TRYAGAIN this node belongs to no cluster yet: " + node.status().text;
+        // A leader of the version before cannot read it.
+        if (ec == quorate::errc::level_too_low || ec == quorate::errc::command_not_decodable)
+            return "ERR some servers may not know this command yet: when all have the new version, "
+                   "say kv_ctl upgrade";
+        bool const permanent = ec == quorate::errc::command_too_large;
+        bool const is_stopped = ec == quorate::errc::not_running && !stopped.empty();
+        return (permanent ? "ERR " : "TRYAGAIN ") +
+               (is_stopped ? stopped : quorate::message_of(ec));
+    }
+    /// Whether the request was not executed because no node led, which an election changes, or
+    /// because this one is starting. To a node that was removed an election changes nothing.
+    bool may_pass(boost::system::error_code const& ec) const {
+        bool const starts =
+            ec == quorate::errc::not_running && node.status().state == quorate::run_state::starting;
+        return starts || (lacks_leader(ec) && !removed());
+    }
+    /// The error of a write, which may also have an unknown outcome. A client that must know the
+    /// outcome has to read after UNKNOWN.
+    std::string write_error(boost::system::error_code const& ec) const {
+        return quorate::outcome_of(ec) == quorate::outcome::unknown
+                   ? "UNKNOWN " + quorate::message_of(ec)
+                   : rejected(ec);
+    }
+
+    /// Whether this node knows that its cluster goes on without it.
+    bool removed() const { return is_removed(node.status()); }
+
+    /// Why a client should rather go to another node; empty if it need not.
+    std::string why_unfit() const {
+        return stopped.empty() ? why_not_ready(node.status()) : stopped;
+    }
+    /// Clients that are connected: each session holds a share of the memory.
+    std::uint64_t connected() const { return static_cast<std::uint64_t>(memory.use_count() - 1); }
+    std::uint64_t refused_logins() const {
+        return static_cast<std::uint64_t>(logins ? logins->refused() : 0);
+    }
+    /// For Prometheus.
+    std::string metrics() const {
+        quorate::observers::exposition out;
+        numbers.put(out, {.now = connected(),
+                          .so_far = static_cast<std::uint64_t>(clients),
+                          .refused_logins = refused_logins()});
+        return to_prometheus(node_numbers, node.status()) + out.take();
+    }
+
+    /// The latest news of the node, for a person.
+    std::string note() const {
+        return !stopped.empty() ? stopped : removed() ? removal_text : node.status().text;
+    }
+
+private:
+    static bool lacks_leader(boost::system::error_code const& ec) {
+        using quorate::errc;
+        return ec == errc::no_leader || ec == errc::not_leader || ec == errc::leadership_lost ||
+               ec == errc::transfer_in_progress;
+    }
+};
+
+}  // namespace kv
+
+#endif

@@ -1,0 +1,98 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_KV_CLIENT_NUMBERS_HPP
+#define QUORATE_EXAMPLE_KV_CLIENT_NUMBERS_HPP
+
+#include <boost/system/error_code.hpp>
+#include <chrono>
+#include <cstdint>
+#include <quorate/error_category.hpp>
+#include <quorate/observers/exposition.hpp>
+#include <quorate/observers/time_histogram.hpp>
+#include <quorate/time.hpp>
+#include "../node_log.hpp"
+
+namespace kv {
+
+/// How often something happens now, from how often it has happened so far.
+class event_rate {
+public:
+    /// To be called now and then.
+    void look(std::uint64_t so_far, std::chrono::steady_clock::time_point now) {
+        auto const ms = std::chrono::duration_cast<std::chrono::milliseconds>(now - at_).count();
+        if (ms > 0) per_second_ = (so_far - count_) * 1000 / static_cast<std::uint64_t>(ms);
+        count_ = so_far;
+        at_ = now;
+    }
+    std::uint64_t per_second() const { return per_second_; }
+
+private:
+    std::uint64_t count_ = 0;
+    std::uint64_t per_second_ = 0;
+    std::chrono::steady_clock::time_point at_{};
+};
+
+/// What is counted of clients since the start. doc/metrics.md lists it.
+struct client_numbers {
+    std::uint64_t refused_connections = 0;
+    quorate::observers::time_histogram reads;  // those that were executed
+    quorate::observers::time_histogram writes;
+    std::uint64_t rejected = 0;
+    std::uint64_t unknown = 0;
+    bool certificate_needs_renewal = false;
+    std::int64_t started_at = node_log::unix_time();
+    std::chrono::steady_clock::time_point began = std::chrono::steady_clock::now();
+    std::int64_t time_of_keys = 0;  // in seconds, too
+    /// Of this machine from that on which the servers agree, in seconds.
+    std::uint64_t clock_differs = 0;
+    event_rate rate{};  // of commands
+
+    std::uint64_t commands() const { return reads.count() + writes.count(); }
+
+    /// A read or a write has ended, so long after it came.
+    void end(quorate::observers::time_histogram& kind, boost::system::error_code const& ec,
+             quorate::duration took) {
+        if (!ec) kind.add(took);
+        else ++(quorate::outcome_of(ec) == quorate::outcome::unknown ? unknown : rejected);
+    }
+
+    /// What others count.
+    struct connections {
+        std::uint64_t now;
+        std::uint64_t so_far;
+        std::uint64_t refused_logins;
+    };
+    void put(quorate::observers::exposition& out, connections const& c) const {
+        // This name is that of all programs.
+        out.gauge("process_start_time_seconds", "When the server was started, in Unix time.",
+                  static_cast<std::uint64_t>(started_at));
+        out.gauge("quorate_kv_time_seconds",
+                  "The time on which the servers agree, in Unix time. Keys end by it.",
+                  static_cast<std::uint64_t>(time_of_keys));
+        out.gauge(
+            "quorate_kv_clock_differs_seconds",
+            "By how much this machine's clock differs from the time on which the servers agree.",
+            clock_differs);
+        out.gauge("quorate_kv_clients", "Clients that are connected.", c.now);
+        out.counter("quorate_kv_connections_total", "Clients that have connected.", c.so_far);
+        out.counter("quorate_kv_refused_connections_total",
+                    "Clients that were refused, because there were too many.", refused_connections);
+        out.counter("quorate_kv_refused_logins_total", "Logins with a wrong user or password.",
+                    c.refused_logins);
+        out.gauge("quorate_kv_certificate_needs_renewal",
+                  "1 if the certificate for clients expires soon, or has expired.",
+                  certificate_needs_renewal);
+        out.begin("histogram", "quorate_kv_command_seconds",
+                  "How long commands took, from their arrival until their reply is ready.");
+        out.sample(reads, {{"kind", "read"}});
+        out.sample(writes, {{"kind", "write"}});
+        out.begin("counter", "quorate_kv_failures_total",
+                  "Commands that were rejected, or whose outcome is unknown.");
+        out.sample(rejected, {{"outcome", "rejected"}});
+        out.sample(unknown, {{"outcome", "unknown"}});
+    }
+};
+
+}  // namespace kv
+
+#endif

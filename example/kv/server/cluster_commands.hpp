@@ -1,0 +1,82 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_KV_CLUSTER_COMMANDS_HPP
+#define QUORATE_EXAMPLE_KV_CLUSTER_COMMANDS_HPP
+
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/service/admin/cluster_answer.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/hints.hpp>
+#include <string>
+#include <string_view>
+#include "../protocol/resp.hpp"
+#include "../service_layer.hpp"
+
+/// The replies to the CLUSTER commands. The first word of an error is the kind of the answer:
+/// NOTLEADER, TRYAGAIN, CONFLICT, UNKNOWN, or ERR if the request is refused.
+namespace kv {
+
+/// The names that these replies use.
+inline admin_hints const resp_hints{.program = "kv",
+                                    .join = "--join",
+                                    .members = "CLUSTER.MEMBERS",
+                                    .status = "INFO",
+                                    .client_port = "--client",
+                                    .peer_port = "--peer",
+                                    .quorum_choice = "a line of example/kv/quorum.hpp"};
+
+inline std::string member_line(member_view const& m) {
+    using quorate::reachability;
+    auto const* const answers = m.answers == reachability::unknown ? "?"
+                                : m.answers == reachability::yes   ? "yes"
+                                                                   : "no";
+    auto const snapshot = m.waits_for_snapshot ? "waits"
+                          : m.snapshot_percent ? std::to_string(*m.snapshot_percent)
+                                               : "none";
+    return "id=" + std::to_string(m.id.value) + ",address=" + m.address +
+           ",store=" + quorate::to_text(m.store) + ",votes=" + (m.votes ? "yes" : "no") +
+           ",priority=" + std::to_string(m.priority) + ",answers=" + answers +
+           ",lag=" + (m.lag ? std::to_string(*m.lag) : "?") + ",snapshot=" + snapshot +
+           ",other_store=" + quorate::to_text(m.other_store.value_or(quorate::incarnation{})) +
+           (m.repairs ? ",repairs=yes" : "") + (m.refuses ? ",refuses=yes" : "");
+}
+
+/// One line for each fact, in the form of INFO; kv_ctl makes a table of it.
+inline std::string members_text(cluster_view const& v) {
+    std::string out = "# Membership\r\n";
+    auto const line = [&](std::string_view name, std::string const& value) {
+        out.append(name).append(":").append(value).append("\r\n");
+    };
+    line("index", std::to_string(v.at.index.value));
+    line("committed", v.committed ? "yes" : "no");
+    line("asked", std::to_string(v.asked.value));
+    line("leader", std::to_string(v.leader.value));
+    line("commit", std::to_string(v.commit.value));
+    line("system", v.system);
+    line("change", v.change.empty() ? "none" : v.change);
+    for (auto const& m : v.members) line("member", member_line(m));
+    return out;
+}
+
+/// The whole reply to a request with this verb.
+inline std::string cluster_reply(cluster_verb verb, cluster_answer const& a) {
+    std::string out;
+    switch (a.kind) {
+        case answer_kind::done:
+            if (verb != cluster_verb::members) return simple_reply(a.text);
+            reply::bulk(out, members_text(*a.view));
+            return out;
+        case answer_kind::planned: reply::bulk(out, a.text); return out;
+        case answer_kind::not_leader: return error_reply("NOTLEADER " + a.text);
+        case answer_kind::try_again: return error_reply("TRYAGAIN " + a.text);
+        case answer_kind::conflict: return error_reply("CONFLICT " + a.text);
+        case answer_kind::unknown: return error_reply("UNKNOWN " + a.text);
+        case answer_kind::refused: break;
+    }
+    return error_reply("ERR " + a.text);
+}
+
+}  // namespace kv
+
+#endif

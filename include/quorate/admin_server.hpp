@@ -1,0 +1,93 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_ADMIN_SERVER_HPP
+#define QUORATE_ADMIN_SERVER_HPP
+
+#include <boost/system/system_error.hpp>
+#include <boost/throw_exception.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/node.hpp>
+#include <quorate/service/admin/make_handle.hpp>
+#include <quorate/service/admin/options.hpp>
+#include <quorate/service/admin/ports.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <string>
+#include <utility>
+
+// The port itself. A program may compile it in one file (service/src.hpp).
+#ifndef QUORATE_SEPARATE_SERVICE
+#include <quorate/service/admin/admin_service.hpp>
+#include <quorate/service/admin/metrics_port.hpp>
+#endif
+
+namespace quorate::inline v1 {
+
+/// An HTTP port through which operators and `quoratectl` see and change a node's cluster: status,
+/// members, leadership, levels, snapshots, backups, metrics and a status page (doc/admin.md).
+///
+///     quorate::admin_server admin{node, {.listen = "127.0.0.1:7579"}};
+///
+/// It works with any state machine and policies. It runs on its own strand of the node's executor,
+/// reads backups on `node_options::disk`, starts no thread and touches no signal. Construct it
+/// before the node starts, because peers learn its address when they connect. Destroy it before the
+/// execution context; the node may be destroyed first. It counts as work of that context until the
+/// node stops, `close` is called, or it is destroyed. Every function may be called from any thread,
+/// but not from the functions in `admin_options`.
+///
+/// It needs Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
+class admin_server {
+public:
+    /// Reads the files that the options name, and listens. Blocks for that.
+    ///
+    /// Throws boost::system::system_error, whose text names what is wrong: address_invalid,
+    /// address_in_use, certificate_invalid, or option_invalid (the access file cannot be used, or
+    /// other hosts could reach an unprotected port).
+    template <class Machine, class Policies>
+    explicit admin_server(node<Machine, Policies>& n, admin_options options = {}) {
+        if (auto const bad = open(n, std::move(options)))
+            boost::throw_exception(boost::system::system_error{bad.code, bad.text});
+    }
+    /// The same without an exception. After an error in `why_not`, the server is closed.
+    template <class Machine, class Policies>
+    admin_server(node<Machine, Policies>& n, admin_options options, failure& why_not) {
+        why_not = open(n, std::move(options));
+    }
+    admin_server(admin_server const&) = delete;
+    admin_server& operator=(admin_server const&) = delete;
+    ~admin_server() { close(); }
+
+    /// Where it listens, with the port that the system chose for port 0.
+    std::string const& local_address() const { return port_.address; }
+
+    /// Reads the access file and the files of TLS again, and blocks for that. Connections and
+    /// downloads whose right is gone are closed. What cannot be read stays as it was, and the
+    /// result names the file: option_invalid, certificate_invalid.
+    failure reload() { return port_.reload ? port_.reload() : failure{}; }
+
+    /// Closes the port and its connections, in the background. A change that was begun continues.
+    void close() {
+        if (port_.close) port_.close();
+    }
+
+private:
+    template <class Node>
+    failure open(Node& n, admin_options options) {
+        auto announced = options.advertise;
+        if (!announced.empty() && !service::is_dialable(announced))
+            return {errc::address_invalid,
+                    "the advertised admin address: " + service::refuse_member_address(announced)};
+        auto handle = service::handle_of(n, options.hints);
+        if (auto bad = service::open_admin_port(std::move(handle), std::move(options), port_))
+            return bad;
+        auto bad = n.announce_admin_address(announced.empty() ? port_.address : announced);
+        if (bad) close();
+        return bad;
+    }
+
+    service::opened_port port_;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

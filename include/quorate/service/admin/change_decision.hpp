@@ -1,0 +1,91 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_CHANGE_DECISION_HPP
+#define QUORATE_SERVICE_ADMIN_CHANGE_DECISION_HPP
+
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/membership/survival.hpp>
+#include <quorate/membership/wanted.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/service/admin/cluster_answer.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/admin/hints.hpp>
+#include <quorate/service/admin/membership_edit.hpp>
+#include <quorate/service/admin/missed_voters.hpp>
+#include <string>
+#include <variant>
+#include <vector>
+
+/// Decides what a request to change the membership leads to. Pure.
+namespace quorate::inline v1::service {
+
+/// A change that the node is to be asked for.
+template <class Quorum>
+struct approved_change {
+    wanted_membership<Quorum> wanted;
+    std::string note;      ///< see `membership_edit`
+    std::string newcomer;  ///< likewise
+};
+
+/// The steps of a plan with what each survives, and warnings.
+template <class Quorum>
+std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quorum> const& plan,
+                      std::vector<named_zone> const& named, std::string const& note) {
+    std::vector<membership::zone> zones;
+    zones.reserve(named.size());
+    for (auto const& z : named) zones.push_back({z.name, z.nodes});
+    auto text = membership::describe(plan, now.configuration, zones);
+    if (!note.empty()) text += note + "\n";
+    if (auto const risk = missed_by(now, plan).text; !risk.empty())
+        text += "WARNING: " + risk + "\n";
+    for (auto const& m : now.members) {
+        auto const warning = "WARNING: node " + std::to_string(m.what.who.id.value);
+        if (m.refuses)
+            text +=
+                warning + " refuses entries, so it helps to commit nothing: stop no other one\n";
+        if (m.repairs)
+            text += warning +
+                    " repairs its log, and has no vote until that is whole: stop no other one\n";
+    }
+    return text;
+}
+
+/// Returns the answer, or the change to ask the node for.
+/// Precondition: `changes_membership(r.verb)`.
+template <class Terms, class Quorum>
+std::variant<cluster_answer, approved_change<Quorum>> decide_change(
+    cluster_request const& r, membership_report<Quorum> const& now, node_status const& status,
+    admin_hints const& hints) {
+    if (!now.leads && !r.plan) return not_leader(status, hints);
+    if (r.based_on != log_id{} && r.based_on != now.at)
+        return change_error(errc::membership_changed, {}, status, hints);
+    auto const refusal = [](bool may_pass) {
+        return may_pass ? answer_kind::try_again : answer_kind::refused;
+    };
+    membership_edit<Quorum> edit{now, hints};
+    if (auto bad = edit.apply(r))
+        return cluster_answer{refusal(edit.may_be_possible_soon()), bad.code, bad.text};
+    if (edit.is_done()) return cluster_answer{answer_kind::done, errc::ok, edit.note()};
+
+    auto const plan = membership::make_plan<Terms>(now, edit.wanted());
+    auto const* const steps = std::get_if<0>(&plan);
+    if (r.plan && steps)
+        return cluster_answer{answer_kind::planned, errc::ok,
+                              plan_text(now, *steps, r.zones, edit.note())};
+    if (r.plan) {
+        auto const& bad = std::get<failure>(plan);
+        return cluster_answer{answer_kind::refused, bad.code, bad.text};
+    }
+    // Without steps, the node refuses the change and says why.
+    if (auto const risk = steps && !r.force ? missed_by(now, *steps) : missed_members{};
+        !risk.text.empty())
+        return cluster_answer{
+            refusal(risk.may_come), errc::configuration_invalid,
+            risk.text + ", so nothing was done; start what is missing, or say FORCE"};
+    return approved_change<Quorum>{edit.wanted(), edit.note(), edit.newcomer()};
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,145 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_CLUSTER_REQUEST_HPP
+#define QUORATE_SERVICE_ADMIN_CLUSTER_REQUEST_HPP
+
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/membership/configuration.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+/// What an operator asks of a cluster, and the checks that every form of such a request shares.
+namespace quorate::inline v1::service {
+
+enum class cluster_verb : std::uint8_t {
+    members,
+    add,
+    remove,
+    replace,
+    promote,
+    demote,
+    system,
+    address,
+    priority,
+    upgrade,
+    transfer
+};
+
+/// The verb as a route and `quoratectl` have it.
+inline char const* to_string(cluster_verb verb) {
+    switch (verb) {
+        case cluster_verb::members: break;
+        case cluster_verb::add: return "add";
+        case cluster_verb::remove: return "remove";
+        case cluster_verb::replace: return "replace";
+        case cluster_verb::promote: return "promote";
+        case cluster_verb::demote: return "demote";
+        case cluster_verb::system: return "system";
+        case cluster_verb::address: return "address";
+        case cluster_verb::priority: return "priority";
+        case cluster_verb::upgrade: return "upgrade";
+        case cluster_verb::transfer: return "transfer";
+    }
+    return "members";
+}
+
+inline constexpr cluster_verb membership_verbs[] = {
+    cluster_verb::add,     cluster_verb::remove,   cluster_verb::replace,
+    cluster_verb::promote, cluster_verb::demote,   cluster_verb::system,
+    cluster_verb::address, cluster_verb::priority, cluster_verb::upgrade};
+
+inline bool changes_membership(cluster_verb verb) {
+    return verb != cluster_verb::members && verb != cluster_verb::transfer;
+}
+
+/// Nodes that fail together, for a plan.
+struct named_zone {
+    std::string name;
+    std::vector<node_id> nodes;
+    friend bool operator==(named_zone const&, named_zone const&) = default;
+};
+
+struct cluster_request {
+    cluster_verb verb = cluster_verb::members;
+    bool plan = false;                ///< only list the steps that the change would take
+    std::vector<named_zone> zones{};  ///< of a plan
+    node_id id{};                     ///< for a transfer, none is the voter with the longest log
+    std::string address{};
+    incarnation store{};   ///< for `replace`, none is the store that the leader has met there
+    bool learner = false;  ///< for `add`: without a vote
+    std::optional<std::uint8_t> priority{};
+    std::string system{};  ///< in the text form of doc/quorums.md
+    bool force = false;    ///< make the change even if it looks like a mistake
+    /// The change is refused unless this is the newest configuration. None: any will do.
+    log_id based_on{};
+    friend bool operator==(cluster_request const&, cluster_request const&) = default;
+};
+
+/// "TERM-INDEX", by which a client names the configuration that its change is based on.
+inline std::string configuration_id_text(log_id at) {
+    return std::to_string(at.term.value) + "-" + std::to_string(at.index.value);
+}
+inline std::optional<log_id> parse_configuration_id(std::string_view text) {
+    log_id at;
+    auto const* const end = text.data() + text.size();
+    auto const* const dash = std::from_chars(text.data(), end, at.term.value).ptr;
+    if (dash != end) std::from_chars(dash + 1, end, at.index.value);
+    return configuration_id_text(at) == text ? std::optional{at} : std::nullopt;
+}
+
+/// The request in the words of `quoratectl`, without the zones of a plan. For a log.
+inline std::string to_text(cluster_request const& r) {
+    std::string out = r.plan ? "plan " : "";
+    out += to_string(r.verb);
+    if (r.id) out += " " + std::to_string(r.id.value);
+    if (!r.address.empty()) out += " " + r.address;
+    if (!r.system.empty()) out += " " + r.system;
+    if (r.store) out += " store " + quorate::to_text(r.store);
+    if (r.learner) out += " learner";
+    if (r.priority)
+        out += (r.verb == cluster_verb::add ? " priority " : " ") + std::to_string(*r.priority);
+    return r.force ? out + " force" : out;
+}
+
+/// Parses the 32 hexadecimal digits of a store.
+inline std::optional<incarnation> parse_store(std::string_view text) {
+    incarnation store;
+    if (text.size() != 32) return std::nullopt;
+    for (auto [part, to] :
+         {std::pair{text.substr(0, 16), &store.high}, {text.substr(16), &store.low}}) {
+        auto const [end, ec] = std::from_chars(part.data(), part.data() + part.size(), *to, 16);
+        if (ec != std::errc{} || end != part.data() + part.size()) return std::nullopt;
+    }
+    return store ? std::optional{store} : std::nullopt;
+}
+
+/// Returns why the text cannot be a member's address, or an empty string.
+inline std::string refuse_member_address(std::string_view text) {
+    if (is_dialable(text) && text.size() <= membership::address_size_max) return "";
+    return in_quotes(text) + " is no address to dial: host:port, an IPv6 host in brackets";
+}
+
+/// Returns the syntax error in the text of a quorum system, or an empty string. Whether its quorums
+/// intersect is decided with the change.
+inline std::string refuse_system_syntax(std::string_view text) {
+    threshold_tree tree;
+    letter_names names;
+    auto const error = threshold_tree::parse(text, names, tree);
+    using enum tree_fault;
+    bool const parses =
+        error.fault == none || error.fault == unlawful || error.fault == undecidable;
+    return parses ? "" : to_text(error, text);
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,94 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_CLUSTER_VIEW_HPP
+#define QUORATE_SERVICE_ADMIN_CLUSTER_VIEW_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <quorate/membership/configuration.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/quorum_system.hpp>
+#include <quorate/quorums/gate_tree.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <vector>
+
+/// The membership as an operator sees it. These values do not depend on the quorum type, so what
+/// shows them (JSON, the status page, tables) is compiled once.
+namespace quorate::inline v1::service {
+
+inline std::uint64_t percent_of(std::uint64_t done, std::uint64_t all) {
+    return all == 0 ? 0 : 100 * done / all;
+}
+
+struct member_view {
+    node_id id;
+    std::string address{};  ///< where the other nodes reach it
+    incarnation store{};
+    bool votes = false;
+    std::uint8_t priority = 0;
+    reachability answers = reachability::unknown;  ///< only the leader knows
+    std::optional<std::uint64_t> lag{};            ///< in entries; only the leader knows
+    /// How much of a snapshot the reporting node has sent to it; empty if it sends none.
+    std::optional<std::uint64_t> snapshot_percent{};
+    bool waits_for_snapshot = false;  ///< other members fetch theirs first
+    // For the remaining fields, see `member_report`.
+    std::optional<incarnation> other_store{};
+    bool repairs = false;
+    bool refuses = false;
+    std::optional<duration> round_trip{};
+    std::string client_address{};
+    std::string admin_address{};
+    friend bool operator==(member_view const&, member_view const&) = default;
+};
+
+/// One quorum system.
+struct system_view {
+    std::string text;            ///< see `system_text`
+    std::vector<node_id> seats;  ///< the slots of the gates are indexes into this list
+    /// Empty for a quorum type that does not describe itself by gates.
+    std::optional<gate_tree> commit_gates;
+    std::optional<gate_tree> election_gates;
+};
+
+/// Which sets of members decide.
+struct quorum_view {
+    /// The system in force, or two systems while a change needs a quorum of both.
+    std::vector<system_view> systems;
+    /// The voters of these systems, without vacant seats. The slots of the two functions are
+    /// indexes into this list.
+    std::vector<member_id> voters;
+    std::function<bool(slot_set)> commits;
+    std::function<bool(slot_set)> elects;
+};
+
+struct cluster_view {
+    node_id asked;   ///< the node that reports
+    node_id leader;  ///< none if it knows no leader
+    bool leads = false;
+    log_id at{};  ///< the entry of the newest configuration
+    bool committed = false;
+    log_index commit{};
+    std::string system{};  ///< see `system_text`
+    duration lease{};      ///< zero if the system has none
+    std::string change{};  ///< describes the change in progress; empty if there is none
+    // See `membership_report`.
+    std::uint32_t level = 0;
+    std::uint32_t level_possible = 0;
+    std::uint32_t level_known = 0;
+    std::vector<member_view> members{};
+    quorum_view quorum{};
+
+    /// Null if there is no such member.
+    member_view const* find(node_id id) const {
+        auto const found = std::ranges::find(members, id, &member_view::id);
+        return found == members.end() ? nullptr : &*found;
+    }
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,109 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_HELD_BACKUPS_HPP
+#define QUORATE_SERVICE_ADMIN_HELD_BACKUPS_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <quorate/service/admin/node_handle.hpp>
+#include <quorate/snapshot_stores/file_format.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// A backup that clients can fetch.
+struct held_backup {
+    std::string name;  ///< made from the snapshot's id; it is never used as a path
+    open_backup from;  ///< its head has the time at which the backup was taken
+
+    /// "INDEX-TIME". A client finds both in the head of a partial file, and resumes by this key.
+    std::string resume_key() const {
+        return std::to_string(from.id.at.index.value) + "-" + std::to_string(from.head.taken_at);
+    }
+};
+using backup_pointer = std::shared_ptr<held_backup const>;
+
+/// Decides which backups a server keeps open. Each one keeps a snapshot on the disk, so there are
+/// few of them, and not for long. Pure.
+class held_backups {
+public:
+    using time_point = std::chrono::steady_clock::time_point;
+
+    static constexpr std::size_t count_max = 4;
+    /// A backup that nobody reads is closed after this time.
+    static constexpr std::chrono::minutes idle_max{10};
+    /// A backup that was read within this time is not closed to make room.
+    static constexpr std::chrono::seconds in_use{20};
+
+    bool empty() const { return all_.empty(); }
+
+    /// Null if no backup has this name.
+    backup_pointer find(std::string_view name) const {
+        auto const at = std::ranges::find(all_, name, name_of);
+        return at == all_.end() ? nullptr : at->backup;
+    }
+    /// The backup with this `resume_key`, which now counts as in use; null if there is none.
+    backup_pointer resume(std::string_view key, time_point now) {
+        auto const at =
+            std::ranges::find(all_, key, [](entry const& e) { return e.backup->resume_key(); });
+        if (at == all_.end()) return nullptr;
+        *at = {at->backup, now, false};
+        return at->backup;
+    }
+    /// Records that a chunk is being read.
+    void note_read(held_backup const& b, std::uint32_t chunk, time_point now) {
+        auto const at = std::ranges::find(all_, b.name, name_of);
+        auto const chunks = b.from.id.digest.chunks;
+        if (at != all_.end()) *at = {at->backup, now, chunks == 0 || chunk + 1 == chunks};
+    }
+    /// Closes a backup if there is no room for another one. False if all are in use.
+    bool make_room(time_point now) {
+        if (all_.size() < count_max) return true;
+        auto const oldest = std::ranges::min_element(all_, {}, [](entry const& e) {
+            return std::pair{!e.is_fetched, e.used};
+        });
+        if (!oldest->is_fetched && now < oldest->used + in_use) return false;
+        all_.erase(oldest);
+        return true;
+    }
+    /// Keeps a backup that was taken at `unix_seconds`.
+    backup_pointer add(open_backup from, std::uint64_t unix_seconds, time_point now) {
+        auto name = snapshot_stores::to_file_name(from.id);
+        // If nothing was written since an earlier backup, a client may resume that one. The new
+        // file is used, because the older one may be damaged.
+        auto const earlier = find(name);
+        from.head.taken_at = earlier ? earlier->from.head.taken_at : unix_seconds;
+        remove(earlier);
+        all_.push_back(
+            {std::make_shared<held_backup>(held_backup{std::move(name), std::move(from)}), now,
+             false});
+        return all_.back().backup;
+    }
+    /// False if it was not held.
+    bool remove(backup_pointer const& b) {
+        return std::erase_if(all_, [&](entry const& e) { return e.backup == b; }) != 0;
+    }
+    void close_idle(time_point now) {
+        std::erase_if(all_, [&](entry const& e) { return e.used + idle_max <= now; });
+    }
+
+private:
+    struct entry {
+        backup_pointer backup;
+        time_point used;
+        bool is_fetched;  ///< its last chunk was read, and nothing since
+    };
+    static std::string const& name_of(entry const& e) { return e.backup->name; }
+
+    std::vector<entry> all_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

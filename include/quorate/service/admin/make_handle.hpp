@@ -1,0 +1,179 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_MAKE_HANDLE_HPP
+#define QUORATE_SERVICE_ADMIN_MAKE_HANDLE_HPP
+
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/asio/compose.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <quorate/driver/calls/backup_steps.hpp>
+#include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/calls/requests.hpp>
+#include <quorate/node.hpp>
+#include <quorate/service/admin/change_decision.hpp>
+#include <quorate/service/admin/make_view.hpp>
+#include <quorate/service/admin/node_handle.hpp>
+#include <quorate/snapshot_stores/files_or_memory.hpp>
+#include <utility>
+#include <variant>
+
+/// Fills a `node_handle` for one set of policies. This is all that the service layer compiles for
+/// a program's own types.
+namespace quorate::inline v1::service {
+
+/// Asks the engine for a request, as the function of `node` with the same name does.
+template <class Request, class Engine, class Handler, class... Arguments>
+void ask_engine(boost::intrusive_ptr<Engine> const& engine, Handler handler, Arguments... all) {
+    driver::initiate_request<Engine, Request>{engine}(std::move(handler), std::move(all)...);
+}
+
+/// Carries out one request of an operator: it gets the membership, decides, and asks the node.
+template <class Policies>
+class cluster_call : public std::enable_shared_from_this<cluster_call<Policies>> {
+    using engine_pointer = typename driver::engine<Policies>::pointer;
+    using quorum = quorum_of<Policies>;
+    using report = membership_report<quorum>;
+
+public:
+    cluster_call(engine_pointer engine, admin_hints hints, cluster_request request,
+                 callback<cluster_answer> done)
+        : engine_{std::move(engine)},
+          hints_{std::move(hints)},
+          request_{std::move(request)},
+          done_{std::move(done)} {}
+
+    void start() { ask_for_report(&cluster_call::decide); }
+
+private:
+    void ask_for_report(void (cluster_call::*next)(error_code const&, report const&)) {
+        ask_engine<driver::requests::report<quorum>>(
+            engine_, [self = this->shared_from_this(), next](error_code ec, report const& now) {
+                (*self.*next)(ec, now);
+            });
+    }
+    void decide(error_code const& ec, report const& now) {
+        auto const status = engine_->status();
+        if (status.state == run_state::waiting)
+            return finish({answer_kind::try_again, errc::no_configuration,
+                           "this node belongs to no cluster yet: ask a member to add it"});
+        if (ec) return finish({answer_kind::try_again, code_of(ec), message_of(ec)});
+        view_ = service::view_of(now, status);
+        if (request_.verb == cluster_verb::members) return finish({});
+        if (request_.verb == cluster_verb::transfer)
+            return transfer(status.state == run_state::running);
+        auto decision = decide_change<typename Policies::terms>(request_, now, status, hints_);
+        if (auto* const answer = std::get_if<cluster_answer>(&decision))
+            return finish(std::move(*answer));
+        change(std::get<approved_change<quorum>>(std::move(decision)));
+    }
+    void change(approved_change<quorum> c) {
+        auto ended = [self = this->shared_from_this(), note = std::move(c.note),
+                      newcomer = std::move(c.newcomer)](error_code ec, change_report const& r) {
+            if (ec)
+                return self->finish(
+                    change_error(ec, r, self->engine_->status(), self->hints_, newcomer));
+            self->finish({answer_kind::done, errc::ok, note.empty() ? r.text : r.text + "; " + note,
+                          r.index});
+        };
+        ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended),
+                                                     std::move(c.wanted));
+    }
+    void transfer(bool is_running) {
+        auto ended = [self = this->shared_from_this(), is_running](error_code ec) {
+            auto const to = self->request_.id;
+            if (ec)
+                return self->finish(
+                    transfer_error(ec, to, is_running, self->engine_->status(), self->hints_));
+            if (to) return self->finish_transfer(to);
+            // The status is published at the end of each batch, so it names the new leader once
+            // another request has been answered.
+            self->ask_for_report(&cluster_call::name_new_leader);
+        };
+        ask_engine<driver::requests::transfer>(engine_, std::move(ended), request_.id);
+    }
+    void name_new_leader(error_code const&, report const&) {
+        auto const status = engine_->status();
+        finish_transfer(status.leader == status.id ? node_id{} : status.leader);
+    }
+    void finish_transfer(node_id leader) {
+        finish({answer_kind::done, errc::ok, transferred(leader, view_->members)});
+    }
+    void finish(cluster_answer answer) {
+        answer.view = std::move(view_);
+        done_(std::move(answer));
+    }
+
+    engine_pointer engine_;
+    admin_hints hints_;
+    cluster_request request_;
+    callback<cluster_answer> done_;
+    std::optional<cluster_view> view_;
+};
+
+/// `backups::async_take` for any state machine.
+template <class Policies>
+void take_backup(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
+                 callback<error_code, open_backup> done) {
+    using source = typename source_of<typename Policies::snapshot_store>::type;
+    auto opened = [done = std::move(done)](error_code ec, source taken) {
+        if (ec) return done(ec, {});
+        auto const from = std::make_shared<source>(std::move(taken));
+        done({}, {from->id(), from->head(), [from](std::uint32_t number, snapshot_chunk& out) {
+                      return from->read(number, out);
+                  }});
+    };
+    // The read that precedes a backup does not look at the state machine.
+    boost::asio::async_compose<decltype(opened), void(error_code, source)>(
+        driver::backup_steps<driver::engine<Policies>, std::byte, source>{engine}, opened,
+        engine->executor());
+}
+
+template <class Policies>
+node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
+                        admin_hints const& hints) {
+    static_assert(
+        std::constructible_from<boost::asio::any_io_executor, typename Policies::executor>,
+        "admin_server: the node's executor must be one on which Asio's sockets can run");
+    node_handle h;
+    h.executor = engine->executor();
+    h.status = [engine] { return engine->status(); };
+    h.run = [engine, hints](cluster_request r, callback<cluster_answer> done) {
+        std::make_shared<cluster_call<Policies>>(engine, hints, std::move(r), std::move(done))
+            ->start();
+    };
+    h.take_snapshot = [engine](callback<error_code, snapshot_report> done) {
+        ask_engine<driver::requests::snapshot>(engine, std::move(done));
+    };
+    h.take_backup = [engine](callback<error_code, open_backup> done) {
+        service::take_backup<Policies>(engine, std::move(done));
+    };
+    h.when_stopped = [engine](callback<> done) {
+        ask_engine<driver::requests::wait>(
+            engine,
+            [done = std::move(done)](error_code ec, node_status const&) {
+                if (ec != errc::queue_full) done();
+            },
+            until::stopped);
+    };
+    h.run_blocking = [executor = h.executor, disk = engine->disk()](callback<> job) {
+        if (disk) boost::asio::post(*disk, std::move(job));
+        else boost::asio::post(executor, std::move(job));
+    };
+    return h;
+}
+
+/// The table of functions for this node. Answers use the names in `hints`.
+template <class Machine, class Policies>
+node_handle handle_of(node<Machine, Policies> const& n, admin_hints const& hints = {}) {
+    return service::make_handle(driver::engine_access::of(n), hints);
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,80 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_MAKE_VIEW_HPP
+#define QUORATE_SERVICE_ADMIN_MAKE_VIEW_HPP
+
+#include <algorithm>
+#include <memory>
+#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/report.hpp>
+#include <quorate/membership/survival.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/quorums/lease.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/system_text.hpp>
+
+namespace quorate::inline v1::service {
+
+inline member_view view_of(member_report const& m, bool leads, log_index last_index,
+                           node_status const& status) {
+    member_view v{m.what.who.id, m.what.address,  m.what.who.store,
+                  m.votes,       m.what.priority, m.reachable};
+    bool const is_self = v.id == status.id;
+    // A new leader does not know what a silent member holds.
+    if (leads && (is_self || m.match || m.reachable == reachability::yes))
+        v.lag = is_self ? 0 : last_index - m.match;
+    auto const& sends = status.snapshots.sends;
+    if (auto const s = std::ranges::find(sends, v.id, &sent_snapshot::to); s != sends.end()) {
+        v.snapshot_percent = s->waits ? 0 : percent_of(s->done, s->of);
+        v.waits_for_snapshot = s->waits;
+    }
+    v.other_store = m.other_store;
+    v.repairs = m.repairs;
+    v.refuses = m.refuses;
+    v.round_trip = m.round_trip;
+    v.client_address = m.client_address;
+    v.admin_address = m.admin_address;
+    return v;
+}
+
+template <class Quorum>
+quorum_view view_of(membership::configuration<Quorum> const& c) {
+    struct rule {
+        explicit rule(membership::configuration<Quorum> const& of) : configuration{of} {}
+        membership::configuration<Quorum> configuration;
+        membership::deciders<Quorum> deciders{configuration};
+    };
+    auto const r = std::make_shared<rule const>(c);
+    quorum_view v;
+    auto const add = [&](Quorum const& q) {
+        v.systems.push_back({system_text(q),
+                             {q.members().begin(), q.members().end()},
+                             quorums::gates_of(q, question::commits),
+                             quorums::gates_of(q, question::elects)});
+    };
+    add(c.current.quorum);
+    if (c.joint) add(c.target->quorum);
+    for (member_id who : r->deciders.voters().nodes()) v.voters.push_back(who);
+    v.commits = [r](slot_set s) { return r->deciders.commits(s); };
+    v.elects = [r](slot_set s) { return r->deciders.elects(s); };
+    return v;
+}
+
+/// What an operator sees of a node's report and status.
+template <class Quorum>
+cluster_view view_of(membership_report<Quorum> const& r, node_status const& status) {
+    cluster_view v{status.id, status.leader, r.leads, r.at, r.committed, r.commit};
+    v.quorum = service::view_of(r.configuration);
+    v.system = v.quorum.systems.front().text;
+    v.lease = quorums::lease_of(r.configuration.current.quorum);
+    if (r.configuration.target) v.change = membership::to_text(r.configuration);
+    v.level = r.level;
+    v.level_possible = r.level_possible;
+    v.level_known = r.level_known;
+    for (auto const& m : r.members) v.members.push_back(view_of(m, r.leads, r.last_index, status));
+    return v;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,296 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_MEMBERSHIP_EDIT_HPP
+#define QUORATE_SERVICE_ADMIN_MEMBERSHIP_EDIT_HPP
+
+#include <algorithm>
+#include <optional>
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/membership/report.hpp>
+#include <quorate/service/admin/cluster_words.hpp>
+#include <quorate/service/admin/hints.hpp>
+#include <quorate/service/admin/system_text.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// Computes the wanted membership from the present one and an operator's request. The result names
+/// the configuration that it was made from, so if two operators change the same configuration, only
+/// the first succeeds.
+///
+/// When a voter is added to a majority or removed from it, the result is the majority of the new
+/// voters. For any other system, the operator must give the new system.
+template <class Quorum>
+class membership_edit {
+public:
+    /// `now` must outlive this object.
+    explicit membership_edit(membership_report<Quorum> const& now, admin_hints hints = {})
+        : now_{now},
+          hints_{std::move(hints)},
+          wanted_{now.wanted()},
+          majority_{is_majority(wanted_.quorum)} {}
+
+    /// After success, `wanted()` is the membership to ask for. Errors: change_in_progress,
+    /// unknown_node, configuration_invalid.
+    failure apply(cluster_request const& r) {
+        if (now_.configuration.target)
+            return {errc::change_in_progress,
+                    "another change is under way; wait for its end, MEMBERS shows it"};
+        auto bad = edit(r);
+        if (bad.empty()) bad = stray(r.zones);
+        if (bad.empty()) return {};
+        return {is_unknown_ ? errc::unknown_node : errc::configuration_invalid, std::move(bad)};
+    }
+
+    wanted_membership<Quorum> const& wanted() const { return wanted_; }
+    /// Whether the same request may succeed soon: the request is in order, but first the leader has
+    /// to meet a server, or to see that one no longer answers.
+    bool may_be_possible_soon() const { return missed_; }
+    /// Whether the membership is already as requested; note() says what it is.
+    bool is_done() const { return is_done_; }
+    /// The node that has to catch up, for an error.
+    std::string const& newcomer() const { return newcomer_; }
+    /// What else the operator has to know; empty if nothing.
+    std::string const& note() const { return note_; }
+
+private:
+    std::string edit(cluster_request const& r) {
+        switch (r.verb) {
+            case cluster_verb::add: return add(r);
+            case cluster_verb::remove: return remove(r);
+            case cluster_verb::replace: return replace(r);
+            case cluster_verb::promote: return promote(r);
+            case cluster_verb::demote: return demote(r);
+            case cluster_verb::system: return change_system(r);
+            case cluster_verb::address: return move(r);
+            case cluster_verb::priority: return rank(r);
+            case cluster_verb::upgrade: return upgrade();
+            case cluster_verb::members:
+            case cluster_verb::transfer: break;
+        }
+        return "this changes no membership";
+    }
+    std::string add(cluster_request const& r) {
+        if (find(r.id))
+            return name(r.id) + " is a member already; REPLACE is for one that lost its disk";
+        if (auto bad = taken(r); !bad.empty()) return bad;
+        if (r.learner && votes(r.id))
+            return name(r.id) +
+                   " has a vacant seat, so it would vote; ADD it without LEARNER, or REMOVE it "
+                   "first";
+        wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0)});
+        if (r.learner || votes(r.id)) return "";
+        if (majority_) return with_voter(r.id);
+        note_ = name(r.id) +
+                " only learns: which sets of members decide with it, only you can say, by SYSTEM";
+        return "";
+    }
+    std::string remove(cluster_request const& r) {
+        if (!find(r.id) && !votes(r.id)) return unknown(r.id);
+        if (votes(r.id) && !majority_) return needs_system(r.id);
+        std::erase_if(wanted_.members, [&](auto const& m) { return m.id == r.id; });
+        return votes(r.id) ? without_voter(r.id) : "";
+    }
+    /// The seat may be vacant already, if an earlier attempt did not complete.
+    std::string replace(cluster_request const& r) {
+        if (!find(r.id) && !votes(r.id)) return unknown(r.id);
+        if (auto bad = taken(r); !bad.empty()) return bad;
+        auto store = r.store;
+        if (auto const* old = reported(r.id)) {
+            auto const met = old->what.address == r.address ? old->other_store : std::nullopt;
+            if (!store) store = met.value_or(store);
+            if (store && store == old->what.who.store) {
+                if (!r.plan) return is_there(r, *old);
+                store = {};  // of a plan before the disk is lost
+            }
+            if (auto bad = taken(store); !bad.empty()) return bad;
+            if (auto bad = stays(r, *old, store, met); !bad.empty() && !(r.force && store)) {
+                if (!r.plan) return bad;
+                if (!store) note_ = bad;
+            }
+        }
+        if (auto bad = taken(store); !bad.empty()) return bad;
+        missed_ = false;
+        if (!store && r.plan) store = {1, 1};  // whichever it is, the steps are the same
+        newcomer_ = name(r.id) + (store ? " with " + text_of(store) : "");
+        auto* m = find(r.id);
+        if (!m) m = &wanted_.members.emplace_back(wanted_member{r.id, {}, {}, 0});
+        m->address = r.address;
+        m->store = store;
+        wanted_.force = r.force && store;
+        return "";
+    }
+    std::string is_there(cluster_request const& r, member_report const& old) {
+        auto const text = name(r.id) + " is there already, with " + text_of(old.what.who.store);
+        if (old.what.address != r.address)
+            return text + ", at " + old.what.address + ": ADDRESS says where the others find it";
+        if (old.reachable != reachability::yes) {
+            missed_ = old.reachable == reachability::unknown;
+            return text + (missed_ ? ", but has not answered yet" : ", but it does not answer") +
+                   ": start it, it needs no REPLACE";
+        }
+        note_ = text + ", and it answers: nothing was done";
+        is_done_ = true;
+        return "";
+    }
+    /// Why the member's present store keeps its seat for now; empty if it does not. If the new
+    /// store has answered at the member's own address, it has taken the old one's place.
+    std::string stays(cluster_request const& r, member_report const& old, incarnation store,
+                      std::optional<incarnation> met) {
+        if (store && store == met) return "";
+        if (store && met) return "at " + r.address + " " + text_of(*met) + " answers, not this one";
+        bool const may_live = old.reachable != reachability::no;
+        missed_ = !store || may_live;
+        if (may_live)
+            return name(r.id) + " is there already, with " + text_of(old.what.who.store) +
+                   (old.reachable == reachability::yes ? ", and answered a moment ago"
+                                                       : ", and may answer yet") +
+                   ", so it keeps its seat: stop it first" + (store ? ", or say FORCE" : "");
+        if (store) return "";
+        auto const start =
+            hints_.program.empty()
+                ? hints_.join
+                : hints_.program + " --id " + std::to_string(r.id.value) + " " + hints_.join;
+        return "the leader has met no other store of " + name(r.id) + " at " + r.address +
+               "; start one there: " + start + ", with an empty directory; " + hints_.status +
+               " of that server shows its store: give it by STORE";
+    }
+    std::string promote(cluster_request const& r) {
+        if (!find(r.id)) return unknown(r.id);
+        if (votes(r.id)) return name(r.id) + " votes already";
+        return majority_ ? with_voter(r.id) : needs_system(r.id);
+    }
+    std::string demote(cluster_request const& r) {
+        if (!find(r.id)) return unknown(r.id);
+        if (!votes(r.id)) return name(r.id) + " only learns already";
+        return majority_ ? without_voter(r.id) : needs_system(r.id);
+    }
+    std::string change_system(cluster_request const& r) {
+        if (auto bad = read_system(r.system, wanted_.quorum, hints_); !bad.empty()) return bad;
+        for (auto id : wanted_.quorum.members())
+            if (!find(id)) return name(id) + " is no member: ADD it first, as LEARNER";
+        auto const& next = wanted_.quorum.members();
+        std::string gone;
+        for (auto id : voters())
+            if (std::find(next.begin(), next.end(), id) == next.end())
+                gone += (gone.empty() ? "" : ", ") + std::to_string(id.value);
+        if (!gone.empty()) note_ = "without a vote from then on: " + gone;
+        return "";
+    }
+    std::string move(cluster_request const& r) {
+        auto* m = find(r.id);
+        if (!m) return unknown(r.id);
+        m->address = r.address;
+        note_ = name(r.id) + " is at " + r.address + " now";
+        wanted_.force = r.force;
+        return taken(r);
+    }
+    std::string rank(cluster_request const& r) {
+        auto* m = find(r.id);
+        if (!m) return unknown(r.id);
+        m->priority = r.priority.value_or(0);
+        return "";
+    }
+
+    std::string upgrade() {
+        // If a member has an older version, or is away, the leader refuses and names it.
+        wanted_.level = now_.level_known;
+        is_done_ = levels::covers(now_.level, wanted_.level);
+        if (is_done_) note_ = "all that this version has is in use already: nothing was done";
+        return "";
+    }
+
+    // --- voters
+
+    bool votes(node_id id) const {
+        auto const& voters = now_.configuration.current.quorum.members();
+        return std::find(voters.begin(), voters.end(), id) != voters.end();
+    }
+    std::vector<node_id> voters() const {
+        auto const& all = now_.configuration.current.quorum.members();
+        return {all.begin(), all.end()};
+    }
+    std::string with_voter(node_id id) {
+        auto all = voters();
+        all.push_back(id);
+        return decide_by_majority_of(all, "a quorum system can have no more voters");
+    }
+    std::string without_voter(node_id id) {
+        auto all = voters();
+        std::erase(all, id);
+        return decide_by_majority_of(all, "the last voter cannot go: nobody would decide");
+    }
+    std::string decide_by_majority_of(std::vector<node_id> const& all, char const* otherwise) {
+        auto q = majority_of(all, wanted_.quorum);
+        if (!q) return otherwise;
+        wanted_.quorum = std::move(*q);
+        return "";
+    }
+
+    // --- what is wrong
+
+    static std::string name(node_id id) { return "node " + std::to_string(id.value); }
+    static std::string text_of(incarnation store) { return "store " + to_text(store); }
+    std::string unknown(node_id id) {
+        is_unknown_ = true;
+        return name(id) + " is no member; MEMBERS lists them";
+    }
+    std::string needs_system(node_id id) const {
+        return "the members decide by " + system_text(now_.configuration.current.quorum) +
+               ": which sets decide " + (votes(id) ? "without the vote of " : "with the vote of ") +
+               name(id) + ", only you can say: give that SYSTEM";
+    }
+    std::string taken(cluster_request const& r) const {
+        for (auto const& m : wanted_.members)
+            if (m.id != r.id && m.address == r.address)
+                return r.address + " is the address of " + name(m.id);
+        return "";
+    }
+
+    std::string taken(incarnation store) const {
+        for (auto const& m : now_.members)
+            if (store && m.what.who.store == store)
+                return text_of(store) + " is that of " + name(m.what.who.id);
+        return "";
+    }
+
+    /// A zone must name members. Otherwise a plan would say that the cluster survives its loss.
+    std::string stray(std::vector<named_zone> const& zones) {
+        for (auto const& z : zones)
+            for (auto id : z.nodes)
+                if (!find(id) && !reported(id) && !votes(id))
+                    return "zone " + in_quotes(z.name) + ": " + name(id) +
+                           " is no member, neither now nor then";
+        return "";
+    }
+
+    wanted_member* find(node_id id) {
+        auto const at = std::ranges::find(wanted_.members, id, &wanted_member::id);
+        return at == wanted_.members.end() ? nullptr : &*at;
+    }
+    member_report const* reported(node_id id) const {
+        auto const at =
+            std::ranges::find(now_.members, id, [](auto const& m) { return m.what.who.id; });
+        return at == now_.members.end() ? nullptr : &*at;
+    }
+
+    membership_report<Quorum> const& now_;
+    admin_hints hints_;
+    wanted_membership<Quorum> wanted_;
+    bool majority_;
+    bool missed_ = false;
+    bool is_unknown_ = false;  ///< the request names a node that is no member
+    bool is_done_ = false;
+    std::string newcomer_ = "it";
+    std::string note_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,50 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_NODE_HANDLE_HPP
+#define QUORATE_SERVICE_ADMIN_NODE_HANDLE_HPP
+
+#include <boost/asio/any_io_executor.hpp>
+#include <cstdint>
+#include <functional>
+#include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/service/admin/cluster_answer.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/snapshot_store.hpp>
+#include <string>
+
+namespace quorate::inline v1::service {
+
+template <class... Arguments>
+using callback = std::function<void(Arguments...)>;
+
+/// An open snapshot of any snapshot store.
+struct open_backup {
+    snapshot_id id;
+    snapshot_head head;
+    /// Reads one chunk, whose bytes are valid until the next call. Blocks. One call at a time.
+    std::function<failure(std::uint32_t, snapshot_chunk&)> read;
+};
+
+/// What an operator can ask of a node, as a table of functions. The ports use a node only through
+/// this table, so they are compiled once for all policies and state machines.
+///
+/// Every function may be called from any thread. Callbacks run on the node's executor, and never
+/// inside the call. The table shares the node's engine: after the node is destroyed, calls fail
+/// with not_running. It must be destroyed before the node's execution context.
+struct node_handle {
+    boost::asio::any_io_executor executor;
+    std::function<node_status()> status;
+    std::function<void(cluster_request, callback<cluster_answer>)> run;
+    std::function<void(callback<error_code, snapshot_report>)> take_snapshot;
+    std::function<void(callback<error_code, open_backup>)> take_backup;
+    /// Calls back when the node has stopped.
+    std::function<void(callback<>)> when_stopped;
+    /// Runs a job on `node_options::disk`, or on the node's executor if there is none.
+    std::function<void(callback<>)> run_blocking;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

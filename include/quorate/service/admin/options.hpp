@@ -1,0 +1,51 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_OPTIONS_HPP
+#define QUORATE_SERVICE_ADMIN_OPTIONS_HPP
+
+#include <functional>
+#include <quorate/observers/metrics.hpp>
+#include <quorate/service/admin/hints.hpp>
+#include <quorate/service/http/limits.hpp>
+#include <quorate/service/port/any_tls.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace quorate::inline v1 {
+
+/// The options of an `admin_server`. Its functions run on a strand of the node's executor, must not
+/// block or throw, and are not called after the server is destroyed.
+struct admin_options {
+    /// "host:port", or only a port for 127.0.0.1. Port 0 lets the system choose. An address that
+    /// other hosts can reach needs `tls` and `access`, or `trust_network`.
+    std::string listen = "127.0.0.1:7579";
+    /// The "host:port" that tools dial, if it is not `listen`. For 0.0.0.0 and [::] the default is
+    /// the host that the other nodes dial.
+    std::string advertise{};
+    /// The path of the access file (doc/admin.md). Empty: whoever reaches the port has every right.
+    std::string access{};
+    /// `with_tls{...}` of <quorate/with_tls.hpp>. By default the port has no TLS.
+    service::any_tls tls{};
+    /// Allows an address that other hosts can reach without TLS or without an access file.
+    bool trust_network = false;
+    /// More names that a request's Host may have. Without an access file, only these are accepted,
+    /// and IP addresses, "localhost" and the hosts of this server's own addresses.
+    std::vector<std::string> hosts{};
+    /// The numbers of the node's `observers::metrics`, which must outlive the server. Null:
+    /// /metrics has only what the node's status tells.
+    observers::metrics::numbers const* metrics = nullptr;
+    /// Returns the program's own metrics in the text format of Prometheus, for /metrics.
+    std::function<std::string()> more_metrics{};
+    /// Gets a line for each change, snapshot and backup, with the caller's name. Default: stderr.
+    std::function<void(std::string_view)> log{};
+    /// By default the port closes when the node stops, so that `io_context::run` returns as it does
+    /// without a server. If true, the port stays open and reports why the node has stopped.
+    bool outlive_node = false;
+    service::http_limits limits{};
+    service::admin_hints hints{};
+};
+
+}  // namespace quorate::inline v1
+
+#endif

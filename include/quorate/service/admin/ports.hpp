@@ -1,0 +1,46 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_PORTS_HPP
+#define QUORATE_SERVICE_ADMIN_PORTS_HPP
+
+#include <boost/asio/any_io_executor.hpp>
+#include <cstddef>
+#include <functional>
+#include <quorate/failure.hpp>
+#include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/admin/options.hpp>
+#include <string>
+
+/// Declares the functions that open the HTTP ports. They are templates only so that a program can
+/// compile them once, in service/src.hpp, and its other files need neither Beast nor Boost.JSON.
+namespace quorate::inline v1::service {
+
+/// Controls an open port. The functions may be called from any thread.
+struct opened_port {
+    std::string address;  ///< where it listens, with the port that the system chose for port 0
+    std::function<void()> close;      ///< takes effect on the port's strand
+    std::function<failure()> reload;  ///< reads its files again; blocks
+};
+
+/// See `admin_server`. Defined in admin_service.hpp.
+template <class = void>
+failure open_admin_port(node_handle node, admin_options options, opened_port& out);
+
+/// Called on a strand of the port's executor, until the port is closed.
+struct monitor_answers {
+    std::function<std::string()> metrics;    ///< in the text format of Prometheus
+    std::function<std::string()> why_unfit;  ///< why clients should not come here; empty if ready
+};
+
+inline constexpr std::size_t monitor_connections_max = 16;
+
+/// Opens a port with only /metrics and /ready, at the "host:port" that `option` gave. A connection
+/// gets one answer, to a request of at most 4 KiB that is complete within five seconds. Errors:
+/// address_invalid, address_in_use. Defined in metrics_port.hpp.
+template <class = void>
+failure open_metrics_port(boost::asio::any_io_executor const& executor, std::string const& option,
+                          std::string const& address, monitor_answers answers, opened_port& out);
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,41 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_READINESS_HPP
+#define QUORATE_SERVICE_ADMIN_READINESS_HPP
+
+#include <quorate/node/status.hpp>
+#include <string>
+
+namespace quorate::inline v1::service {
+
+inline constexpr char const* removal_text =
+    "this node was removed from its cluster: ask a member; stop this one";
+
+/// Whether the node knows that its cluster continues without it.
+inline bool is_removed(node_status const& status) {
+    return status.state == run_state::running && status.removed;
+}
+
+/// Why a client should use another node: requests would fail or wait long at this one. Empty if the
+/// node is ready.
+inline std::string why_not_ready(node_status const& status) {
+    switch (status.state) {
+        case run_state::idle:
+        case run_state::starting: return "this node is starting";
+        case run_state::stopping:
+        case run_state::stopped:
+            return status.failure ? "this node has stopped: " + status.failure.text
+                                  : "this node is shutting down";
+        case run_state::waiting:
+        case run_state::running: break;
+    }
+    if (is_removed(status)) return removal_text;
+    if (status.stalled.disk) return "its disk stands still";
+    if (status.stalled.machine) return "its machine stands still";
+    if (!status.leader) return "no leader is known";
+    return status.behind ? "it is far behind in applying the log" : "";
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,94 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_ROUTES_HPP
+#define QUORATE_SERVICE_ADMIN_ROUTES_HPP
+
+#include <cstdint>
+#include <quorate/errc.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/admin/monitor_routes.hpp>
+#include <quorate/service/http/guard.hpp>
+#include <quorate/service/http/message.hpp>
+#include <quorate/service/port/right.hpp>
+#include <string>
+#include <string_view>
+
+/// The operator's routes, and the right that each needs. Pure.
+namespace quorate::inline v1::service {
+
+struct admin_route {
+    enum class kind : std::uint8_t {
+        unknown,
+        ready,
+        page,
+        metrics,
+        status,
+        members,
+        cluster_request,
+        snapshot,
+        take_backup,
+        fetch_backup,
+    };
+    kind is = kind::unknown;
+    right needs = right::read;
+    bool is_post = false;  ///< otherwise it takes GET and HEAD, and changes nothing
+    cluster_verb verb = cluster_verb::members;  ///< of a cluster request
+    std::string backup{};                       ///< the name of the backup to fetch
+};
+
+inline admin_route route_of(http_head const& head) {
+    using enum admin_route::kind;
+    constexpr std::string_view backups = "/v1/backups/";
+    auto const& path = head.path;
+    if (is_readiness_probe(head) || path == "/ready") return {ready, right::none};
+    if (path == "/") return {page};
+    if (path == "/metrics") return {metrics};
+    if (path == "/v1/status") return {status};
+    if (path == "/v1/members") return {members};
+    if (path == "/v1/leader") return {cluster_request, right::admin, true, cluster_verb::transfer};
+    if (path == "/v1/snapshots") return {snapshot, right::admin, true};
+    if (path == "/v1/backups") return {take_backup, right::admin, true};
+    if (path.starts_with(backups))
+        return {.is = fetch_backup, .needs = right::admin, .backup = path.substr(backups.size())};
+    for (auto const verb : membership_verbs)
+        if (path == std::string{"/v1/members/"} + to_string(verb))
+            return {cluster_request, right::admin, true, verb};
+    return {};
+}
+
+inline http_response no_such_route(http_head const& head) {
+    std::string known =
+        "/, /ready, /metrics, /v1/status, /v1/members, /v1/leader, /v1/snapshots, "
+        "/v1/backups, and below /v1/members/:";
+    for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));
+    return rejection(404, {errc::request_invalid,
+                           in_quotes(head.path) + " is no route; the routes are " + known});
+}
+
+/// The verdict on a request to an admin port.
+inline http_verdict judge_admin_request(http_head const& head, http_client const& client,
+                                        http_policy const& policy) {
+    auto const route = route_of(head);
+    auto verdict = check_request(head, route.needs, client, policy);
+    if (verdict.answer) return verdict;
+    if (route.is == admin_route::kind::unknown) {
+        verdict.answer = no_such_route(head);
+    } else if (route.is_post ? head.method != "POST"
+                             : !head.is_get() && !is_readiness_probe(head)) {
+        // A GET must change nothing, since any web page can cause one (rule: browsers-only-read).
+        std::string const allowed = route.is_post ? "POST" : "GET, HEAD";
+        verdict.answer =
+            rejection(405, {errc::request_invalid, head.path + " takes only " + allowed},
+                      "Allow: " + allowed + "\r\n");
+    } else if (route.is_post && !head.query.empty()) {
+        // Otherwise "?plan=true" would make the change.
+        verdict.answer = rejection(
+            400,
+            {errc::request_invalid, "this route takes no query: put its fields into the body"});
+    }
+    return verdict;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

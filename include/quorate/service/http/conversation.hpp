@@ -1,0 +1,189 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_HTTP_CONVERSATION_HPP
+#define QUORATE_SERVICE_HTTP_CONVERSATION_HPP
+
+#include <algorithm>
+#include <cassert>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/errc.hpp>
+#include <quorate/service/http/head_parser.hpp>
+#include <quorate/service/http/limits.hpp>
+#include <quorate/service/http/message.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+/// What a server decides from the head of a request.
+struct http_verdict {
+    /// If set, this is the whole answer, and the body is not read.
+    std::optional<http_response> answer{};
+    std::string caller{};        ///< see `http_request`
+    bool is_identified = false;  ///< the client has shown that it has a right here
+};
+
+enum class http_style : std::uint8_t {
+    persistent,  ///< any number of requests, and a refusal for what is malformed
+    terse,       ///< one request, and no answer to what is malformed or late
+};
+
+/// The protocol of one connection, without its socket: bytes go in, and requests and bytes come
+/// out. One request is handled at a time. Pure.
+class http_conversation {
+public:
+    enum class phase : std::uint8_t {
+        idle,    ///< between two requests
+        head,    ///< waits for the rest of a head, or for the first request
+        body,    ///< waits for the rest of a body
+        answer,  ///< waits for `respond`
+        ended,   ///< the connection is closed once the output is written
+    };
+
+    explicit http_conversation(http_limits const& limits, http_style style = http_style::persistent)
+        : limits_{limits}, style_{style} {}
+
+    phase now() const { return phase_; }
+    /// The head of the request in progress. Precondition: the phase is `body` or `answer`.
+    http_head const& head() const { return request_.head; }
+    /// Whether any request of this connection was identified. It gives later requests no right.
+    bool is_identified() const { return is_identified_; }
+    /// How many responses it has written.
+    std::uint64_t responses() const { return responses_; }
+
+    /// Call it only after `advance` has asked for more, so that the input stays bounded.
+    void receive(std::string_view bytes) { input_ += bytes; }
+
+    /// Continues with the input, up to the end of one request. `judge(http_head)` gives the verdict
+    /// on each request before its body is read (rule: each-request-is-checked). Returns a request
+    /// that needs `respond`. If it returns nothing and there is no output, more input is needed.
+    template <class Judge>
+    std::optional<http_request> advance(Judge judge) {
+        if ((phase_ == phase::idle || phase_ == phase::head) && read_head())
+            admit(judge(request_.head));
+        if (phase_ != phase::body || input_.size() < request_.head.content_length)
+            return std::nullopt;
+        auto const size = static_cast<std::size_t>(request_.head.content_length);
+        http_request whole{request_.head, request_.caller, input_.substr(0, size)};
+        input_.erase(0, size);
+        phase_ = phase::answer;
+        return whole;
+    }
+
+    /// Writes the response. True if its `source` has to supply the body, by `append_body`.
+    /// Precondition: the phase is `answer`.
+    bool respond(http_response const& r) {
+        assert(phase_ == phase::answer);
+        return write(r, true);
+    }
+    void append_body(std::string_view bytes) { output_ += bytes; }
+
+    /// The client has exceeded the time for this phase.
+    void time_out() {
+        bool const has_begun = phase_ == phase::body || !input_.empty();
+        auto const limit = phase_ == phase::body ? limits_.idle_time : limits_.head_time;
+        if (has_begun && phase_ != phase::ended)
+            refuse(
+                rejection(408, {errc::request_invalid, "the request was not complete within " +
+                                                           std::to_string(limit.count()) + " ms"}));
+        phase_ = phase::ended;
+    }
+    /// Ends the conversation with this answer to whatever the client has sent.
+    void refuse(http_response const& r) {
+        request_ = {};
+        if (style_ == http_style::persistent) write(r, false);
+        phase_ = phase::ended;
+    }
+
+    bool has_output() const { return !output_.empty(); }
+    /// Moves output to `out`, until that has `bytes_max` bytes.
+    void take(std::string& out, std::size_t bytes_max) {
+        auto const size = std::min(output_.size(), bytes_max - std::min(bytes_max, out.size()));
+        out.append(output_, 0, size);
+        output_.erase(0, size);
+        if (output_.empty()) output_.shrink_to_fit();
+    }
+
+private:
+    /// True if a head was read.
+    bool read_head() {
+        // Some clients send a line end after a body (RFC 9112, 2.2).
+        if (phase_ == phase::idle && input_.starts_with("\r\n")) input_.erase(0, 2);
+        if (input_.empty() || (phase_ == phase::idle && input_ == "\r")) return false;
+        phase_ = phase::head;
+        if (!is_worth_parsing()) return false;
+        auto parsed = parse_head(input_, limits_.head_bytes_max);
+        if (parsed.refusal) refuse(*parsed.refusal);
+        if (parsed.size == 0) return false;
+        input_.erase(0, parsed.size);
+        examined_ = 0;
+        request_ = {std::move(parsed.head), {}, {}};
+        return true;
+    }
+    /// A head that arrives byte by byte is not parsed for each byte: only its first bytes, so that
+    /// another protocol is refused at once, and then when it may have ended.
+    bool is_worth_parsing() {
+        auto const before = std::exchange(examined_, input_.size());
+        if (before == 0 || input_.size() >= limits_.head_bytes_max) return true;
+        auto const fresh =
+            std::string_view{input_}.substr(before - std::min<std::size_t>(before, 2));
+        return fresh.find("\n\r\n") != std::string_view::npos ||
+               fresh.find("\n\n") != std::string_view::npos;
+    }
+
+    void admit(http_verdict verdict) {
+        auto const& head = request_.head;
+        is_identified_ = is_identified_ || verdict.is_identified;
+        if (!verdict.answer && head.content_length > limits_.body_bytes_max)
+            verdict.answer = rejection(
+                413, {errc::request_too_large,
+                      "the body has " + std::to_string(head.content_length) +
+                          " bytes; the limit is " + std::to_string(limits_.body_bytes_max)});
+        if (verdict.answer) {
+            // Otherwise the body of a refused request would be read as the next request, and a web
+            // page can choose that body (rule: unread-body-ends-the-connection).
+            write(*verdict.answer, head.content_length == 0);
+            return;
+        }
+        request_.caller = std::move(verdict.caller);
+        phase_ = phase::body;
+        if (input_.size() < head.content_length && !head.is_http_1_0 &&
+            same_word(head.field("Expect"), "100-continue"))
+            output_ += "HTTP/1.1 100 Continue\r\n\r\n";
+    }
+
+    bool write(http_response const& r, bool is_all_read) {
+        auto const& head = request_.head;
+        // After a request for an upgrade, a client or a proxy may send another protocol.
+        bool const continues = is_all_read && head.keep_alive && head.count("Upgrade") == 0 &&
+                               style_ == http_style::persistent;
+        bool const has_body = head.method != "HEAD";
+        output_ += head_text(r, continues);
+        if (has_body) output_ += r.body;
+        ++responses_;
+        phase_ = continues ? phase::idle : phase::ended;
+        return has_body && r.source && r.source_size != 0;
+    }
+
+    http_limits limits_;
+    http_style style_;
+    phase phase_ = phase::head;
+    std::string input_;
+    std::size_t examined_ = 0;  ///< bytes of an incomplete head that were searched for its end
+    http_request request_;      ///< without its body
+    std::string output_;
+    std::uint64_t responses_ = 0;
+    bool is_identified_ = false;
+};
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,153 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_HTTP_GUARD_HPP
+#define QUORATE_SERVICE_HTTP_GUARD_HPP
+
+#include <algorithm>
+#include <boost/asio/ip/address.hpp>
+#include <boost/system/error_code.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/errc.hpp>
+#include <quorate/service/http/conversation.hpp>
+#include <quorate/service/http/message.hpp>
+#include <quorate/service/port/access.hpp>
+#include <quorate/service/port/right.hpp>
+#include <quorate/service/text/words.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Decides from the head of a request whether it may be executed. Pure.
+namespace quorate::inline v1::service {
+
+/// What the connection tells about a client.
+struct http_client {
+    boost::asio::ip::address from{};
+    std::vector<std::string> certificate_names{};  ///< of a verified certificate
+};
+
+struct http_policy {
+    /// Null: whoever reaches the port has every right.
+    access_list const* access = nullptr;
+    /// The server's names, without ports. They matter only without an access list.
+    std::span<std::string const> hosts{};
+};
+
+/// Whether "host[:port]" names this server. A web page can point its own name at a loopback
+/// address, and then counts as the same origin as the server; but its requests still carry that
+/// name (rule: host-is-ours). An IP address and "localhost" cannot be taken over in this way.
+inline bool is_own_host(std::string_view host, std::span<std::string const> names) {
+    auto const port = host.rfind(':');
+    if (port != std::string_view::npos && !host.ends_with(']')) host = host.substr(0, port);
+    if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+    boost::system::error_code ec;
+    boost::asio::ip::make_address(std::string{host}, ec);
+    if (host.ends_with('.')) host.remove_suffix(1);
+    return !ec || same_word(host, "localhost") ||
+           std::ranges::any_of(names, [&](auto const& name) { return same_word(host, name); });
+}
+
+/// Decodes base64; nothing if the text has any other character.
+inline std::optional<std::string> from_base64(std::string_view text) {
+    constexpr std::string_view digits =
+        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+    std::string out;
+    std::uint32_t bits = 0;
+    unsigned count = 0;
+    for (char const c : text.substr(0, text.find_last_not_of('=') + 1)) {
+        auto const digit = digits.find(c);
+        if (digit == std::string_view::npos) return std::nullopt;
+        bits = bits << 6U | static_cast<std::uint32_t>(digit);
+        count += 6;
+        if (count < 8) continue;
+        count -= 8;
+        out += static_cast<char>(bits >> count & 0xFFU);
+    }
+    return out;
+}
+
+/// The line of the access file that the request proves, or else why there is none.
+inline access_entry const* identify(http_head const& head, http_client const& client,
+                                    access_list const& access, std::string& why_not) {
+    auto const given = head.field("Authorization");
+    if (given.empty()) {
+        auto const& names = client.certificate_names;
+        why_not = names.empty() ? "this port needs a token: send Authorization: Bearer TOKEN"
+                                : "the access file has no line for the certificate of " +
+                                      in_quotes(names.front());
+        return access.find_certificate(names);
+    }
+    auto const scheme = given.substr(0, given.find(' '));
+    auto const secret = trimmed(given.substr(scheme.size()));
+    why_not = "the access file has no such token";
+    if (same_word(scheme, "Bearer")) return access.find_token(secret);
+    // A browser repeats a password by itself, also for requests that other sites cause
+    // (rule: browsers-only-read).
+    if (!same_word(scheme, "Basic") || !head.is_get()) {
+        why_not = "send the token as Authorization: Bearer TOKEN; Basic counts for GET only";
+        return nullptr;
+    }
+    auto const pair = from_base64(secret).value_or("");
+    auto const colon = pair.find(':');
+    return colon == std::string::npos ? nullptr : access.find_token(pair.substr(colon + 1));
+}
+
+inline std::optional<http_response> refuse_foreign_host(http_head const& head, right needed,
+                                                        std::span<std::string const> names) {
+    // Load balancers probe without a Host, which no browser does.
+    if (head.count("Host") == 0 && needed == right::none) return std::nullopt;
+    if (head.count("Host") == 0)
+        return rejection(400, {errc::request_invalid, "the request has no Host field"});
+    for (auto const host : {head.field("Host"), std::string_view{head.authority}})
+        if (!host.empty() && !is_own_host(host, names))
+            return rejection(403, {errc::access_denied,
+                                   "Host " + in_quotes(host) +
+                                       " is no name of this server: use its IP address, add the "
+                                       "name to its hosts, or give it an access file"});
+    return std::nullopt;
+}
+
+inline bool has_json_body(http_head const& head) {
+    auto const type = head.field("Content-Type");
+    return same_word(trimmed(type.substr(0, type.find(';'))), "application/json");
+}
+
+/// The verdict on a request for a route that needs this right.
+inline http_verdict check_request(http_head const& head, right needed, http_client const& client,
+                                  http_policy const& policy) {
+    if (!policy.access)
+        if (auto refusal = refuse_foreign_host(head, needed, policy.hosts))
+            return {std::move(refusal)};
+    if (needed == right::none) return {};
+    // Every site can make a browser post a form or plain text. For JSON the browser would ask for
+    // permission first, and it names the site in Origin (rule: browsers-only-read).
+    if (!head.is_get() && head.count("Origin") != 0)
+        return {rejection(403, {errc::access_denied,
+                                "a web page may not change anything here: send no Origin field"})};
+    http_verdict verdict{{}, {}, true};
+    if (policy.access) {
+        std::string why_not;
+        auto const* const caller = identify(head, client, *policy.access, why_not);
+        if (!caller)
+            return {rejection(401, {errc::not_authenticated, why_not},
+                              head.is_get() ? "WWW-Authenticate: Basic realm=\"quorate\"\r\n"
+                                            : "WWW-Authenticate: Bearer realm=\"quorate\"\r\n")};
+        if (caller->may < needed)
+            return {rejection(403, {errc::access_denied,
+                                    caller->name + " has the right " + to_string(caller->may) +
+                                        ", and this request needs " + to_string(needed)})};
+        verdict.caller = caller->name;
+    }
+    if (head.method == "POST" && !has_json_body(head))
+        return {rejection(415, {errc::request_invalid,
+                                "a POST needs Content-Type: application/json, as curl --json "
+                                "sends it"})};
+    return verdict;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,20 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_SRC_HPP
+#define QUORATE_SERVICE_SRC_HPP
+
+/// The HTTP ports and the operator's routes, for a program that compiles them once: it includes
+/// this header in one file, and defines QUORATE_SEPARATE_SERVICE in all. The CMake target
+/// `quorate::service` does that (doc/admin.md).
+#include <quorate/service/admin/admin_service.hpp>
+#include <quorate/service/admin/metrics_port.hpp>
+
+namespace quorate::inline v1::service {
+
+template failure open_admin_port<void>(node_handle, admin_options, opened_port&);
+template failure open_metrics_port<void>(boost::asio::any_io_executor const&, std::string const&,
+                                         std::string const&, monitor_answers, opened_port&);
+
+}  // namespace quorate::inline v1::service
+
+#endif

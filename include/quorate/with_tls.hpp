@@ -1,0 +1,49 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_WITH_TLS_HPP
+#define QUORATE_WITH_TLS_HPP
+
+#include <memory>
+#include <quorate/service/port/any_tls.hpp>
+#include <quorate/transports/tls_certificate.hpp>
+#include <quorate/transports/tls_credentials.hpp>
+#include <quorate/transports/tls_session.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1 {
+
+/// TLS for the port of an `admin_server`. It needs OpenSSL 3:
+///
+///     .tls = quorate::with_tls{"server.crt", "server.key"}
+struct with_tls : service::any_tls {
+    /// The files are in PEM, and are read when the server is constructed or reloaded. With
+    /// `authorities`, every client must show a certificate that one of them has signed.
+    with_tls(std::string certificate, std::string key, std::string authorities = {}) {
+        transports::tls_credentials credentials{
+            {std::move(certificate), std::move(key), std::move(authorities), false}};
+        load = [credentials]() mutable { return credentials.load(); };
+        begin_session = [credentials] { return make_session(credentials); };
+    }
+
+private:
+    static std::unique_ptr<service::any_tls_session> make_session(
+        transports::tls_credentials const& credentials) {
+        auto const s = std::make_shared<transports::tls_session>(credentials.now());
+        return std::make_unique<service::any_tls_session>(service::any_tls_session{
+            .receive = [s](bytes_view bytes) { s->receive(bytes); },
+            .read = [s](std::span<std::byte> room) { return s->read(room); },
+            .seal = [s](bytes_view bytes) { s->seal(bytes); },
+            .output = [s]() -> std::vector<std::byte>& { return s->output(); },
+            .end = [s] { s->end(); },
+            .is_open = [s] { return s->is_open(); },
+            .is_over = [s] { return s->is_over(); },
+            .client_names = [s] { return s->peer_names(); },
+            .is_still_trusted = [s, credentials] { return !s->recheck(credentials.now()); }});
+    }
+};
+
+}  // namespace quorate::inline v1
+
+#endif
