@@ -11,12 +11,12 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
-#include <kv/progress_line.hpp>
 #include <kv/quorum.hpp>
 #include <kv_ctl/backup_text.hpp>
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/node/rehearsal.hpp>
+#include <quorate/service/process/progress_line.hpp>
 #include <quorate/version.hpp>
 #include <span>
 #include <string>
@@ -198,7 +198,7 @@ int run(options const& o) {
     ending end;
     quorate::failure bad;
     {
-        kv::progress_line const line{progress};
+        quorate::service::progress_line const line{progress};
         bad = fs::is_directory(o.path) ? inspect_directory(o, progress, end)
                                        : inspect_snapshot(o, progress, end);
     }

@@ -7,12 +7,12 @@
 #include <exception>
 #include <new>
 #include <optional>
+#include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <string>
 #include <vector>
 #include "log_line.hpp"
 #include "options.hpp"
-#include "own_process.hpp"
 #include "peer_place.hpp"
 #include "recover.hpp"
 #include "restore.hpp"

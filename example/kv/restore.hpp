@@ -8,11 +8,11 @@
 #include <cstdio>
 #include <quorate/backups/restore.hpp>
 #include <quorate/service/admin/system_text.hpp>
+#include <quorate/service/process/piped_backup.hpp>
+#include <quorate/service/process/progress_line.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include "options.hpp"
-#include "piped_backup.hpp"
-#include "progress_line.hpp"
 #include "quorum.hpp"
 #include "service_layer.hpp"
 #include "store.hpp"

@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
+#include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -21,7 +22,6 @@
 #include <thread>
 #include <utility>
 #include <vector>
-#include "../kv/own_process.hpp"
 #include "free_ports.hpp"
 #include "redis_connection.hpp"
 
@@ -286,7 +286,7 @@ int verify(options const& o) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    kv::keep_standard_streams();
+    quorate::service::keep_standard_streams();
     auto const words = quorate::service::words_as_typed(argc, argv);
     if (words.empty() || words[0] == "--help" || words[0] == "-h") {
         std::fputs(usage, stdout);

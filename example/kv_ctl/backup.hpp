@@ -7,14 +7,14 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <kv/piped_backup.hpp>
-#include <kv/progress_line.hpp>
 #include <kv_client/redis_connection.hpp>
 #include <optional>
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/stream.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/posix_files.hpp>
+#include <quorate/service/process/piped_backup.hpp>
+#include <quorate/service/process/progress_line.hpp>
 #include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
@@ -62,7 +62,7 @@ public:
             why_not_ = from.open(pipe_ ? "0" : begun_in(path_ + ".part"));
             if (why_not_) return false;
             quorate::work_progress progress;
-            kv::progress_line const line{progress};
+            quorate::service::progress_line const line{progress};
             why_not_ = pipe_ ? quorate::backups::write(
                                    from, {pipe_->descriptor(), "standard output"}, progress)
                              : quorate::backups::write(from, path_, progress);
@@ -120,12 +120,12 @@ template <class Source>
 std::pair<std::string, quorate::failure> verify(std::string const& name, Source& from) {
     if (auto f = from.open()) return {"", std::move(f)};
     quorate::work_progress progress;
-    kv::progress_line const line{progress};
+    quorate::service::progress_line const line{progress};
     if (auto f = quorate::backups::read_all(from, progress)) return {"", f};
     return {name + ": whole: " + backup_text(from.head(), from.id()), {}};
 }
 inline std::pair<std::string, quorate::failure> verify_backup(std::string const& path) {
-    if (auto pipe = kv::piped_backup(path)) return verify(path, *pipe);
+    if (auto pipe = quorate::service::piped_backup(path)) return verify(path, *pipe);
     std::error_code ignored;
     quorate::backups::file file{{}, std::filesystem::weakly_canonical(path, ignored).string()};
     return verify(path, file);

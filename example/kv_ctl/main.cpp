@@ -7,8 +7,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdio>
-#include <kv/own_process.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
+#include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/version.hpp>
 #include <string>
@@ -308,7 +308,7 @@ ending run(options const& o) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    kv::keep_standard_streams();
+    quorate::service::keep_standard_streams();
     options o;
     auto const error = parse(quorate::service::words_as_typed(argc, argv), o);
     if (o.help) return print({done, usage(), "", ""}, false);

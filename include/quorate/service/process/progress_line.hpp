@@ -1,9 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_PROGRESS_LINE_HPP
-#define QUORATE_EXAMPLE_KV_PROGRESS_LINE_HPP
+#ifndef QUORATE_SERVICE_PROCESS_PROGRESS_LINE_HPP
+#define QUORATE_SERVICE_PROCESS_PROGRESS_LINE_HPP
 
-#include <unistd.h>
 #include <chrono>
 #include <condition_variable>
 #include <cstdint>
@@ -12,18 +11,24 @@
 #include <quorate/work_progress.hpp>
 #include <system_error>
 #include <thread>
+#ifdef _WIN32
+#include <io.h>
+#else
+#include <unistd.h>
+#endif
 
-namespace kv {
+namespace quorate::inline v1::service {
 
-/// Says on a terminal how far some work is, while it lasts.
+/// While it exists, shows the progress of some work on stderr twice a second, if that is a
+/// terminal. It has its own thread. The `work_progress` must outlive it.
 class progress_line {
 public:
-    explicit progress_line(quorate::work_progress const& p) {
-        if (::isatty(STDERR_FILENO) == 0) return;
+    explicit progress_line(work_progress const& p) {
+        if (!is_terminal()) return;
         try {
             thread_ = std::thread{[this, &p] { run(p); }};
         } catch (std::system_error const&) {
-            // The system grants no thread, and the work goes on without this.
+            // The work continues without the line.
         }
     }
     progress_line(progress_line const&) = delete;
@@ -39,7 +44,14 @@ public:
     }
 
 private:
-    void run(quorate::work_progress const& p) {
+    static bool is_terminal() {
+#ifdef _WIN32
+        return ::_isatty(2) != 0;
+#else
+        return ::isatty(STDERR_FILENO) != 0;
+#endif
+    }
+    void run(work_progress const& p) {
         std::unique_lock lock{guard_};
         bool shown = false;
         while (!end_.wait_for(lock, std::chrono::milliseconds{500}, [&] { return is_over_; })) {
@@ -59,6 +71,6 @@ private:
     bool is_over_ = false;
 };
 
-}  // namespace kv
+}  // namespace quorate::inline v1::service
 
 #endif
