@@ -3,7 +3,7 @@
 
 # Each folder is one program of the same name.
 set(names backup billing check_history conformance counter grow inspect kv kv_client kv_ctl
-    own_machine own_quorum quorum_lab simulate three_nodes tls_cluster)
+    live_counter own_machine own_quorum quorum_lab simulate three_nodes tls_cluster)
 if(QUORATE_SERVERS_FROM)
     list(REMOVE_ITEM names ${quorate_servers})
 endif()
@@ -20,11 +20,15 @@ foreach(name IN LISTS names)
 endforeach()
 
 # These have the default policies.
-foreach(name backup billing counter grow three_nodes)
+foreach(name backup billing counter grow live_counter three_nodes)
     if(TARGET ${name})
         quorate_calls_only(${name} quorate::compiled)
     endif()
 endforeach()
+
+if(TARGET live_counter)
+    target_link_libraries(live_counter PRIVATE quorate::service)
+endif()
 
 # kv_ctl uses the words of kv and the connection of kv_client.
 if(TARGET kv_ctl)

@@ -40,9 +40,9 @@ configure() { # configure BUILD
         options=(-DCMAKE_CXX_COMPILER=g++ "$gcc_flags" "${debug[@]}"
             "-DQUORATE_SERVERS_FROM=$PWD/build/demo/bin" -DQUORATE_WITHOUT=) ;;
     clang-asan-ubsan) # g++ has the other examples, and the long part `sanitizers` has all
-        local without='backup;billing;check_history;conformance;counter;grow;inspect;own_quorum'
+        local without='backup;billing;check_history;conformance;counter;grow;inspect;live_counter'
         options=("${sanitized[@]}" "-DQUORATE_SANITIZE=address,undefined" -DQUORATE_SANITIZE_ALL=OFF
-            "-DQUORATE_WITHOUT=$without;quorum_lab;simulate;three_nodes;tls_cluster") ;;
+            "-DQUORATE_WITHOUT=$without;own_quorum;quorum_lab;simulate;three_nodes;tls_cluster") ;;
     clang-asan-ubsan-all)
         options=("${sanitized[@]}" "-DQUORATE_SANITIZE=address,undefined"
             -DQUORATE_SANITIZE_ALL=ON) ;;
