@@ -19,6 +19,8 @@ check_builds() {
     else
         skip monitoring "Prometheus cannot be downloaded"
     fi
+    check "status page: Chromium shows a real cluster, healthy and with a member down" \
+        test/status_page/run build/gcc/bin/live_counter
     check "coroutines: the safe forms, with ASan" \
         "${fixed_addresses[@]}" test/coroutines/run g++ clang++-16
 

@@ -15,6 +15,7 @@
 #   devices gVisor and more file systems, for power cuts; without them these cases are skipped
 #   peers   what the benchmark compares with; without it that line is missing
 #   service systemd, which judges the unit of the key-value server; without it nobody does
+#   browser Chromium, which shows the status page; without it that test is skipped
 #   book    what doc/build needs
 #   others  Wine and qemu, which run programs for Windows and arm64, and what builds libxcrypt for
 #           macOS
@@ -38,6 +39,7 @@ packages_of_group() {
     devices) echo runsc xfsprogs btrfs-progs ;;
     peers) echo libraft-dev libuv1-dev ;;
     service) echo systemd ;;
+    browser) echo chromium ;;
     book) echo python3-sphinx python3-myst-parser furo ;;
     others)
         echo wine64 qemu-user libc6-arm64-cross autoconf automake libtool libltdl-dev pkg-config
@@ -57,7 +59,7 @@ package_present() {
     g++) command -v g++ >/dev/null ;;
     cmake) command -v cmake >/dev/null ;;
     ninja-build) command -v ninja >/dev/null ;;
-    curl | openssl) command -v "$1" >/dev/null ;;
+    chromium | curl | openssl) command -v "$1" >/dev/null ;;
     python3) command -v python3 >/dev/null ;;
     libssl-dev) [ -e /usr/include/openssl/ssl.h ] ;;
     redis-tools) command -v redis-cli >/dev/null && command -v redis-benchmark >/dev/null ;;

@@ -52,6 +52,12 @@ struct system_view {
     /// Empty for a quorum type that does not describe itself by gates.
     std::optional<gate_tree> commit_gates;
     std::optional<gate_tree> election_gates;
+    /// The seats that no member holds. The same id may be a voter of the other system.
+    slot_set vacant{};
+
+    std::optional<gate_tree> const& gates(question which) const {
+        return which == question::commits ? commit_gates : election_gates;
+    }
 };
 
 /// Which sets of members decide.

@@ -12,6 +12,7 @@
 #include <quorate/quorums/lease.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/system_text.hpp>
+#include <ranges>
 
 namespace quorate::inline v1::service {
 
@@ -46,14 +47,16 @@ quorum_view view_of(membership::configuration<Quorum> const& c) {
     };
     auto const r = std::make_shared<rule const>(c);
     quorum_view v;
-    auto const add = [&](Quorum const& q) {
+    auto const add = [&](membership::electorate<Quorum> const& e) {
+        auto const& q = e.quorum;
         v.systems.push_back({system_text(q),
                              {q.members().begin(), q.members().end()},
                              quorums::gates_of(q, question::commits),
-                             quorums::gates_of(q, question::elects)});
+                             quorums::gates_of(q, question::elects),
+                             slot_set::first(std::ranges::size(q.members())) - e.held()});
     };
-    add(c.current.quorum);
-    if (c.joint) add(c.target->quorum);
+    add(c.current);
+    if (c.joint) add(*c.target);
     for (member_id who : r->deciders.voters().nodes()) v.voters.push_back(who);
     v.commits = [r](slot_set s) { return r->deciders.commits(s); };
     v.elects = [r](slot_set s) { return r->deciders.elects(s); };

@@ -3,22 +3,151 @@
 #ifndef QUORATE_SERVICE_ADMIN_STATUS_PAGE_HPP
 #define QUORATE_SERVICE_ADMIN_STATUS_PAGE_HPP
 
+#include <chrono>
 #include <optional>
+#include <quorate/codecs/uuid_text.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/http/message.hpp>
-#include <quorate/service/text/escape.hpp>
+#include <quorate/service/page/failure_margin.hpp>
+#include <quorate/service/page/gate_drawing.hpp>
+#include <quorate/service/page/html.hpp>
+#include <quorate/service/page/member_table.hpp>
+#include <quorate/service/page/style.hpp>
+#include <quorate/service/page/verdict.hpp>
+#include <string>
 
+/// The status page (doc/status_page.md). Pure.
 namespace quorate::inline v1::service {
+
+inline constexpr int page_refresh_seconds = 3;
+
+/// The header fields that allow the page its style and its empty icon, and nothing else
+/// (rule: text-stays-text).
+inline std::string page_policy() {
+    return "Content-Security-Policy: default-src 'none'; style-src 'sha256-" +
+           std::string{page_style_hash} +
+           "'; img-src data:; base-uri 'none'; "
+           "form-action 'none'; frame-ancestors 'none'\r\n"
+           "Referrer-Policy: no-referrer\r\n";
+}
+
+inline html page_header(node_status const& status) {
+    auto const why = status.state == run_state::waiting ? "this node belongs to no cluster"
+                                                        : why_not_ready(status);
+    return html{"<header><h1>Node {} <span class='muted'>quorate</span></h1><p>{}</p></header>\n",
+                status.id.value,
+                why.empty() ? state_label(severity::good, "Ready")
+                            : state_label(severity::warning, "Not ready: " + why)};
+}
+
+inline html verdict_section(page_verdict const& verdict, node_status const& status,
+                            std::optional<cluster_view> const& view, bool has_tls) {
+    html more;
+    if (view && !is_removed(status))
+        more = html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
+    if (auto const* const leader = view ? view->find(followed_leader(status, *view)) : nullptr) {
+        auto const link = page_link(leader->admin_address, has_tls, "Open the leader's page");
+        more += link.empty() ? html{"<p>The leader has announced no admin address that you can "
+                                    "reach from here.</p>"}
+                             : html{"<p>{}</p>", link};
+    }
+    return html{"<section id='verdict' class='{}'><h2>{}</h2><p>{}</p>{}</section>\n",
+                class_of(verdict.severity), verdict.headline, verdict.detail, more};
+}
+
+/// A change in progress and a possible upgrade; empty if there is neither.
+inline html notice_sections(cluster_view const& view) {
+    html out;
+    if (!view.change.empty() || !view.committed)
+        out += html{
+            "<section><h2>A membership change is in progress</h2><p><code>{}</code></p>{}"
+            "</section>\n",
+            view.change.empty() ? view.system : view.change,
+            view.committed ? html{}
+                           : html{"<p class='muted'>As far as this node knows, this "
+                                  "configuration is not committed yet.</p>"}};
+    if (view.level < view.level_possible)
+        out += html{
+            "<section><h2>An upgrade is possible</h2><p>The cluster uses level {}, and all "
+            "members support level {}. <code>quoratectl upgrade</code> raises the level, "
+            "which cannot be undone.</p></section>\n",
+            view.level, view.level_possible};
+    return out;
+}
+
+inline html quorum_section(node_status const& status, cluster_view const& view) {
+    auto const working =
+        knows_health(status, view) ? std::optional{working_now(view)} : std::nullopt;
+    auto const& systems = view.quorum.systems;
+    bool const is_joint = systems.size() > 1;
+    html out;
+    if (is_joint) out = html{"<p>Until the change is complete, each decision needs both.</p>"};
+    for (auto const& system : systems) {
+        if (is_joint) out += html{"<h3>{} system</h3>", &system == systems.data() ? "Old" : "New"};
+        // A long text, such as a list of sets, would push the drawing off the screen.
+        if (system.text.size() <= 200) out += html{"<p><code>{}</code></p>", system.text};
+        out += html{"<div class='figures'>{}</div>", gate_figures(view, system, working)};
+    }
+    return html{"<section><h2>Quorum system</h2>{}</section>\n", out};
+}
+
+inline html node_section(node_status const& status, std::optional<cluster_view> const& view) {
+    html facts;
+    auto const add = [&](char const* style, char const* name, html const& value) {
+        facts += html{"<div class='{}'><dt>{}</dt><dd>{}</dd></div>", style, name, value};
+    };
+    auto const code = [](std::string const& text) { return html{"<code>{}</code>", text}; };
+    auto const& snapshots = status.snapshots;
+    add("", "Term", html{"{}", status.term.value});
+    add("", "Committed index", html{"{}", status.commit.value});
+    add("", "Applied index", html{"{}", status.applied.value});
+    add("", "Latest snapshot",
+        snapshots.newest ? html{"At index {}", snapshots.newest.value} : html{"None"});
+    if (status.cluster) add("half", "Cluster", code(to_text(status.cluster)));
+    if (status.store) add("half", "Store", code(to_text(status.store)));
+    if (!view && !status.address.empty()) add("half", "Peer address", code(status.address));
+    if (view && view->lease != duration{})
+        add("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
+    if (snapshots.from)
+        add("half", "Receiving a snapshot",
+            html{"From node {}: {}%", snapshots.from.value,
+                 percent_of(snapshots.done, snapshots.of)});
+    if (snapshots.failure)
+        add("whole", "The last snapshot failed", html{"{}", snapshots.failure.text});
+    if (!status.text.empty()) add("whole", "Latest message", html{"{}", status.text});
+    return html{"<section><h2>This node</h2><dl>{}</dl></section>\n", facts};
+}
 
 /// GET /. `view` is empty if the node knows no membership. `has_tls` selects the scheme of links.
 inline http_response status_page(node_status const& status, std::optional<cluster_view> const& view,
-                                 bool /* has_tls */) {
-    return {200, "text/html; charset=utf-8",
-            "<!DOCTYPE html><title>quorate</title><p>" +
-                html_text(view ? view->system : why_not_ready(status)),
-            "Content-Security-Policy: default-src 'none'\r\n"};
+                                 bool has_tls) {
+    auto const verdict = verdict_of(status, view);
+    auto sections = verdict_section(verdict, status, view, has_tls);
+    if (view) {
+        sections += notice_sections(*view);
+        sections += html{"<section><h2>Members{}</h2>{}</section>\n",
+                         is_removed(status) ? ", as this node last knew them" : "",
+                         member_table(status, *view, has_tls)};
+        sections += quorum_section(status, *view);
+    }
+    sections += node_section(status, view);
+    // The empty icon keeps browsers from requesting /favicon.ico.
+    html const page{
+        "<!DOCTYPE html>\n<html lang='en'><head><meta charset='utf-8'>"
+        "<meta name='viewport' content='width=device-width, initial-scale=1'>"
+        "<meta http-equiv='refresh' content='{}'><link rel='icon' href='data:,'>"
+        "<title>Node {}: {}</title><style>{}</style></head>\n<body>{}<main>{}</main>"
+        "<footer>This page reloads every {} seconds.</footer></body></html>\n",
+        page_refresh_seconds,
+        status.id.value,
+        verdict.headline,
+        html{page_style},
+        page_header(status),
+        sections,
+        page_refresh_seconds};
+    return {200, "text/html; charset=utf-8", page.markup(), page_policy()};
 }
 
 }  // namespace quorate::inline v1::service

@@ -1,0 +1,96 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PAGE_MEMBER_TABLE_HPP
+#define QUORATE_SERVICE_PAGE_MEMBER_TABLE_HPP
+
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/page/html.hpp>
+#include <quorate/service/page/verdict.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <string>
+
+/// The members on the status page, and the links to their pages. Pure.
+namespace quorate::inline v1::service {
+
+/// A link to the status page at `address`, which a peer announced. The URL is built from the parsed
+/// host and port alone (rule: text-stays-text). Empty if a browser could not open that address.
+inline html page_link(std::string const& address, bool has_tls, std::string const& text) {
+    auto const parts = parse_strict_address(address);
+    // Browsers do not accept the zone of an IPv6 address.
+    if (!parts || !is_dialable(address) || parts->host.find('%') != std::string::npos) return {};
+    std::string const host{parts->host};
+    return html{"<a href='{}://{}:{}/'>{}</a>", has_tls ? "https" : "http",
+                is_ipv6(host) ? "[" + host + "]" : host, parts->port, text};
+}
+
+inline html state_label(severity s, std::string const& text) {
+    return html{"<span class='state {}'>{}</span>", class_of(s), text};
+}
+
+inline html member_state(member_view const& m, node_status const& status, bool is_known) {
+    bool const is_self = m.id == status.id;
+    html out;
+    auto const note = [&](html const& text) { out += html{"<small>{}</small>", text}; };
+    if (is_known && !is_self && m.answers == reachability::no) {
+        out = state_label(severity::bad, "Down");
+    } else if (m.refuses) {
+        out = state_label(severity::warning, "Refuses entries");
+        note(html{"Its data directory may be an older copy."});
+    } else if (m.repairs) {
+        out = state_label(severity::warning, "Repairing its log");
+        note(html{"It has no vote until the repair is complete."});
+    } else if (is_self ? status.state == run_state::running
+                       : is_known && m.answers == reachability::yes) {
+        out = state_label(severity::good, "Up");
+    } else {
+        out = html{"<span class='muted'>Unknown</span>"};
+    }
+    if (m.waits_for_snapshot) note(html{"Waiting for its turn to receive a snapshot."});
+    else if (m.snapshot_percent) note(html{"Receiving a snapshot: {}%.", *m.snapshot_percent});
+    if (m.other_store)
+        note(
+            html{"Another store uses this id: <code>{}</code>. The disk was wiped, or another "
+                 "node was started with this id.",
+                 to_text(*m.other_store)});
+    return out;
+}
+
+inline html member_row(member_view const& m, node_status const& status, cluster_view const& view,
+                       bool has_tls) {
+    bool const is_known = knows_health(status, view);
+    bool const is_self = m.id == status.id;
+    bool const leads = m.id == (is_known ? status.id : followed_leader(status, view));
+    auto const name = "Node " + std::to_string(m.id.value);
+    auto const link = is_self ? html{} : page_link(m.admin_address, has_tls, name);
+    auto const lag = is_known && m.lag ? html{"{}", counted(*m.lag, "entry", "entries")}
+                                       : html{"<span class='muted'>Unknown</span>"};
+    return html{
+        "<tr><th scope='row'>{}{}</th><td class='health'>{}</td><td>{}</td>"
+        "<td class='number' data-label='Lag'>{}</td>"
+        "<td class='number' data-label='Priority'>{}</td>"
+        "<td class='address'><code>{}</code></td></tr>\n",
+        link.empty() ? html{"{}", name} : link,
+        is_self ? html{" <span class='tag'>this node</span>"} : html{},
+        member_state(m, status, is_known),
+        leads ? html{"<b>Leader</b>"} : html{"{}", m.votes ? "Voter" : "Learner"},
+        lag,
+        m.priority,
+        m.address};
+}
+
+inline html member_table(node_status const& status, cluster_view const& view, bool has_tls) {
+    html rows;
+    for (auto const& m : view.members) rows += member_row(m, status, view, has_tls);
+    return html{
+        "<table><thead><tr><th scope='col'>Member</th><th scope='col'>State</th>"
+        "<th scope='col'>Role</th><th scope='col' class='number'>Lag</th>"
+        "<th scope='col' class='number'>Priority</th><th scope='col'>Peer address</th></tr>"
+        "</thead>\n<tbody>{}</tbody></table>",
+        rows};
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,177 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PAGE_VERDICT_HPP
+#define QUORATE_SERVICE_PAGE_VERDICT_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/node/status.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/page/failure_margin.hpp>
+#include <string>
+#include <string_view>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// The status page's main statement, as plain text. Pure.
+namespace quorate::inline v1::service {
+
+enum class severity : std::uint8_t { neutral, good, warning, bad };
+
+/// The name of the class in `page_style` that gives the colour and the symbol.
+inline char const* class_of(severity s) {
+    switch (s) {
+        case severity::good: return "good";
+        case severity::warning: return "warning";
+        case severity::bad: return "bad";
+        case severity::neutral: break;
+    }
+    return "neutral";
+}
+
+struct page_verdict {
+    service::severity severity = severity::neutral;
+    std::string headline;
+    std::string detail{};
+};
+
+/// "1 entry" or "2 entries".
+inline std::string counted(std::uint64_t count, std::string_view one, std::string_view many) {
+    return std::to_string(count).append(" ").append(count == 1 ? one : many);
+}
+
+/// "1", "1 or 2", "1, 2 or 3": the ids of these voters.
+inline std::string voter_list(quorum_view const& quorum, slot_set slots, std::string_view last) {
+    std::string out;
+    auto left = slots.size();
+    for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot) {
+        if (!slots.contains(slot)) continue;
+        out += std::to_string(quorum.voters[slot].id.value);
+        if (--left != 0) out += left == 1 ? last : ", ";
+    }
+    return out;
+}
+/// "node 1 or 2"
+inline std::string any_voter_of(quorum_view const& quorum, slot_set slots) {
+    return "node " + voter_list(quorum, slots, " or ");
+}
+/// "node 1", or "nodes 1 and 2"
+inline std::string all_voters_of(quorum_view const& quorum, slot_set slots) {
+    return (slots.size() == 1 ? "node " : "nodes ") + voter_list(quorum, slots, " and ");
+}
+
+/// What follows "survives". `up` are the voters that could fail, and `failure` is the noun to use.
+inline std::string survived_text(quorum_view const& quorum, failure_margin const& margin,
+                                 slot_set up, std::string const& failure) {
+    if (margin.survived != 0) return "any " + counted(margin.survived, failure, failure + "s");
+    auto const spare = up - margin.indispensable;
+    if (spare.empty()) return "no " + failure;
+    auto const needed = any_voter_of(quorum, margin.indispensable);
+    if (spare.size() > 4) return "the loss of any one voter except " + needed;
+    return "the loss of " + any_voter_of(quorum, spare) + ", but not of " + needed;
+}
+
+/// What the configuration survives when all its members work. Every member knows this.
+inline std::string full_strength_text(quorum_view const& quorum) {
+    auto const all = all_working(quorum);
+    auto const margin = margin_of(quorum, all);
+    return "With all members up, it survives " +
+           survived_text(quorum, margin, all.any(), "failure") +
+           (margin.fatal.empty() && margin.survived != 0 ? ", and perhaps more." : ".");
+}
+
+/// One sentence for each reason why voters do not count, each followed by a blank.
+inline std::string missing_voters_text(quorum_view const& quorum, working_voters const& working) {
+    std::string out;
+    auto const add = [&](slot_set slots, char const* of_one, char const* of_many) {
+        if (slots.empty()) return;
+        out.append(slots.size() == 1 ? "Node " : "Nodes ");
+        out.append(voter_list(quorum, slots, " and ")).append(slots.size() == 1 ? of_one : of_many);
+    };
+    auto const answering = all_working(quorum).any() - working.down - working.unknown;
+    add(working.down, " is down. ", " are down. ");
+    add(answering - working.electing, " is repairing its log and has no vote. ",
+        " are repairing their logs and have no vote. ");
+    add(answering - working.committing, " refuses entries. ", " refuse entries. ");
+    return out;
+}
+
+inline page_verdict leader_verdict(cluster_view const& view) {
+    auto const& quorum = view.quorum;
+    auto const working = working_now(view);
+    if (!working.unknown.empty())
+        return {
+            severity::neutral, "Waiting for answers",
+            "It is too early to tell the state of " + all_voters_of(quorum, working.unknown) + "."};
+    auto const margin = margin_of(quorum, working);
+    auto detail = missing_voters_text(quorum, working);
+    bool const is_complete = detail.empty();
+    if (!margin.commits) return {severity::bad, "No quorum", detail + "Writes cannot commit."};
+    if (!margin.elects)
+        return {severity::bad, "No quorum for an election",
+                detail + "Writes commit only as long as this node stays the leader."};
+    if (is_complete) detail = "All voters answer. ";
+    if (margin.survived == 0)
+        detail += "The quorum is lost if " + any_voter_of(quorum, margin.indispensable) + " fails.";
+    else if (margin.fatal.empty())
+        detail += "It may survive more: there are too many combinations to try them all.";
+    else
+        detail +=
+            "The quorum is lost if, for example, " + all_voters_of(quorum, margin.fatal) + " fail.";
+    return {is_complete && margin.survived != 0 ? severity::good : severity::warning,
+            "Survives " + survived_text(quorum, margin, working.any(), "further failure"), detail};
+}
+
+/// Whether the view tells who answers, and how far each member lags.
+inline bool knows_health(node_status const& status, cluster_view const& view) {
+    return view.leads && status.state == run_state::running;
+}
+
+/// The leader, if it is another node and this node follows it; otherwise none.
+inline node_id followed_leader(node_status const& status, cluster_view const& view) {
+    bool const follows = status.state == run_state::running && !status.removed && !view.leads;
+    return follows && view.leader != view.asked ? view.leader : node_id{};
+}
+
+inline page_verdict verdict_of(node_status const& status, std::optional<cluster_view> const& view) {
+    switch (status.state) {
+        case run_state::idle:
+        case run_state::starting:
+            return {severity::neutral, "This node is starting",
+                    "It has read " +
+                        std::to_string(percent_of(status.opened_bytes, status.opening_bytes)) +
+                        "% of its data."};
+        case run_state::waiting:
+            return {severity::neutral, "This node is waiting to be added",
+                    "It belongs to no cluster yet. Ask a member to add it."};
+        case run_state::stopping:
+        case run_state::stopped:
+            if (status.failure)
+                return {severity::bad, "This node has stopped", status.failure.text};
+            return {severity::neutral, "This node is shutting down"};
+        case run_state::running: break;
+    }
+    if (view && view->leads) return leader_verdict(*view);
+    if (is_removed(status))
+        return {severity::bad, "This node was removed",
+                "The cluster continues without it. Use another member, and stop this node."};
+    if (!view)
+        return {severity::warning, "The membership is not available",
+                "This node could not report its members just now."};
+    if (auto const leader = followed_leader(status, *view))
+        return {severity::neutral, "This node follows node " + std::to_string(leader.value),
+                "Only the leader knows which members answer, and so which further failure the "
+                "cluster would survive."};
+    return {severity::bad, "No leader is known",
+            "An election is in progress, or this node cannot reach a quorum. It cannot tell which "
+            "members answer."};
+}
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif
