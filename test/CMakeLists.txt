@@ -41,8 +41,10 @@ quorate_suite(simulation 1800 sim CALLS_ONLY LINK quorate_simulated)
 if(TARGET simulation AND NOT QUORATE_SANITIZE)
     quorate_optimized(simulation)
 endif()
-quorate_suite(node_tests 300 node EXCEPT ${elsewhere}
-    ASAN node TSAN node/instantiation.cpp node/late_signal.cpp node/real.cpp node/tokens.cpp)
+quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
+    ASAN node
+    TSAN node/admin_server.cpp node/instantiation.cpp node/late_signal.cpp node/real.cpp
+         node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
     LINK ${tls} $<LINK_ONLY:quorate::service>
     ASAN unit/codecs unit/example_kv unit/log_stores unit/service unit/snapshot_stores
@@ -155,12 +157,14 @@ quorate_calls_only(kill_leader quorate::compiled)
 
 quorate_fuzz(frame)
 quorate_fuzz(handshake)
+quorate_fuzz(http LINK $<LINK_ONLY:quorate::service>)
 quorate_fuzz(resp)
 quorate_fuzz(codec LONG)
 quorate_fuzz(core LONG)
 quorate_fuzz(recovery LONG)
 quorate_test_program(fuzz_record EXCLUDE_FROM_ALL fuzz/record.cpp)  # for test/fuzz/record
 
+quorate_bench(admin quorate::compiled quorate::service)
 quorate_bench(bench)
 quorate_bench(catch_up)
 quorate_bench(commit_index)

@@ -178,17 +178,19 @@ function(quorate_released commit name says)
     endif()
 endfunction()
 
-# quorate_fuzz(name [LONG]): fuzz/name.cpp, for test/fuzz/run. It needs Clang and ASan, and is
-# always optimized, because executions per second decide how much it finds. A LONG one takes a
-# minute to compile, so only the target `fuzz` builds it.
+# quorate_fuzz(name [LONG] [LINK library...]): fuzz/name.cpp, for test/fuzz/run. It needs Clang and
+# ASan, and is always optimized, because executions per second decide how much it finds. A LONG one
+# takes a minute to compile, so only the target `fuzz` builds it.
 add_custom_target(fuzz)
 function(quorate_fuzz name)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND QUORATE_SANITIZE MATCHES "address")
+        cmake_parse_arguments(PARSE_ARGV 1 arg LONG "" LINK)
         quorate_test_program(fuzz_${name} fuzz/${name}.cpp)
+        target_link_libraries(fuzz_${name} PRIVATE ${arg_LINK})
         target_compile_options(fuzz_${name} PRIVATE -O1 -UNDEBUG -fsanitize=fuzzer)
         target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
         set_target_properties(fuzz_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-        if("LONG" IN_LIST ARGN)
+        if(arg_LONG)
             set_target_properties(fuzz_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
         endif()
         add_dependencies(fuzz fuzz_${name})

@@ -456,6 +456,34 @@ void run_clients(corpus& to) {
         }
 }
 
+/// Requests to an admin port, with and without an access file.
+void record_operators(corpus& to) {
+    std::string const fields = " HTTP/1.1\r\nHost: localhost:7579\r\nAuthorization: Bearer " +
+                               std::string(32, 'a') + "\r\n";
+    auto const post = [&](std::string const& path, std::string const& body) {
+        return "POST " + path + fields +
+               "Content-Type: application/json\r\nExpect: 100-continue\r\n" +
+               "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
+    };
+    std::pair<std::string, std::string> const streams[] = {
+        {"reads", "GET /ready?x" + fields + "\r\nHEAD http://localhost/v1/members/" + fields +
+                      "\r\nGET /v1/backups/1" + fields + "Range: bytes=10-20\r\n\r\n"},
+        {"changes",
+         post("/v1/members/add", R"({"id":4,"address":"h:1","plan":true,"zones":{"a":[1,4]}})") +
+             post("/v1/members/system", R"json({"system":"2 of (1:2,2)","based_on":"1-7"})json")},
+        {"refused",
+         "GET / HTTP/1.1\r\nHost: [::1]\r\nAuthorization: Basic eDp5\r\n\r\nPOST /v1/leader" +
+             fields + "Origin: null\r\n\r\nPOST /v1/leader" + fields +
+             "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n"}};
+    for (auto const& [name, stream] : streams)
+        for (bool const has_access_file : {false, true}) {
+            writer out;
+            out.u8(has_access_file);
+            out.bytes(std::as_bytes(std::span{stream}));
+            to.add("http", name + (has_access_file ? "_with_access" : ""), out);
+        }
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -468,4 +496,5 @@ int main(int argc, char** argv) {
     record_joined(to);
     record_compacted(to);
     run_clients(to);
+    record_operators(to);
 }

@@ -52,7 +52,10 @@ set(simulated sim/direct_writes.cpp sim/scenarios.cpp sim/states.cpp sim/steady_
     sim/store.cpp)
 set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp
     node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/watching.cpp)
-set(sockets net/dead_ways.cpp net/names.cpp net/tcp.cpp)
+set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
+    unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
+    unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
+    unit/service/port/exposure.cpp unit/service/text/escape.cpp)
 set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/raft.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp

@@ -9,6 +9,7 @@
 #include <quorate/node/policies.hpp>
 #include <quorate/quorums/leased.hpp>
 #include <quorate/quorums/one_of.hpp>
+#include <quorate/service/admin/make_handle.hpp>
 #include <support/temporary_directory.hpp>
 #include <utility>
 #include "node_cluster.hpp"
@@ -75,6 +76,29 @@ BOOST_AUTO_TEST_CASE(a_leader_with_a_lease_reads_without_the_others) {
     BOOST_TEST(first.value >= 1);
     c.pass(lease);
     BOOST_TEST(!c.read(late));
+}
+
+// None of this node's policies is a default one.
+BOOST_AUTO_TEST_CASE(an_operator_changes_the_voters_and_the_lease_stays) {
+    namespace service = quorate::service;
+    three c;
+    auto const node = service::handle_of(c[c.at]);
+    auto const run = [&](service::cluster_request const& r) {
+        std::optional<service::cluster_answer> answer;
+        node.run(r, [&](service::cluster_answer const& a) { answer = a; });
+        BOOST_REQUIRE(c.until([&] { return answer.has_value(); }));
+        return *answer;
+    };
+    auto const demoted = run({.verb = service::cluster_verb::demote, .id = {c.at % 3 + 1}});
+    BOOST_TEST((demoted.kind == service::answer_kind::done), demoted.text);
+    auto const now = *run({}).view;
+    BOOST_TEST(now.quorum.voters.size() == 2U);
+    BOOST_TEST((now.lease == lease));
+
+    std::optional<service::open_backup> backup;
+    node.take_backup([&](quorate::error_code, service::open_backup const& b) { backup = b; });
+    BOOST_REQUIRE(c.until([&] { return backup.has_value(); }));
+    BOOST_TEST((backup->id.at.index >= demoted.index));
 }
 
 // (rule: clock-behind-the-mail)

@@ -83,7 +83,7 @@ ALLOWED = {
                        "sim"},
     "service": BASE | {"quorums", "membership", "analysis", "log_stores", "snapshot_stores",
                        "transports", "observers", "status", "calls", "node values", "node",
-                       "backups", "service"},
+                       "driver", "backups", "service"},
 }
 
 # The protocol and the quorum systems know no I/O and no Boost.System.

@@ -16,6 +16,7 @@ LINE_COLUMNS_MAX = 100
 HEADER_LINES_MAX = 400      # more is reported, and no problem
 SOURCE_LINES_MAX = 700      # tests and examples
 FUNCTION_LINES_MAX = 70
+TABLE_ROW = r"\s*case [\w:]+: return\s*;"  # maps a value to a text; it adds nothing to follow
 MEMBERS_MAX = 12            # data members of a class (those of a struct are a list of values); more
                             # is reported, and no problem
 LONE_LINK = r"\s*([-*] )?!?\[[^\]]*\]\(\S*\)[.,:]?"    # nothing to wrap
@@ -158,8 +159,11 @@ def functions(code):
 
 
 def check_functions(name, code, problems):
+    lines = code.splitlines()
     for first, last in functions(code):
-        if last - first + 1 > FUNCTION_LINES_MAX:
+        body = lines[first - 1:last]
+        rows = sum(bool(re.fullmatch(TABLE_ROW, line)) for line in body)
+        if len(body) - rows > FUNCTION_LINES_MAX:
             problems.append(f"{name}:{first}: a function of {last - first + 1} lines, at most "
                             f"{FUNCTION_LINES_MAX}")
 

@@ -72,8 +72,8 @@ struct quorum_view {
 };
 
 struct cluster_view {
-    node_id asked;   ///< the node that reports
-    node_id leader;  ///< none if it knows no leader
+    node_id asked;     ///< the node that reports
+    node_id leader{};  ///< none if it knows no leader
     bool leads = false;
     log_id at{};  ///< the entry of the newest configuration
     bool committed = false;

@@ -11,10 +11,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/driver/calls/backup_steps.hpp>
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/node.hpp>
 #include <quorate/service/admin/change_decision.hpp>
 #include <quorate/service/admin/make_view.hpp>
@@ -31,6 +33,18 @@ namespace quorate::inline v1::service {
 template <class Request, class Engine, class Handler, class... Arguments>
 void ask_engine(boost::intrusive_ptr<Engine> const& engine, Handler handler, Arguments... all) {
     driver::initiate_request<Engine, Request>{engine}(std::move(handler), std::move(all)...);
+}
+
+/// If the node has stopped, posts `refuse(not_running)` and returns true. An engine that has stopped
+/// and whose node was destroyed would drop a request without an answer.
+template <class Engine, class Refuse>
+bool refuse_if_stopped(boost::intrusive_ptr<Engine> const& engine, Refuse refuse) {
+    auto const status = engine->status();
+    if (status.state != run_state::stopped) return false;
+    boost::asio::post(
+        engine->executor(),
+        [refuse = std::move(refuse), why = driver::not_running(status.failure)] { refuse(why); });
+    return true;
 }
 
 /// Carries out one request of an operator: it gets the membership, decides, and asks the node.
@@ -52,10 +66,10 @@ public:
 
 private:
     void ask_for_report(void (cluster_call::*next)(error_code const&, report const&)) {
-        ask_engine<driver::requests::report<quorum>>(
-            engine_, [self = this->shared_from_this(), next](error_code ec, report const& now) {
-                (*self.*next)(ec, now);
-            });
+        auto reported = [self = this->shared_from_this(), next](
+                            error_code ec, report const& now = {}) { (*self.*next)(ec, now); };
+        if (refuse_if_stopped(engine_, reported)) return;
+        ask_engine<driver::requests::report<quorum>>(engine_, std::move(reported));
     }
     void decide(error_code const& ec, report const& now) {
         auto const status = engine_->status();
@@ -120,6 +134,7 @@ private:
 template <class Policies>
 void take_backup(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                  callback<error_code, open_backup> done) {
+    if (refuse_if_stopped(engine, [done](error_code ec) { done(ec, {}); })) return;
     using source = typename source_of<typename Policies::snapshot_store>::type;
     auto opened = [done = std::move(done)](error_code ec, source taken) {
         if (ec) return done(ec, {});
@@ -148,6 +163,7 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
             ->start();
     };
     h.take_snapshot = [engine](callback<error_code, snapshot_report> done) {
+        if (refuse_if_stopped(engine, [done](error_code ec) { done(ec, {}); })) return;
         ask_engine<driver::requests::snapshot>(engine, std::move(done));
     };
     h.take_backup = [engine](callback<error_code, open_backup> done) {

@@ -95,8 +95,9 @@ inline std::string read_text(std::string const& path, std::string& text) {
     return wrong.empty() ? "" : path + ": " + wrong;
 }
 
-/// The same for a file with secrets, which is refused if all users have access to it. Its group may
-/// read it, so that a server need not own it. On Windows, permissions are not checked.
+/// The same for a file with secrets, which is refused if all users have access to it
+/// (rule: secrets-are-private). Its group may read it, so that a server need not own it. On
+/// Windows, permissions are not checked.
 inline std::string read_secret_text(std::string const& path, std::string& text) {
     std::error_code ec;
     auto const status = std::filesystem::status(codecs::to_path(path), ec);

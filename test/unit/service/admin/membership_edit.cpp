@@ -129,7 +129,7 @@ BOOST_AUTO_TEST_CASE(a_server_of_majorities_takes_no_other_system) {
     BOOST_TEST(
         (edit(now, {"SYSTEM", "majority of (1,2,4)"}).wanted.quorum == majority::of(1, 2, 4)));
     BOOST_TEST((edit(now, {"SYSTEM", "2 of (1,2,4)"}).wanted.quorum == majority::of(1, 2, 4)));
-    BOOST_TEST(is(edit(now, {"SYSTEM", "2 of (1:2,2)"}).error, "example/kv/quorum.hpp"));
+    BOOST_TEST(is(edit(now, {"SYSTEM", "2 of (1:2,2)"}).error, "`quorum` in its policies"));
     BOOST_TEST(edit(now, {"SYSTEM", "majority of (1,4)"}).note ==
                "without a vote from then on: 2, 3");
 }

@@ -1,0 +1,92 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// (rule: unread-body-ends-the-connection)
+// What anybody may send to an admin port: the same requests are admitted however the bytes are cut,
+// none of them could come from a web page, and every refusal is JSON.
+//
+// Input: a byte that seeds the cuts, and whose lowest bit chooses an access file; then the stream.
+
+#include <cstddef>
+#include <cstdint>
+#include <fuzz/input.hpp>
+#include <fuzz/require.hpp>
+#include <quorate/service/admin/backup_download.hpp>
+#include <quorate/service/admin/request_json.hpp>
+#include <quorate/service/admin/routes.hpp>
+#include <quorate/service/http/conversation.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace fuzz_http {
+
+using namespace quorate::service;
+using fuzz::require;
+
+void check_json(http_response const& r) {
+    std::vector<json_token> tokens;
+    require(!parse_json(r.body, tokens), "a refusal is not JSON");
+    require(r.body.find('\x1B') == std::string::npos, "a refusal has a control character");
+}
+
+void execute(http_request const& r, bool has_access_file) {
+    auto const route = route_of(r.head);
+    require(r.body.size() == r.head.content_length && r.body.size() <= http_limits{}.body_bytes_max,
+            "a body has another size than its head says, or exceeds the limit");
+    require(r.head.count("Transfer-Encoding") == 0, "a Transfer-Encoding was admitted");
+    require(!has_access_file || route.needs == right::none || r.caller == "ada",
+            "a stranger was admitted");
+    if (auto const range = parse_range(r.head.field("Range"), 1000))
+        require(range->begin <= range->end && range->end <= 1000, "a range exceeds the file");
+    if (!route.is_post) return;
+    require(r.head.method == "POST" && r.head.count("Origin") == 0, "a web page can make a change");
+    cluster_request request;
+    if (auto const bad = read_cluster_request(route.verb, r.body, request))
+        check_json(rejection(400, bad));
+}
+
+/// The admitted requests. `next_size(left)` cuts the stream.
+template <class NextSize>
+std::vector<std::string> serve(std::string_view stream, access_list const* access,
+                               NextSize next_size) {
+    auto const judge = [&](http_head const& head) {
+        auto verdict = judge_admin_request(head, {}, {access});
+        if (verdict.answer) check_json(*verdict.answer);
+        return verdict;
+    };
+    http_conversation c{{}};
+    std::vector<std::string> admitted;
+    while (c.now() != http_conversation::phase::ended) {
+        if (auto const r = c.advance(judge)) {
+            execute(*r, access != nullptr);
+            admitted.push_back(r->head.method + " " + r->head.path + " " + r->body);
+            c.respond(text_response(200, ""));
+        }
+        std::string output;
+        c.take(output, SIZE_MAX);
+        if (!output.empty()) continue;
+        if (stream.empty()) break;
+        auto const size = next_size(stream.size());
+        c.receive(stream.substr(0, size));
+        stream.remove_prefix(size);
+    }
+    return admitted;
+}
+
+}  // namespace fuzz_http
+
+extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size) {
+    using namespace fuzz_http;
+    if (size == 0) return 0;
+    access_list list;
+    list.add({"ada", "admin", "token", std::string(32, 'a')});
+    auto const* const access = (data[0] & 1U) != 0 ? &list : nullptr;
+    std::string_view const stream{reinterpret_cast<char const*>(data) + 1, size - 1};
+    fuzz::cuts cuts{data[0]};
+    auto const whole = serve(stream, access, [](std::size_t left) { return left; });
+    auto const cut = serve(stream, access, [&](std::size_t left) { return cuts.next(left); });
+    require(whole == cut, "the requests depend on how the stream is cut");
+    if (!whole.empty()) fuzz::went_deep();
+    return 0;
+}

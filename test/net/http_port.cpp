@@ -1,0 +1,101 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <deque>
+#include <string>
+#include <support/http_caller.hpp>
+#include <support/http_server.hpp>
+
+BOOST_AUTO_TEST_SUITE(net_http_port)
+
+using namespace quorate::service;
+using namespace std::chrono_literals;
+using http_test::ask;
+using http_test::caller;
+using http_test::eventually;
+using http_test::request;
+using http_test::response;
+
+// (rule: ports-are-bounded)
+BOOST_AUTO_TEST_CASE(silent_connections_keep_nobody_out) {
+    http_test::server const s{{.connections_max = 4, .head_time = 1h}};
+    std::deque<caller> silent;
+    for (int i = 0; i < 8; ++i) silent.emplace_back(s.address);
+    BOOST_TEST(ask(s.address, "GET", "/").status == 200);
+    response const told{silent.front().read_all()};
+    BOOST_TEST(told.status == 503);
+    BOOST_TEST(told.has("4 connections"), told.body);
+}
+
+BOOST_AUTO_TEST_CASE(a_port_that_is_full_of_busy_clients_refuses_until_one_leaves) {
+    http_test::server const s{{.connections_max = 2}};
+    std::deque<caller> busy;
+    for (int i = 0; i < 2; ++i) busy.emplace_back(s.address).send(request("GET", "/hang"));
+    BOOST_REQUIRE(eventually([&] { return s.requests == 2; }));
+    BOOST_TEST(response{caller{s.address}.read_all()}.status == 503);
+#ifdef __linux__  // elsewhere a closed connection is noticed only by reading
+    busy.pop_back();
+    BOOST_TEST(eventually([&] { return ask(s.address, "GET", "/").status == 200; }));
+#endif
+}
+
+BOOST_AUTO_TEST_CASE(a_client_gains_no_time_by_sending_slowly) {
+    for (std::string const start :
+         {"GET / HTTP/1.1\r\nX: ", "POST / HTTP/1.1\r\nContent-Length: 1000000\r\n\r\n"}) {
+        http_test::server const s{{.head_bytes_max = 1'000'000,
+                                   .body_bytes_max = 1'000'000,
+                                   .head_time = 100ms,
+                                   .idle_time = 100ms}};
+        caller c{s.address};
+        c.send(start);
+        BOOST_TEST(eventually([&] { return !c.send("x"); }), start);
+        BOOST_TEST(s.requests == 0);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(late_idle_and_deaf_clients_are_closed_and_waiting_ones_are_not) {
+    http_test::server s{{.head_time = 500ms, .idle_time = 500ms}};
+    caller waiting{s.address};
+    waiting.send(request("GET", "/hang"));
+    caller late{s.address};
+    late.send("GET /");
+    caller idle{s.address};
+    idle.send(request("GET", "/"));
+    caller deaf{s.address};
+    deaf.send(request("GET", "/endless"));
+
+    BOOST_TEST(response{late.read_all()}.status == 408);
+    BOOST_TEST(response{idle.read_all()}.body == "names:");
+    BOOST_TEST(eventually([&] { return s.requests == 3 && s.downloads() == 0; }));
+    for (int i = 0; i < 3; ++i) {  // a closed socket would answer the first byte with a reset
+        BOOST_TEST(waiting.send("x"));
+        BOOST_TEST(ask(s.address, "GET", "/").status == 200);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(requests_are_answered_in_order_and_only_as_fast_as_the_client_reads) {
+    http_test::server const s{{}};
+    caller c{s.address};
+    c.send(request("GET", "/a") + request("GET", "/endless") + request("GET", "/never"));
+    BOOST_TEST(c.read_some().starts_with("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n"));
+    BOOST_REQUIRE(eventually([&] { return s.downloads() == 1; }));
+    BOOST_TEST(ask(s.address, "GET", "/").status == 200);
+    BOOST_TEST(s.requests == 3);
+}
+
+// (rule: each-request-is-checked)
+BOOST_AUTO_TEST_CASE(a_download_ends_when_its_right_is_gone) {
+    http_test::server s{{}};
+    caller c{s.address};
+    c.send(request("GET", "/endless"));
+    BOOST_REQUIRE(eventually([&] { return s.downloads() == 1; }));
+    s.check_rights();
+    BOOST_TEST(ask(s.address, "GET", "/").status == 200);
+    BOOST_TEST(s.downloads() == 1);
+    s.is_refusing = true;
+    s.check_rights();
+    BOOST_TEST(eventually([&] { return s.downloads() == 0; }));
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,56 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <quorate/service/admin/held_backups.hpp>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_admin_held_backups)
+
+using namespace quorate::service;
+using namespace std::chrono_literals;
+
+namespace {
+
+held_backups::time_point const start{};
+
+open_backup snapshot_at(std::uint64_t index) {
+    open_backup b;
+    b.id = {{{1}, {index}}, {10, 2, 0}};
+    return b;
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_backup_that_is_being_fetched_keeps_its_place) {
+    held_backups all;
+    std::vector<backup_pointer> added;
+    for (std::uint64_t i = 0; i < held_backups::count_max; ++i) {
+        BOOST_TEST(all.make_room(start));
+        added.push_back(all.add(snapshot_at(i), 100, start));
+    }
+    BOOST_TEST(!all.make_room(start + 19s));
+    all.note_read(*added[2], 1, start + 1s);  // its last chunk
+    BOOST_TEST(all.make_room(start + 2s));
+    BOOST_TEST(!all.find(added[2]->name));
+
+    all.add(snapshot_at(9), 100, start + 2s);
+    all.note_read(*added[0], 0, start + 19s);
+    BOOST_TEST(all.make_room(start + 21s));
+    BOOST_TEST(!all.find(added[1]->name));
+    all.close_idle(start + held_backups::idle_max + 5s);
+    BOOST_TEST(all.find(added[0]->name) == added[0]);
+    BOOST_TEST(!all.find(added[3]->name));
+}
+
+BOOST_AUTO_TEST_CASE(a_backup_of_an_unchanged_state_can_still_be_resumed) {
+    held_backups all;
+    auto const first = all.add(snapshot_at(7), 100, start);
+    auto const second = all.add(snapshot_at(7), 200, start);
+    BOOST_TEST(first != second);
+    BOOST_TEST(all.resume("7-100", start) == second);
+    BOOST_TEST(!all.resume("7-200", start));
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,185 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <cstddef>
+#include <quorate/service/http/conversation.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_http_conversation)
+
+using namespace quorate::service;
+
+namespace {
+
+using phase = http_conversation::phase;
+
+/// A server that refuses the path /forbidden, and answers all other requests with their bodies.
+struct server {
+    explicit server(http_style style = http_style::persistent) : conversation{{}, style} {}
+
+    /// Sends the bytes in pieces of this size, and returns the output.
+    std::string send(std::string_view bytes, std::size_t piece = SIZE_MAX) {
+        std::string all;
+        while (!bytes.empty() && conversation.now() != phase::ended) {
+            conversation.receive(bytes.substr(0, piece));
+            bytes.remove_prefix(std::min(piece, bytes.size()));
+            for (auto before = SIZE_MAX; before != all.size();) {
+                before = all.size();
+                step();
+                conversation.take(all, SIZE_MAX);
+            }
+        }
+        return all;
+    }
+    void step() {
+        auto const request = conversation.advance([this](http_head const& head) {
+            judged.push_back(head.path);
+            if (head.path != "/forbidden") return http_verdict{{}, "", true};
+            return http_verdict{text_response(403, "no")};
+        });
+        if (!request) return;
+        executed += request->head.method + " " + request->head.path + " " + request->body + ";";
+        conversation.respond(text_response(200, request->body));
+    }
+
+    http_conversation conversation;
+    std::vector<std::string> judged;
+    std::string executed;
+};
+
+std::string post(std::string const& path, std::string const& body, std::string const& more = "") {
+    return "POST " + path + " HTTP/1.1\r\nHost: h\r\n" + more +
+           "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
+}
+std::string get(std::string const& path, std::string const& more = "") {
+    return "GET " + path + " HTTP/1.1\r\nHost: h\r\n" + more + "\r\n";
+}
+
+/// The status with which these bytes are refused. Nothing may be executed, now or later.
+std::string refusal_of(std::string const& bytes) {
+    server s;
+    auto const out = s.send(bytes + get("/next"));
+    BOOST_TEST(s.executed == "", bytes);
+    BOOST_TEST((s.conversation.now() == phase::ended), bytes);
+    BOOST_TEST(out.find("\r\nConnection: close\r\n") != std::string::npos, out);
+    return out.substr(0, 12).substr(std::min<std::size_t>(9, out.size()));
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(requests_are_the_same_however_they_are_cut) {
+    auto const all = post("/a", "12") + "\r\n" + get("http://h/b/?q=1") + post("/c", get("/d"));
+    for (std::size_t const piece : {1U, 2U, 3U, 7U, 50U, 1000U}) {
+        server s;
+        s.send(all, piece);
+        BOOST_TEST(s.executed == "POST /a 12;GET /b ;POST /c " + get("/d") + ";", piece);
+        BOOST_TEST((s.conversation.now() == phase::idle));
+    }
+}
+
+// (rule: each-request-is-checked)
+BOOST_AUTO_TEST_CASE(an_admitted_request_gives_the_next_one_no_right) {
+    server s;
+    auto const out = s.send(get("/ready") + get("/forbidden") + get("/last"));
+    BOOST_TEST(s.executed == "GET /ready ;GET /last ;");
+    BOOST_TEST(out.find("HTTP/1.1 403 ") != std::string::npos, out);
+}
+
+BOOST_AUTO_TEST_CASE(a_request_is_checked_before_its_body_is_asked_for) {
+    auto const head = [](std::string const& path) {
+        return "POST " + path + " HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n";
+    };
+    BOOST_TEST(server{}.send(head("/forbidden")).starts_with("HTTP/1.1 403 "));
+    server s;
+    BOOST_TEST(s.send(head("/a")) == "HTTP/1.1 100 Continue\r\n\r\n");
+    BOOST_TEST(s.send("{}").starts_with("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n"));
+}
+
+// (rule: unread-body-ends-the-connection)
+BOOST_AUTO_TEST_CASE(the_body_of_a_refused_request_is_never_read_as_a_request) {
+    BOOST_TEST(refusal_of(post("/forbidden", post("/smuggled", "{}"))) == "403");
+}
+
+BOOST_AUTO_TEST_CASE(nothing_is_read_after_an_upgrade_that_did_not_happen) {
+    BOOST_TEST(refusal_of(get("/forbidden", "Connection: upgrade\r\nUpgrade: h2c\r\n")) == "403");
+    server s;
+    s.send(get("/a", "Connection: upgrade\r\nUpgrade: h2c\r\n") + get("/smuggled"));
+    BOOST_TEST(s.executed == "GET /a ;");
+}
+
+// (rule: length-is-required)
+BOOST_AUTO_TEST_CASE(any_transfer_encoding_is_refused) {
+    std::string const start = "POST /a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: ";
+    BOOST_TEST(refusal_of(start + "chunked\r\n\r\n0\r\nAuthorization: late\r\n\r\n") == "411");
+    BOOST_TEST(refusal_of(start + "gzip\r\nContent-Length: 2\r\n\r\n{}") == "411");
+    BOOST_TEST(refusal_of(start + "identity\r\n\r\n") == "411");
+    BOOST_TEST(refusal_of("POST /a HTTP/1.0\r\ntransfer-encoding: chunked\r\n\r\n0\r\n\r\n") ==
+               "411");
+    BOOST_TEST(refusal_of(start + "chunked\r\nContent-Length: 2\r\n\r\n{}").starts_with("4"));
+}
+
+BOOST_AUTO_TEST_CASE(a_head_that_could_be_read_in_two_ways_is_refused) {
+    for (auto const* fields :
+         {"Content-Length: 2\r\n", "Content-Length: 3\r\n", "Host: other\r\n", "X: a\r\n b\r\n",
+          "Authorization: a\r\nAuthorization: b\r\n", "Content-Length : 2\r\n", "X: a\nY: b\r\n"})
+        BOOST_TEST(refusal_of(post("/a", "{}", fields)) == "400", fields);
+    BOOST_TEST(refusal_of("POST /a HTTP/1.1\r\nContent-Length: -1\r\n\r\n") == "400");
+    BOOST_TEST(refusal_of("GET /a HTTP/2.0\r\n\r\n") == "400");
+}
+
+// (rule: ports-are-bounded)
+BOOST_AUTO_TEST_CASE(a_large_head_or_body_is_refused_before_it_is_stored) {
+    http_limits const limits;
+    BOOST_TEST(refusal_of(get("/a", "X: " + std::string(limits.head_bytes_max, 'x') + "\r\n")) ==
+               "431");
+    server endless;
+    auto const out = endless.send("GET /" + std::string(limits.head_bytes_max, 'x'), 100);
+    BOOST_TEST(out.starts_with("HTTP/1.1 431 "), out);
+
+    BOOST_TEST(refusal_of("POST /a HTTP/1.1\r\nContent-Length: 18446744073709551615\r\n\r\n") ==
+               "413");
+    BOOST_TEST(refusal_of(post("/a", std::string(limits.body_bytes_max + 1, 'x'))) == "413");
+    server s;
+    s.send(post("/a", std::string(limits.body_bytes_max, 'x')));
+    BOOST_TEST(s.executed.size() > limits.body_bytes_max);
+}
+
+BOOST_AUTO_TEST_CASE(another_protocol_is_refused_at_its_first_bytes) {
+    BOOST_TEST(server{}.send("\x16\x03\x01").find("this port has no TLS") != std::string::npos);
+    BOOST_TEST(server{}.send("*1\r\n").starts_with("HTTP/1.1 400 "));
+    server terse{http_style::terse};
+    BOOST_TEST(terse.send("*1\r\n") == "");
+    BOOST_TEST((terse.conversation.now() == phase::ended));
+}
+
+BOOST_AUTO_TEST_CASE(only_a_client_that_has_begun_a_request_is_told_that_it_is_late) {
+    auto const after_timeout = [](std::string const& sent) {
+        server s;
+        s.send(sent);
+        s.conversation.time_out();
+        std::string out;
+        s.conversation.take(out, SIZE_MAX);
+        BOOST_TEST((s.conversation.now() == phase::ended));
+        return out.substr(0, 12);
+    };
+    BOOST_TEST(after_timeout("") == "");
+    BOOST_TEST(after_timeout(get("/a")) == "");
+    BOOST_TEST(after_timeout("GET /a") == "HTTP/1.1 408");
+    BOOST_TEST(after_timeout("POST /a HTTP/1.1\r\nContent-Length: 2\r\n\r\n") == "HTTP/1.1 408");
+}
+
+BOOST_AUTO_TEST_CASE(head_gets_no_body_and_old_clients_get_one_answer) {
+    auto const out = server{}.send("HEAD /forbidden HTTP/1.1\r\n\r\n");
+    BOOST_TEST(out.starts_with("HTTP/1.1 403 Forbidden\r\nContent-Length: 2\r\n"), out);
+    BOOST_TEST(out.ends_with("\r\n\r\n"), out);
+    for (std::string const& first :
+         {std::string{"GET /a HTTP/1.0\r\n\r\n"}, get("/a", "Connection: close\r\n")}) {
+        server s;
+        s.send(first + get("/b"));
+        BOOST_TEST(s.executed == "GET /a ;");
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,37 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/service/json/writer.hpp>
+#include <quorate/service/text/escape.hpp>
+#include <string>
+
+BOOST_AUTO_TEST_SUITE(service_text_escape)
+
+using namespace quorate::service;
+
+// (rule: text-stays-text)
+BOOST_AUTO_TEST_CASE(no_text_becomes_markup) {
+    BOOST_TEST(html_text("<a b='c'>\"&\xC3\xA4") == "&#60;a b=&#39;c&#39;&#62;&#34;&#38;\xC3\xA4");
+    BOOST_TEST(html_text("\xC3<\x1B") == "\xEF\xBF\xBD&#60;\xEF\xBF\xBD");
+}
+
+BOOST_AUTO_TEST_CASE(no_text_controls_a_terminal) {
+    BOOST_TEST(terminal_text("a\x1B[2J\r\n\x7F") == R"(a\x1b[2J\x0d\x0a\x7f)");
+    BOOST_TEST(terminal_text("\xC2\x9B\x9B") == R"(\xc2\x9b\x9b)");
+    BOOST_TEST(terminal_text(std::string{'\xE2', '\x80', '\xAE'}) == R"(\xe2\x80\xae)");
+    BOOST_TEST(terminal_text("gr\xC3\xB6\xC3\x9F \xE2\x80\x93") ==
+               "gr\xC3\xB6\xC3\x9F \xE2\x80\x93");
+}
+
+BOOST_AUTO_TEST_CASE(no_text_ends_a_json_string) {
+    json_writer out;
+    out.begin_object().field("a\"", "\\\",\"b\":1\n\x1B\xC2\x9B\xFF").key("list").begin_array();
+    out.value(UINT64_MAX).value(true).value(std::optional<int>{}).begin_object().end_object();
+    BOOST_TEST(out.end_array().end_object().take() ==
+               R"({"a\"":"\\\",\"b\":1\n\u001b\u009b)"
+               "\xEF\xBF\xBD"
+               R"(","list":[18446744073709551615,true,null,{}]})"
+               "\n");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
