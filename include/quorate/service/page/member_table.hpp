@@ -65,7 +65,7 @@ inline html member_row(member_view const& m, node_status const& status, cluster_
     auto const name = "Node " + std::to_string(m.id.value);
     auto const link = is_self ? html{} : page_link(m.admin_address, has_tls, name);
     auto const lag = is_known && m.lag ? html{"{}", counted(*m.lag, "entry", "entries")}
-                                       : html{"<span class='muted'>Unknown</span>"};
+                                       : html{"<span class='muted'>unknown</span>"};
     return html{
         "<tr><th scope='row'>{}{}</th><td class='health'>{}</td><td>{}</td>"
         "<td class='number' data-label='Lag'>{}</td>"

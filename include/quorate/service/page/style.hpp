@@ -86,7 +86,7 @@ dl .whole { grid-column: 1 / -1 }
   section { margin-top: 12px; padding: 14px 16px }
   #verdict { padding: 16px 16px 16px 52px }
   #verdict::before { top: 17px; left: 16px; width: 24px; font-size: 15px; line-height: 24px }
-  #verdict h2 { font-size: 20px; line-height: 26px }
+  #verdict h2 { font-size: 20px; line-height: 26px; text-wrap: balance }
   table, tbody { display: block }
   thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%);
     display: block }
@@ -106,7 +106,7 @@ dl .whole { grid-column: 1 / -1 }
 
 /// The SHA-256 of `page_style` in Base64. A browser ignores a style with another hash. The unit
 /// test of this header prints the right value.
-inline constexpr std::string_view page_style_hash = "U+kBQj17YbLYp71dhKxmKYCL58RFlOz2Km4sybqy188=";
+inline constexpr std::string_view page_style_hash = "IhnQ1vQ8X6S/SxXwhDWBIZyWhxlfB5rJjoxR+piYerk=";
 
 }  // namespace quorate::inline v1::service
 
