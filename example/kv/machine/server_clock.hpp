@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <ios>
+#include <quorate/service/process/host_facts.hpp>
 #include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
 #include <random>
@@ -19,7 +19,6 @@
 #include "../service_layer.hpp"
 #include "key_clock.hpp"
 #include "operations.hpp"
-#include "proc_file.hpp"
 
 namespace kv {
 
@@ -37,13 +36,6 @@ inline std::int64_t steady_milliseconds() {
 #endif
 }
 inline clock_reading read_clocks() { return {steady_milliseconds(), read_clock(CLOCK_REALTIME)}; }
-
-/// A number for each start of this machine; 0 if there is none.
-inline std::uint64_t read_boot() {
-    std::uint32_t id = 0;
-    read_proc_file("/proc/sys/kernel/random/boot_id") >> std::hex >> id;
-    return id;
-}
 
 /// A statement stands in the log as a command of a transaction that looks at something. To a server
 /// that does not know this name it is a wrong command there, which changes nothing.

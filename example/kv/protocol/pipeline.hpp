@@ -8,9 +8,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <iterator>
-#include <optional>
+#include <quorate/service/process/reply_queue.hpp>
 #include <span>
 #include <utility>
 #include <variant>
@@ -26,39 +25,7 @@
 /// requests, however the operations end. operation_order.hpp says which of them may run.
 namespace kv {
 
-/// Replies in the order of their requests.
-class reply_queue {
-public:
-    using ticket = std::uint64_t;
-
-    ticket reserve() {
-        replies_.emplace_back();
-        return first_ + replies_.size() - 1;
-    }
-    void fulfil(ticket t, reply_text text) {
-        bytes_ += text.memory();
-        replies_[static_cast<std::size_t>(t - first_)] = std::move(text);
-    }
-
-    /// Moves the replies that may leave to `out`, until `out` holds `bytes_max`.
-    void take_ready(reply_text& out, std::size_t bytes_max) {
-        while (!replies_.empty() && replies_.front() && out.size() < bytes_max) {
-            bytes_ -= replies_.front()->memory();
-            out.append(std::move(*replies_.front()));
-            replies_.pop_front();
-            ++first_;
-        }
-    }
-    std::size_t size() const { return replies_.size(); }
-    bool empty() const { return replies_.empty(); }
-    /// The memory that replies take which have not left.
-    std::size_t bytes() const { return bytes_; }
-
-private:
-    std::deque<std::optional<reply_text>> replies_;
-    ticket first_ = 0;
-    std::size_t bytes_ = 0;
-};
+using reply_queue = quorate::service::basic_reply_queue<reply_text>;
 
 /// What a reply needs to know of its request.
 struct reply_slot {

@@ -14,6 +14,7 @@
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/read_gate.hpp>
 #include <quorate/service/port/turns.hpp>
+#include <quorate/service/process/leader_wait.hpp>
 #include <string>
 #include <string_view>
 #include "../quorum.hpp"
@@ -40,7 +41,7 @@ struct backend {
     kv_node& node;
     node_handle const& admin;
     backup_desk& backups;
-    std::string stopped;  ///< why the node no longer takes part, or not yet; empty while it does
+    std::string const& stopped;  ///< why the node takes no part now; empty while it does
     std::shared_ptr<client_memory> memory;
     std::chrono::milliseconds election_wait{};  ///< how long a request waits for a leader
     std::int64_t const& saved_at;               ///< when the state was last saved, in Unix time
@@ -69,13 +70,6 @@ struct backend {
         return (permanent ? "ERR " : "TRYAGAIN ") +
                (is_stopped ? stopped : quorate::message_of(ec));
     }
-    /// Whether the request was not executed because no node led, which an election changes, or
-    /// because this one is starting. To a node that was removed an election changes nothing.
-    bool may_pass(boost::system::error_code const& ec) const {
-        bool const starts =
-            ec == quorate::errc::not_running && node.status().state == quorate::run_state::starting;
-        return starts || (lacks_leader(ec) && !removed());
-    }
     /// The error of a write, which may also have an unknown outcome. A client that must know the
     /// outcome has to read after UNKNOWN.
     std::string write_error(boost::system::error_code const& ec) const {
@@ -87,10 +81,6 @@ struct backend {
     /// Whether this node knows that its cluster goes on without it.
     bool removed() const { return is_removed(node.status()); }
 
-    /// Why a client should rather go to another node; empty if it need not.
-    std::string why_unfit() const {
-        return stopped.empty() ? why_not_ready(node.status()) : stopped;
-    }
     /// Clients that are connected: each session holds a share of the memory.
     std::uint64_t connected() const { return static_cast<std::uint64_t>(memory.use_count() - 1); }
     std::uint64_t refused_logins() const {
@@ -98,23 +88,19 @@ struct backend {
     }
     /// For Prometheus.
     std::string metrics() const {
+        return to_prometheus(node_numbers, node.status()) + own_metrics();
+    }
+    std::string own_metrics() const {
         quorate::observers::exposition out;
         numbers.put(out, {.now = connected(),
                           .so_far = static_cast<std::uint64_t>(clients),
                           .refused_logins = refused_logins()});
-        return to_prometheus(node_numbers, node.status()) + out.take();
+        return out.take();
     }
 
     /// The latest news of the node, for a person.
     std::string note() const {
         return !stopped.empty() ? stopped : removed() ? removal_text : node.status().text;
-    }
-
-private:
-    static bool lacks_leader(boost::system::error_code const& ec) {
-        using quorate::errc;
-        return ec == errc::no_leader || ec == errc::not_leader || ec == errc::leadership_lost ||
-               ec == errc::transfer_in_progress;
     }
 };
 

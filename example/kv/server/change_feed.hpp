@@ -141,7 +141,7 @@ private:
             return finish(error_reply("CUT the log does not go back to there: look at all keys"));
         auto const now = steady::now();
         if (!patience_ends_) patience_ends_ = now + backend_.election_wait;
-        if (*patience_ends_ <= now || !backend_.may_pass(ec))
+        if (*patience_ends_ <= now || !may_pass(ec, backend_.node.status()))
             return finish(error_reply(backend_.rejected(ec)));
         pause_.expires_after(std::chrono::milliseconds{20});
         pause_.async_wait([self = shared_from_this()](error_code) {

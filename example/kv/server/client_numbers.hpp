@@ -9,28 +9,12 @@
 #include <quorate/error_category.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/observers/time_histogram.hpp>
+#include <quorate/service/process/event_rate.hpp>
+#include <quorate/service/process/host_facts.hpp>
 #include <quorate/time.hpp>
-#include "../node_log.hpp"
+#include "../service_layer.hpp"
 
 namespace kv {
-
-/// How often something happens now, from how often it has happened so far.
-class event_rate {
-public:
-    /// To be called now and then.
-    void look(std::uint64_t so_far, std::chrono::steady_clock::time_point now) {
-        auto const ms = std::chrono::duration_cast<std::chrono::milliseconds>(now - at_).count();
-        if (ms > 0) per_second_ = (so_far - count_) * 1000 / static_cast<std::uint64_t>(ms);
-        count_ = so_far;
-        at_ = now;
-    }
-    std::uint64_t per_second() const { return per_second_; }
-
-private:
-    std::uint64_t count_ = 0;
-    std::uint64_t per_second_ = 0;
-    std::chrono::steady_clock::time_point at_{};
-};
 
 /// What is counted of clients since the start. doc/metrics.md lists it.
 struct client_numbers {
@@ -40,7 +24,7 @@ struct client_numbers {
     std::uint64_t rejected = 0;
     std::uint64_t unknown = 0;
     bool certificate_needs_renewal = false;
-    std::int64_t started_at = node_log::unix_time();
+    std::int64_t started_at = unix_seconds();
     std::chrono::steady_clock::time_point began = std::chrono::steady_clock::now();
     std::int64_t time_of_keys = 0;  // in seconds, too
     /// Of this machine from that on which the servers agree, in seconds.

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <cstdlib>
 #include <quorate.hpp>
+#include <quorate/service/process/log_line.hpp>
 #include <utility>
 #include <vector>
-#include "../log_line.hpp"
 #include "../machine/server_clock.hpp"
 #include "../quorum.hpp"
 #include "../store.hpp"
@@ -25,7 +25,8 @@ public:
     using node_type = quorate::node<store, policies>;
 
     /// `clock`: that of the node's store.
-    clock_keeper(node_type& node, server_clock& clock) : node_{node}, clock_{clock} {
+    clock_keeper(node_type& node, server_clock& clock, server_log& log)
+        : node_{node}, clock_{clock}, log_{log} {
         clock_.heard = [this] { boost::asio::post(node_.get_executor(), [this] { look(); }); };
     }
     clock_keeper(clock_keeper const&) = delete;
@@ -71,11 +72,12 @@ public:
 private:
     void warn(clock_reading here) {
         auto const wrong = watch_.look(here.wall, clock_.estimate.wall(here.steady));
-        if (!wrong.empty()) complain(wrong);
+        if (!wrong.empty()) log_.warn(wrong);
     }
 
     node_type& node_;
     server_clock& clock_;
+    server_log& log_;
     clock_watch watch_;
     bool is_busy_ = false;  // a statement is on its way
 };

@@ -10,12 +10,12 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/service/process/host_facts.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "../machine/proc_file.hpp"
 #include "../protocol/resp.hpp"
 #include "../service_layer.hpp"
 #include "backend.hpp"
@@ -71,23 +71,6 @@ private:
     std::string out_;
 };
 
-/// The memory that the system gives this process now, in bytes.
-inline std::uint64_t resident_bytes() {
-    auto file = read_proc_file("/proc/self/statm");
-    std::uint64_t all = 0;
-    std::uint64_t resident = 0;
-    file >> all >> resident;
-    return resident * static_cast<std::uint64_t>(::sysconf(_SC_PAGESIZE));
-}
-
-/// The most that it has had, in bytes.
-inline std::uint64_t resident_bytes_max() {
-    auto file = read_proc_file("/proc/self/status");
-    std::uint64_t kib = 0;
-    for (std::string word; kib == 0 && file >> word;)
-        if (word == "VmHWM:") file >> kib;
-    return kib << 10U;
-}
 inline std::string to_mib(std::uint64_t bytes) { return std::to_string(bytes >> 20U) + "M"; }
 
 inline void put_server(info_text& out, backend const& b) {

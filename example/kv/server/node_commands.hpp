@@ -10,6 +10,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/service/admin/cluster_words.hpp>
+#include <quorate/service/process/pending_commands.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -20,7 +21,6 @@
 #include "backup_commands.hpp"
 #include "cluster_commands.hpp"
 #include "info.hpp"
-#include "pending_commands.hpp"
 
 /// What a client asks of the node itself: how it is, to save its state, who the members are. Such a
 /// request does not wait for the connection's other ones, which are about keys.

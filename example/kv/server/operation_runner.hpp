@@ -181,7 +181,7 @@ private:
 
     /// Whether a request that ended in this way is tried again.
     bool waits_for_leader(reply_slot const& slot, error_code ec) const {
-        return ec && steady::now() < slot.patience_ends && backend_.may_pass(ec);
+        return ec && steady::now() < slot.patience_ends && may_pass(ec, backend_.node.status());
     }
     /// Begins nothing for a moment: nobody leads yet.
     void pause() {

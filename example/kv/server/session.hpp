@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <quorate/service/process/pending_commands.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <string>
 #include <string_view>
@@ -22,7 +23,6 @@
 #include "change_feed.hpp"
 #include "node_commands.hpp"
 #include "operation_runner.hpp"
-#include "pending_commands.hpp"
 #include "sockets.hpp"
 
 namespace kv {

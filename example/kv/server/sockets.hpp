@@ -18,8 +18,7 @@ using quorate::transports::tls_session;
 
 /// The clients' sockets have the executor of the io_context. With a polymorphic executor, each
 /// completion would have to ask for its type.
-using listener = basic_listener<asio::io_context::executor_type>;
-using client_socket = listener::socket;
+using client_socket = basic_listener<asio::io_context::executor_type>::socket;
 using client_stream = basic_client_stream<client_socket, tls_session>;
 
 }  // namespace kv

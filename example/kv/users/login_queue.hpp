@@ -18,9 +18,10 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
-#include <map>
 #include <memory>
 #include <quorate/service/port/fair_queue.hpp>
+#include <quorate/service/process/guess_budget.hpp>
+#include <quorate/service/process/worker_pool.hpp>
 #include <stdexcept>
 #include <string>
 #include <system_error>
@@ -28,7 +29,6 @@
 #include <vector>
 #include "../password_hash.hpp"
 #include "../service_layer.hpp"
-#include "../worker_pool.hpp"
 #include "users.hpp"
 #include "users_file.hpp"
 
@@ -99,13 +99,14 @@ public:
             {}, std::move(password), std::move(done), boost::asio::steady_timer{network_, pause}});
         for (auto const& known : accounts_)
             if (known->who.name == name) a->may_be.push_back(known);
-        bool const must_hash = has_guessed_much(quorate::transports::machine_of(from));
+        auto const now = std::chrono::steady_clock::now();
+        bool const must_hash = guesses_.is_spent(from, now);
         auto const right = must_hash ? nullptr : find_proved(*a);
         if (!right && !a->may_be.empty()) {
             waiting_.push(from, a);
             begin_next();
         } else {
-            if (!right) note_guess(quorate::transports::machine_of(from));
+            if (!right) guesses_.charge(from, now);
             boost::asio::post(network_, [this, a, right] { end(a, right); });
         }
         return a;
@@ -136,21 +137,6 @@ private:
             if (is_same(known->proof, mac)) return known;
         std::erase_if(a.may_be, [](auto const& known) { return !known->proof.empty(); });
         return nullptr;
-    }
-
-    /// A wrong password that no hash was spent on is cheap to try, and whoever tries many does not
-    /// wait for the answers, as a right one is answered at once. So each guess costs its machine
-    /// the time of a hash, on credit. When that is used up, its clients wait for hashes again.
-    void note_guess(boost::asio::ip::address const& machine) {
-        auto const now = std::chrono::steady_clock::now();
-        std::erase_if(guesses_, [&](auto const& other) { return other.second <= now; });
-        auto& paid_at = guesses_[machine];
-        paid_at = std::max(paid_at, now) + std::chrono::milliseconds{50};
-    }
-    bool has_guessed_much(boost::asio::ip::address const& machine) const {
-        auto const found = guesses_.find(machine);
-        return found != guesses_.end() &&
-               found->second > std::chrono::steady_clock::now() + std::chrono::seconds{5};
     }
 
     void begin_next() {
@@ -187,8 +173,7 @@ private:
     std::string warning_;
     std::vector<std::shared_ptr<account>> accounts_;
     fair_queue<std::shared_ptr<attempt>> waiting_;
-    /// When the guesses of each machine are paid for.
-    std::map<boost::asio::ip::address, std::chrono::steady_clock::time_point> guesses_;
+    guess_budget guesses_;
     std::array<unsigned char, 32> key_{};  // of the proofs
     std::int64_t refused_ = 0;
     bool is_busy_ = false;

@@ -53,6 +53,17 @@ inline std::string to_text(restored const& r) {
                            "\nnew cluster: ", to_text(r.new_cluster), "\n"});
 }
 
+/// The versions of saved state that a state machine can load: all that a restore needs of it.
+struct state_versions {
+    /// Returns store_version for a version that the machine cannot load.
+    failure (*accept)(std::uint32_t version);
+
+    template <class Machine>
+    static constexpr state_versions of() {
+        return {&driver::check_state_version<Machine>};
+    }
+};
+
 /// What the stores of the restored node are told.
 struct restored_node {
     snapshot_head head;
@@ -236,9 +247,9 @@ inline failure check_room(std::filesystem::path directory, std::uint64_t bytes) 
 }
 
 /// See below. `from` is open, and `name` is for the texts of failures.
-template <class Machine, class Policies, class Source>
-std::pair<restored, failure> restore_from(Source& from, std::string const& name,
-                                          node_options<Policies> options,
+template <class Policies, class Source>
+std::pair<restored, failure> restore_from(state_versions versions, Source& from,
+                                          std::string const& name, node_options<Policies> options,
                                           quorum_of<Policies> const& alone,
                                           std::string const& address, work_progress& progress) {
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
@@ -254,7 +265,7 @@ std::pair<restored, failure> restore_from(Source& from, std::string const& name,
     bool exists = false;
     if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));
     if (auto f = from.open()) return refuse(std::move(f));
-    if (auto const f = driver::check_state_version<Machine>(from.head().version))
+    if (auto const f = versions.accept(from.head().version))
         return refuse({f.code, "restore: " + name + ": " + f.text +
                                    "; restore it with the program that wrote it"});
     if constexpr (std::is_same_v<Source, file>)
@@ -273,6 +284,25 @@ std::pair<restored, failure> restore_from(Source& from, std::string const& name,
     return {{from.id(), node.head.base.at, from.head().cluster, node.head.cluster}, failure{}};
 }
 
+/// The `restore` below, with the machine as a value: `state_versions::of<Machine>()`. It can be
+/// compiled once for all state machines.
+template <class Policies>
+std::pair<restored, failure> restore(state_versions versions, std::string const& path,
+                                     node_options<Policies> options,
+                                     quorum_of<Policies> const& alone, std::string const& address,
+                                     work_progress& progress) {
+    file from{{}, log_stores::system_files::resolve(path)};
+    return restore_from(versions, from, path, std::move(options), alone, address, progress);
+}
+/// The same from a stream.
+template <class Policies>
+std::pair<restored, failure> restore(state_versions versions, stream& from,
+                                     node_options<Policies> options,
+                                     quorum_of<Policies> const& alone, std::string const& address,
+                                     work_progress& progress) {
+    return restore_from(versions, from, "the backup", std::move(options), alone, address, progress);
+}
+
 /// Makes the directory of a node from a backup: the only voter of a new cluster. `Machine` is the
 /// state machine that will load it, `alone` is a quorum system of this node only, and `address` is
 /// where others will dial it. The node is then started by `async_open`, with the same options;
@@ -289,8 +319,8 @@ template <class Machine, class Policies>
 std::pair<restored, failure> restore(std::string const& path, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
                                      work_progress& progress) {
-    file from{{}, log_stores::system_files::resolve(path)};
-    return restore_from<Machine>(from, path, std::move(options), alone, address, progress);
+    return backups::restore(state_versions::of<Machine>(), path, std::move(options), alone, address,
+                            progress);
 }
 
 /// The same from a stream, which is read once, to its end.
@@ -298,7 +328,8 @@ template <class Machine, class Policies>
 std::pair<restored, failure> restore(stream& from, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
                                      work_progress& progress) {
-    return restore_from<Machine>(from, "the backup", std::move(options), alone, address, progress);
+    return backups::restore(state_versions::of<Machine>(), from, std::move(options), alone, address,
+                            progress);
 }
 
 /// A value of another quorum type: does not compile, and says what to do.

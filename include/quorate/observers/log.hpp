@@ -6,12 +6,14 @@
 #include <chrono>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/errc.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/observers/hints.hpp>
 #include <quorate/observers/repeated_lines.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <string_view>
 #include <utility>
 
@@ -31,6 +33,11 @@ class log {
 public:
     log() = default;
     explicit log(Write write) : write_{std::move(write)} {}
+    /// For a server with a timer. Only the lines about refused peers and a slow disk are counted,
+    /// in `repeated`, which must outlive this; the server calls its `tell_due` on the node's
+    /// strand. Any other notice is written unless it equals the previous one.
+    log(Write write, node_id id, repeated_lines& repeated)
+        : write_{std::move(write)}, id_{id}, shared_{&repeated} {}
 
     void on(events::state_changed const& e) { id_ = e.id; }
     void on(events::opening const& e) {
@@ -44,9 +51,17 @@ public:
         if (e.lost != events::leader_loss::none) text += codecs::concat({": ", to_string(e.lost)});
         write(text);
     }
+    /// These two precede their notices. A peer that does not answer has not been refused.
+    void on(events::peer_refused const& e) { is_refusal_ = e.why.code != errc::node_not_found; }
+    void on(events::waiting const&) { is_refusal_ = false; }
     /// A stranger who is refused tries again and again. The first such line is written, and the
     /// others are counted.
     void on(events::notice const& e) {
+        if (shared_) {
+            if (std::exchange(is_refusal_, false)) write_counted(without_ports(e.text), e.text);
+            else if (std::exchange(previous_, std::string{e.text}) != e.text) write(e.text);
+            return;
+        }
         auto const now = std::chrono::steady_clock::now();
         notices_.tell_due(now, [this](std::string_view line) { write(line); });
         if (notices_.is_new(without_ports(e.text), e.text, now)) write(e.text);
@@ -61,7 +76,8 @@ public:
     }
     void on(events::disk_used const& e) {
         if (e.took >= std::chrono::milliseconds{500})
-            write(codecs::concat({"the disk took ", ms(e.took), " ms for one ", e.call}));
+            write_counted("disk",
+                          codecs::concat({"the disk took ", ms(e.took), " ms for one ", e.call}));
     }
 
 private:
@@ -72,10 +88,17 @@ private:
     void write(std::string_view text) {
         write_(std::string_view{codecs::concat({"node ", id_.value, ": ", text})});
     }
+    void write_counted(std::string kind, std::string_view text) {
+        if (!shared_ || shared_->is_new(std::move(kind), text, std::chrono::steady_clock::now()))
+            write(text);
+    }
 
     Write write_{};
     node_id id_;  ///< none until the node is started
     repeated_lines notices_;
+    repeated_lines* shared_ = nullptr;
+    std::string previous_;     ///< the last notice that was no refusal
+    bool is_refusal_ = false;  ///< of the next notice
 };
 
 }  // namespace quorate::inline v1::observers

@@ -1,8 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <kv/options.hpp>
+#include <kv/store.hpp>
 #include <quorate/codec.hpp>
+#include <quorate/service/text/addresses.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -137,68 +138,6 @@ BOOST_AUTO_TEST_CASE(old_states_and_old_commands_are_read) {
     BOOST_TEST(*store.find("c") == "v");
     // Nodes that begin with snapshots of different ages count from the same command on.
     BOOST_TEST(store.keys().now().revision == 0U);
-}
-
-BOOST_AUTO_TEST_CASE(options_say_what_is_wrong_with_them) {
-    auto const error = [](std::vector<std::string> words) {
-        kv::server_options o;
-        return kv::parse_options(words, o);
-    };
-    std::string const no_address = " is no address: host:port, an IPv6 host in brackets";
-    BOOST_TEST(error({"--id", "1", "--dir", "d"}) == "");
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--bootstrap", "1=h:1,2=[::1]:2"}) == "");
-    BOOST_TEST(error({"--dir", "d"}) == "--id is needed: this node's number, from 1");
-    BOOST_TEST(error({"--id", "x"}) == "--id: 'x' is no number from 1");
-    BOOST_TEST(error({"--id", "1"}) == "--dir is needed: the data directory");
-    BOOST_TEST(error({"--id"}) == "--id needs a value");
-    BOOST_TEST(error({"--what"}) == "unknown option '--what'; --help lists them");
-    BOOST_TEST(error({"--bootstrap", "1=h"}) == "--bootstrap: 'h' lacks the port: give host:port");
-    BOOST_TEST(error({"--bootstrap", "1=h:1,1=h:2"}) == "--bootstrap: member 1 is listed twice");
-    BOOST_TEST(error({"--bootstrap", ""}) == "--bootstrap: needs at least one member");
-    BOOST_TEST(error({"--id", "2", "--dir", "d", "--bootstrap", "1=h:1"}) ==
-               "--bootstrap: the list must contain this node, 2");
-    BOOST_TEST(error({"--join", "--bootstrap", "1=h:1"}) ==
-               "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--recover-lost-quorum", "--yes-lose-data"}) ==
-               "");
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--yes-lose-data"}) ==
-               "--yes-lose-data is for --recover-lost-quorum");
-    BOOST_TEST(error({"--join", "--recover-lost-quorum"}) ==
-               "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", "h:70000"}) ==
-               "--client: 'h:70000'" + no_address);
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", ""}) == "--client: ''" + no_address);
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--peer", "[::1:7"}) ==
-               "--peer: '[::1:7'" + no_address);
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--advertise", "a b:7"}) ==
-               "--advertise: 'a b:7'" + no_address);
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--advertise", "a-b.c_d:7"}) == "");
-    BOOST_TEST(error({"--id", "1", "--dir", "d", "--peer", "[::1]"}) ==
-               "--peer: '[::1]' lacks the port: give host:port");
-    BOOST_TEST(error({"--bootstrap", "1=a=b:1"}) == "--bootstrap: 'a=b:1'" + no_address);
-    BOOST_TEST(error({"--bootstrap", "1=h:1,"}) == "--bootstrap: '' is not id=host:port");
-}
-
-BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
-    kv::server_options o;
-    auto const error = [&o](std::vector<std::string> words) {
-        o = {};
-        words.insert(words.end(), {"--id", "1", "--dir", "d"});
-        return kv::parse_options(words, o);
-    };
-    BOOST_TEST(error({}) == "");
-    BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 100 && o.election_wait == 2000));
-    BOOST_TEST(error({"--election-timeout", "5000"}) == "");
-    BOOST_TEST((o.election_timeout == 5000 && o.heartbeat == 500 && o.election_wait == 10000));
-    BOOST_TEST(error({"--heartbeat", "50", "--election-wait", "0"}) == "");
-    BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 50 && o.election_wait == 0));
-    BOOST_TEST(error({"--heartbeat", "1500"}) ==
-               "--election-timeout 1000 is too short for a heartbeat every 1500 milliseconds: "
-               "three must fit into it, as one may be lost and one late");
-    BOOST_TEST(error({"--election-timeout", "0"}).starts_with("--election-timeout 0 is too short"));
-    BOOST_TEST(error({"--heartbeat", "0"}) == "--heartbeat: must be at least 1 millisecond");
-    BOOST_TEST(error({"--heartbeat", "1s"}) ==
-               "--heartbeat: '1s' is no number from 0 to 100000000");
 }
 
 BOOST_AUTO_TEST_CASE(addresses_are_split_if_they_have_a_host_and_a_port) {

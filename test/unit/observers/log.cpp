@@ -54,4 +54,35 @@ BOOST_AUTO_TEST_CASE(what_strangers_cause_is_written_once) {
     BOOST_TEST(all == "node 0: refused: 10.0.0.9:1111\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_server_counts_only_refusals_and_a_slow_disk) {
+    std::string all;
+    observers::repeated_lines repeated;
+    observers::log log{to_text_of_test{&all}, {1}, repeated};
+    failure const wrong{errc::wrong_cluster, "why"};
+    failure const silent{errc::node_not_found, "why"};
+    for (auto const* caller : {"10.0.0.9:1111", "10.0.0.9:2222"}) {
+        log.on(events::peer_refused{{}, wrong});
+        log.on(events::notice{"refused: " + std::string{caller}});
+        log.on(events::peer_refused{{2}, silent});
+        log.on(events::notice{"silent"});
+        log.on(events::peer_refused{{2}, wrong});  // a repeat, which has no notice
+        log.on(events::waiting{{1}, "waits"});
+        log.on(events::notice{"waits"});
+        log.on(events::notice{"waits"});
+        log.on(events::disk_used{"sync", 1s});
+    }
+    BOOST_TEST(all == R"(node 1: refused: 10.0.0.9:1111
+node 1: silent
+node 1: waits
+node 1: the disk took 1000 ms for one sync
+node 1: silent
+node 1: waits
+)");
+    all.clear();
+    repeated.tell_due(std::chrono::steady_clock::now() + 1min, to_text_of_test{&all});
+    BOOST_TEST(all == R"(refused: 10.0.0.9:2222 (1 more in 1 min)
+the disk took 1000 ms for one sync (1 more in 1 min)
+)");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

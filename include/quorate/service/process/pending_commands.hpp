@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_PENDING_COMMANDS_HPP
-#define QUORATE_EXAMPLE_KV_PENDING_COMMANDS_HPP
+#ifndef QUORATE_SERVICE_PROCESS_PENDING_COMMANDS_HPP
+#define QUORATE_SERVICE_PROCESS_PENDING_COMMANDS_HPP
 
 #include <boost/asio/cancellation_signal.hpp>
 #include <functional>
@@ -10,11 +10,14 @@
 #include <utility>
 #include <vector>
 
-namespace kv {
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
-/// The node commands of one connection that are in flight. SAVE, a backup or a membership change
-/// may wait for a long time. The node's handlers reach the connection only through this class, so a
-/// client that is gone does not keep its place among the connections until then. For one thread.
+namespace quorate::inline v1::service {
+
+/// The slow commands of one connection that are in flight: a snapshot, a backup or a membership
+/// change may take a long time. The node's handlers reach the connection only through this class,
+/// so a client that has left frees its place among the connections at once. Not thread-safe.
 class pending_commands {
     struct command {
         std::function<void(std::string)> done;  ///< null: it is answered or abandoned
@@ -56,6 +59,8 @@ private:
     std::vector<std::weak_ptr<command>> all_;
 };
 
-}  // namespace kv
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_WORKER_POOL_HPP
-#define QUORATE_EXAMPLE_KV_WORKER_POOL_HPP
+#ifndef QUORATE_SERVICE_PROCESS_WORKER_POOL_HPP
+#define QUORATE_SERVICE_PROCESS_WORKER_POOL_HPP
 
 #include <boost/asio/thread_pool.hpp>
 #include <cstddef>
@@ -11,11 +11,10 @@
 #include <thread>
 #include <vector>
 
-namespace kv {
+namespace quorate::inline v1::service {
 
-/// The threads for work that blocks. If the system grants some of the threads and not all, the
-/// constructor of asio::thread_pool waits for ever for those that have begun; this one throws, and
-/// the text says what to do.
+/// Threads for blocking work. If the system grants only some of them, the constructor throws a
+/// std::runtime_error that says what to do, where that of asio::thread_pool would hang.
 class worker_pool {
 public:
     using executor_type = boost::asio::thread_pool::executor_type;
@@ -39,7 +38,7 @@ public:
     executor_type get_executor() { return pool_.get_executor(); }
 
 private:
-    /// Waits for the work that has begun, and drops the rest.
+    /// Waits for the jobs that have started, and drops the others.
     void end() {
         pool_.stop();
         for (auto& t : threads_) t.join();
@@ -50,6 +49,6 @@ private:
     std::vector<std::thread> threads_;
 };
 
-}  // namespace kv
+}  // namespace quorate::inline v1::service
 
 #endif

@@ -1,0 +1,128 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_COMPLETE_OPTIONS_HPP
+#define QUORATE_SERVICE_PROCESS_COMPLETE_OPTIONS_HPP
+
+#include <algorithm>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// Checks of a whole command line. Pure. Each function that returns a string returns one line that
+/// says what is wrong, or an empty string.
+namespace quorate::inline v1::service {
+
+/// Whether a server at this "host:port" listens on every interface.
+inline bool is_everywhere(std::string_view address) {
+    auto const parts = parse_strict_address(address);
+    return parts && is_wildcard(parts->host);
+}
+
+/// Derives the times that were not given from the election timeout, and checks them.
+inline std::string complete_times(process_options& o) {
+    if (o.heartbeat == process_options::not_given)
+        o.heartbeat = std::max(1U, o.election_timeout / 10);
+    if (o.election_wait == process_options::not_given) o.election_wait = 2 * o.election_timeout;
+    if (o.heartbeat == 0) return "--heartbeat: must be at least 1 millisecond";
+    if (o.election_timeout >= 3 * o.heartbeat) return "";
+    return "--election-timeout " + std::to_string(o.election_timeout) + " is too short for a " +
+           "heartbeat every " + std::to_string(o.heartbeat) +
+           " milliseconds: three must fit into it, as one may be lost and one late";
+}
+
+/// Checks the address that the other nodes dial. `self` is this node in the list of first members,
+/// or null if there is no list.
+inline std::string complete_advertised(process_options& o, first_member const* self) {
+    auto const port_of = [](std::string_view address) {
+        return address.substr(address.rfind(':') + 1);
+    };
+    auto const& reached = o.advertise.empty() ? o.peer : o.advertise;
+    if (self && port_of(self->address) != port_of(reached) && port_of(self->address) != "0")
+        return "the list of members has this node at " + self->address + ", but by " +
+               (o.advertise.empty() ? "--peer" : "--advertise") + " it is at " + reached +
+               "; if the others reach it as the list says, give --advertise " + self->address;
+    if (!is_everywhere(reached)) return "";
+    if (self && !is_everywhere(self->address)) o.advertise = self->address;
+    else
+        return reached +
+               " is every address of this machine: say what the other nodes dial, by "
+               "--advertise HOST:PORT";
+    return "";
+}
+
+/// Checks the form of each address. A port alone means 127.0.0.1 for `--metrics` and `--admin`.
+inline std::string complete_addresses(process_options& o) {
+    for (auto* const address : {&o.metrics, &o.admin})
+        if (!address->empty() && address->find(':') == std::string::npos)
+            address->insert(0, "127.0.0.1:");
+    if (auto error = refuse_address("--client", o.client); !error.empty()) return error;
+    for (auto const& [option, address] : {std::pair{"--peer", o.peer},
+                                          {"--advertise", o.advertise},
+                                          {"--metrics", o.metrics},
+                                          {"--admin", o.admin}})
+        if (auto error = refuse_address(option, address); !address.empty() && !error.empty())
+            return error;
+    for (auto const& [option, address] : {std::pair{"--advertise-client", o.advertise_client},
+                                          {"--advertise-admin", o.advertise_admin}}) {
+        if (address.empty() || is_dialable(address)) continue;
+        if (auto error = refuse_address(option, address); !error.empty()) return error;
+        return option + (": others cannot dial " + address) + ": name one host, and a port from 1";
+    }
+    if (o.client == o.peer && !o.client.ends_with(":0"))
+        return "--client and --peer are both " + o.peer + ": clients and nodes need a port each";
+    return "";
+}
+
+/// Checks the options against each other, and fills in the defaults that depend on others.
+inline std::string complete_options(process_options& o) {
+    if (!o.id) return "--id is needed: this node's number, from 1";
+    if (o.directory.empty()) return "--dir is needed: the data directory";
+    first_member const* self = nullptr;
+    for (auto const& m : o.members)
+        if (m.id == o.id) self = &m;
+    if (o.yes_lose_data && o.mode != start_mode::recover)
+        return "--yes-lose-data is for --recover-lost-quorum";
+    if (o.mode == start_mode::bootstrap && !self)
+        return std::string{o.may_have_data ? "--found" : "--bootstrap"} +
+               ": the list must contain this node, " + std::to_string(o.id.value);
+    if (o.nobody_else && o.members.size() != 1)
+        return "--nobody-else is for --bootstrap of this node alone";
+    if (o.plain_peers && o.peer_tls.certificate.empty()) return "--plain-peers is for --peer-tls";
+    if (o.peer.empty()) o.peer = self ? self->address : "127.0.0.1:7479";
+    if (auto error = complete_addresses(o); !error.empty()) return error;
+    if (o.mode != start_mode::restore && o.mode != start_mode::recover)
+        if (auto error = complete_advertised(o, self); !error.empty()) return error;
+    return complete_times(o);
+}
+
+/// For a program whose only HTTP routes are those of `--admin`: the flags of that port need it, and
+/// it must not be a way around the checks on clients. `login_flag` names the program's own flag
+/// that makes clients log in, if it was given.
+inline std::string refuse_admin_flags(process_options const& o, std::string const& login_flag) {
+    if (o.admin.empty()) {
+        for (auto const& [option, is_given] : {std::pair{"--access", !o.access.empty()},
+                                               {"--admin-tls", !o.admin_tls.certificate.empty()},
+                                               {"--advertise-admin", !o.advertise_admin.empty()},
+                                               {"--host", !o.hosts.empty()},
+                                               {"--trust-network", o.trust_network}})
+            if (is_given) return std::string{option} + " is for --admin";
+        return "";
+    }
+    bool const only_clients_need_certificates =
+        !o.client_tls.authorities.empty() && o.admin_tls.authorities.empty();
+    if (!o.access.empty() || (login_flag.empty() && !only_clients_need_certificates)) return "";
+    return (login_flag.empty() ? "--client-tls" : login_flag) +
+           " does not protect --admin, where anybody could then fetch a backup or change the "
+           "members: give --access FILE too, with lines that quoratectl token prints";
+}
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

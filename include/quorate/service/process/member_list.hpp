@@ -1,0 +1,75 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_MEMBER_LIST_HPP
+#define QUORATE_SERVICE_PROCESS_MEMBER_LIST_HPP
+
+#include <algorithm>
+#include <filesystem>
+#include <quorate/codecs/utf8_path.hpp>
+#include <quorate/node/start.hpp>
+#include <quorate/quorum_system.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/text_file.hpp>
+#include <quorate/service/text/words.hpp>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// Parses "1=host:port,2=host:port" and appends it to `members`. Returns one line that begins with
+/// `name` and says what is wrong, or an empty string.
+inline std::string parse_members(std::string const& name, std::string_view list,
+                                 std::vector<first_member>& members) {
+    if (list.empty()) return name + ": needs at least one member";
+    for (auto const item : split_list(list)) {
+        auto const equals = item.find('=');
+        auto const id = parse_id(item.substr(0, equals));
+        if (equals == std::string_view::npos || !id)
+            return name + ": " + in_quotes(item) + " is not id=host:port";
+        if (auto error = refuse_address(name, item.substr(equals + 1)); !error.empty())
+            return error;
+        for (auto const& m : members)
+            if (m.id == *id)
+                return name + ": member " + std::to_string(id->value) + " is listed twice";
+        for (auto const& m : members)
+            if (m.address == item.substr(equals + 1))
+                return name + ": members " + std::to_string(m.id.value) + " and " +
+                       std::to_string(id->value) + " have one address, " + m.address;
+        if (members.size() == quorum_members_max)
+            return name + ": more members than a quorum system can have";
+        members.push_back({*id, std::string{item.substr(equals + 1)}});
+    }
+    return "";
+}
+
+/// Adds the file `peers` of the data directory, if it exists, to `o.peers`. An operator who moves a
+/// cluster writes it: one id=host:port a line, and comments after '#'. `--peers` takes precedence.
+/// Blocks. Returns one line that says what is wrong, or an empty string.
+inline std::string read_peers(process_options& o) {
+    auto const name = o.directory + "/peers";
+    std::error_code ec;
+    if (!std::filesystem::exists(codecs::to_path(name), ec) && !ec) return "";
+    std::string text;
+    if (auto error = read_text(name, text); !error.empty()) return error;
+    std::vector<first_member> found;
+    for (auto const& line : lines_of(text))
+        for (std::string_view word : line.words) {
+            if (word.ends_with(',')) word.remove_suffix(1);  // as in the list of --peers
+            if (auto error =
+                    parse_members(name + ", line " + std::to_string(line.number), word, found);
+                !error.empty())
+                return error;
+        }
+    for (auto& m : found)
+        if (std::ranges::find(o.peers, m.id, &first_member::id) == o.peers.end())
+            o.peers.push_back(std::move(m));
+    return "";
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

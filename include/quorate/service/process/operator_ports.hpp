@@ -1,0 +1,99 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_OPERATOR_PORTS_HPP
+#define QUORATE_SERVICE_PROCESS_OPERATOR_PORTS_HPP
+
+#include <functional>
+#include <optional>
+#include <quorate/admin_server.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/observers/metrics.hpp>
+#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/server_process.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// The options of the `admin_server` that the flags describe, with hints that name those flags.
+/// `Tls` is `with_tls`; the program names it, so that this header needs no OpenSSL.
+template <class Tls>
+admin_options admin_options_of(process_options const& o, program_names const& names) {
+    admin_options a;
+    a.listen = o.admin;
+    a.advertise = o.advertise_admin;
+    a.access = o.access;
+    if (auto const& f = o.admin_tls; !f.certificate.empty())
+        a.tls = Tls{f.certificate, f.key, f.authorities};
+    a.trust_network = o.trust_network;
+    a.hosts = o.hosts;
+    a.outlive_node = true;
+    a.hints.program = names.program;
+    a.hints.join = "--join";
+    a.hints.client_port = a.hints.listen_option = "--admin";
+    a.hints.peer_port = "--peer";
+    a.hints.open_port_remedy =
+        "give --admin-tls and --access, or --trust-network if every host that can reach it may "
+        "administer the cluster";
+    return a;
+}
+
+/// The ports of `--metrics` and `--admin`. Open them before the node starts: a node that does not
+/// come up is worth watching. The node and the process must outlive this object.
+class operator_ports {
+public:
+    operator_ports() = default;
+    operator_ports(operator_ports const&) = delete;
+    operator_ports& operator=(operator_ports const&) = delete;
+    ~operator_ports() {
+        if (monitors_.close) monitors_.close();
+    }
+
+    /// Opens the ports whose flags were given, logs their addresses, and adds the admin port's
+    /// files to those that SIGHUP reloads. `admin` comes from `admin_options_of`, and its
+    /// `more_metrics` appear on both ports. Blocks. Errors: those of `admin_server`.
+    template <class Node>
+    failure open(server_process& process, Node& n, admin_options admin) {
+        if (auto bad = open_for_monitors(process, n, admin.more_metrics)) return bad;
+        if (process.options().admin.empty()) return {};
+        bool const has_tls{admin.tls};
+        bool const has_files = has_tls || !admin.access.empty();
+        admin.metrics = &process.records.numbers;
+        admin.log = [&process](std::string_view line) { process.log().warn(line); };
+        failure bad;
+        admin_.emplace(n, std::move(admin), bad);
+        if (bad) return bad;
+        if (has_files) process.files.add({"--admin", [this] { return admin_->reload().text; }});
+        process.log().info((has_tls ? "admin at https://" : "admin at http://") +
+                           admin_->local_address() + "/");
+        return {};
+    }
+
+private:
+    /// This port has no other routes, whatever `--admin` has: it is often open to other hosts.
+    template <class Node>
+    failure open_for_monitors(server_process& process, Node& n, std::function<std::string()> more) {
+        auto const& address = process.options().metrics;
+        if (address.empty()) return {};
+        auto const metrics = [&process, &n, more = std::move(more)] {
+            return to_prometheus(process.records.numbers, n.status()) + (more ? more() : "");
+        };
+        auto const why_unfit = [&process, &n] {
+            auto const& stopped = process.why_stopped();
+            return stopped.empty() ? why_not_ready(n.status()) : stopped;
+        };
+        auto bad = open_metrics_port(n.get_executor(), "--metrics", address, {metrics, why_unfit},
+                                     monitors_);
+        if (!bad) process.log().info("metrics at http://" + monitors_.address + "/metrics");
+        return bad;
+    }
+
+    opened_port monitors_;
+    std::optional<admin_server> admin_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

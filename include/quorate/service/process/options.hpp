@@ -1,0 +1,76 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_OPTIONS_HPP
+#define QUORATE_SERVICE_PROCESS_OPTIONS_HPP
+
+#include <cstdint>
+#include <quorate/node/start.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <vector>
+
+/// The options of a server process.
+namespace quorate::inline v1::service {
+
+/// The names by which help and error messages refer to a program.
+struct program_names {
+    std::string program;
+    std::string tool = "quoratectl";  ///< has the commands add, replace and backup
+    std::string clients = "clients";  ///< who connects to `--client`
+};
+
+enum class start_mode : std::uint8_t { open, bootstrap, join, restore, recover };
+
+/// The PEM files that a TLS flag names. Without authorities, the other side needs no certificate.
+struct certificate_files {
+    std::string certificate;  ///< empty if there is no TLS
+    std::string key;
+    std::string authorities;
+};
+
+/// The values of the flags in standard_flags.hpp, whose help describes them. An empty string means
+/// that the flag was not given.
+struct process_options {
+    /// Marks a time whose default `complete_options` derives from the election timeout.
+    static constexpr std::uint32_t not_given = 0xFFFF'FFFF;
+
+    node_id id;
+    std::string directory;
+    start_mode mode = start_mode::open;
+    bool may_have_data = false;         ///< `--found`: a directory with data is opened
+    std::vector<first_member> members;  ///< to bootstrap with
+    bool nobody_else = false;
+    std::string backup;  ///< to restore
+    bool yes_lose_data = false;
+
+    std::string peer;
+    std::string advertise;
+    std::vector<first_member> peers;  ///< where other members may have moved
+    certificate_files peer_tls;
+    bool plain_peers = false;
+
+    std::string client = "127.0.0.1:7379";
+    std::string advertise_client;
+    certificate_files client_tls;
+    std::uint32_t clients_max = 0;  ///< 0: as many as the limit of open files allows
+
+    std::string admin;
+    std::string advertise_admin;
+    certificate_files admin_tls;
+    std::string access;
+    std::vector<std::string> hosts;
+    bool trust_network = false;
+    std::string metrics;
+    std::string trace;
+
+    bool direct_writes = true;
+    std::uint32_t snapshot_log = 64;        ///< in MiB
+    std::uint32_t election_timeout = 1000;  ///< in milliseconds, as are the next two
+    std::uint32_t heartbeat = not_given;
+    std::uint32_t election_wait = not_given;
+    bool help = false;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,70 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_PROCESS_MAIN_HPP
+#define QUORATE_SERVICE_PROCESS_PROCESS_MAIN_HPP
+
+#include <cstdio>
+#include <exception>
+#include <functional>
+#include <new>
+#include <quorate/backups/restore.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/member_list.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/own_process.hpp>
+#include <quorate/service/process/recover.hpp>
+#include <quorate/service/process/restore.hpp>
+#include <quorate/service/text/odd_characters.hpp>
+#include <string>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// What `process_main` needs of a program. Nothing here has the type of the state machine, so
+/// `process_main` can be compiled once for a set of policies.
+struct server_program {
+    program_names names;
+    std::string help;  ///< the whole text of `--help`
+    /// Reads the arguments into the options, and completes them. Returns one line that says what is
+    /// wrong, or an empty string.
+    std::function<std::string(std::vector<std::string> const&)> parse;
+    backups::state_versions versions;  ///< of the state machine, for `--restore`
+    /// Runs the server, and returns the exit code. The log lives until this returns.
+    std::function<int(server_log&)> run;
+};
+
+/// The `main` of a server. It takes over the signals and standard streams, parses the arguments
+/// into `options`, and prints the help, restores, recovers or runs. Returns the exit code that
+/// `usage_text` describes; an exception becomes one line and the code 1.
+template <class Policies>
+int process_main(int argc, char** argv, process_options& options, server_program const& program) {
+    keep_standard_streams();
+    outlive_signals();
+    server_log log{program.names.program};
+    auto error = program.parse(words_as_typed(argc, argv));
+    if (options.help) {
+        std::fwrite(program.help.data(), 1, program.help.size(), stdout);
+        return 0;
+    }
+    if (error.empty()) error = read_peers(options);
+    if (!error.empty()) {
+        log.warn(error);
+        return 2;
+    }
+    try {
+        if (options.mode == start_mode::recover)
+            return recover_command<Policies>(options, program.names);
+        if (options.mode == start_mode::restore)
+            return restore_command<Policies>(options, program.names, program.versions);
+        return program.run(log);
+    } catch (std::bad_alloc const&) {
+        log.warn("the system grants no more memory: see ulimit -v, or the container's limit");
+    } catch (std::exception const& e) {
+        log.warn(e.what());
+    }
+    return 1;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,61 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_RECOVER_HPP
+#define QUORATE_SERVICE_PROCESS_RECOVER_HPP
+
+#include <cstdio>
+#include <quorate/entropy.hpp>
+#include <quorate/node/lost_quorum.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/lone_quorum.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/types.hpp>
+
+namespace quorate::inline v1::service {
+
+inline constexpr char const* before_recovery =
+    "THIS MAY LOSE ACKNOWLEDGED WRITES. It is for the day on which so many nodes are gone for good "
+    "that the rest\n"
+    "decides nothing any more. If one of them can come back with its disk, start that instead: "
+    "nothing is lost then.\n"
+    "\n"
+    "  - Of several survivors, take the one whose log ends in the highest term; of equals, the one "
+    "whose last entry\n"
+    "    has the highest number. Ask each of them with this command: it changes no data.\n"
+    "  - First make sure that no other member runs: two of them could go on in the old cluster, "
+    "and take writes that\n"
+    "    are not here.\n"
+    "\n";
+
+/// Executes `--recover-lost-quorum`, prints the result, and returns the exit code: 0, 1 after an
+/// error, or 3 if it only reported what may be lost because `--yes-lose-data` is missing. Blocks.
+template <class Policies>
+int recover_command(process_options const& o, program_names const& names) {
+    auto const alone = lone_quorum<Policies>(o, names);
+    if (!alone) return 1;
+    typename Policies::log_store::options store;
+    store.directory = o.directory;
+    system_entropy entropy;
+    cluster_id const fresh{entropy(), entropy()};
+    auto const [report, bad] = o.yes_lose_data
+                                   ? recover_from_lost_quorum<Policies>(store, o.id, *alone, fresh)
+                                   : look_at_lost_quorum<Policies>(store, o.id, *alone);
+    if (bad) return print_error(names.program, bad.text);
+    auto const text = quorate::to_text(report);
+    if (o.yes_lose_data) {
+        std::printf(
+            "%snext: start it, without --recover-lost-quorum. Wipe the directories of all other "
+            "members. They, or any others,\nbecome members like new ones: start them with %s "
+            "--join, and name them to %s add.\n",
+            text.c_str(), names.program.c_str(), names.tool.c_str());
+        return 0;
+    }
+    std::printf(
+        "%s%snothing was done; if that is what you want: the same again with --yes-lose-data\n",
+        before_recovery, text.c_str());
+    return 3;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

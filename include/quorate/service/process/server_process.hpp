@@ -1,0 +1,172 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_SERVER_PROCESS_HPP
+#define QUORATE_SERVICE_PROCESS_SERVER_PROCESS_HPP
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <chrono>
+#include <csignal>
+#include <functional>
+#include <quorate/service/process/exit_reasons.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/node_setup.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/peer_place.hpp>
+#include <quorate/service/process/reloader.hpp>
+#include <quorate/service/process/server_observer.hpp>
+#include <quorate/service/process/service_manager.hpp>
+#include <string>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// What a server does for its clients in the life of the process. All functions must be set.
+struct client_hooks {
+    std::string address;           ///< where clients connect, with the real port
+    std::string rejection;         ///< what they get from a node that has stopped, for the log
+    std::function<void()> tick;    ///< called twice a second
+    std::function<void()> close;   ///< stop accepting connections
+    std::function<void()> finish;  ///< the node has stopped: send the last replies, and disconnect
+    std::function<bool()> are_gone;  ///< polled after `finish`, for at most two seconds
+};
+
+/// The life of a server process: it starts the node, notifies systemd, reloads files on SIGHUP, and
+/// on SIGINT or SIGTERM stops the node and then the io_context. One thread must run that context,
+/// the node and all calls. Construct it before the node, and destroy it after the node, when the
+/// context no longer runs. The log must outlive it.
+class server_process {
+public:
+    server_process(boost::asio::io_context& network, server_log& log, program_names names,
+                   process_options options, peer_place place)
+        : files{network, log},
+          network_{network},
+          log_{log},
+          names_{std::move(names)},
+          options_{std::move(options)},
+          place_{std::move(place)},
+          signals_{network, SIGINT, SIGTERM},
+          timer_{network} {}
+
+    /// `node_options_of` with this process's observer. Throws if the trace cannot be opened.
+    template <class Policies>
+    node_options<Policies> make_node_options(typename Policies::blocking_executor disk) {
+        auto n = node_options_of<Policies>(options_, place_, std::move(disk));
+        n.observer = records.make_observer(options_, log_);
+        return n;
+    }
+
+    /// Announces the client address, starts the node, and runs the io_context until the process is
+    /// stopped. Returns the exit code: 0, or 1 if the node did not start or has stopped by itself.
+    int run(node_controls node, client_hooks clients) {
+        node_ = std::move(node);
+        clients_ = std::move(clients);
+        auto const& given = options_.advertise_client;
+        if (auto const bad =
+                node_.announce_client_address(given.empty() ? clients_.address : given))
+            return fail(bad.text);
+        signals_.async_wait([this](error_code ec, int) {
+            if (!ec) stop();
+        });
+        tick_later();
+        node_.start(options_, [this](error_code ec, start_report const& report) {
+            if (!is_stopping_) started(start_error(options_, ec, report));
+        });
+        network_.run();
+        return exit_code_;
+    }
+
+    /// Does what SIGTERM does: every operation completes, and clients that read get their replies.
+    /// Precondition: `run` is running.
+    void stop() {
+        if (std::exchange(is_stopping_, true)) return;
+        if (why_stopped_.empty()) why_stopped_ = "this node is shutting down";
+        tell_service_manager(network_, "STOPPING=1");
+        clients_.close();
+        timer_.cancel();
+        error_code ignored;
+        signals_.cancel(ignored);
+        files.cancel();
+        node_.stop([this](error_code) {
+            clients_.finish();
+            wait_for_clients(200);
+        });
+    }
+
+    /// Logs why the server cannot run, and returns the exit code 1.
+    int fail(std::string const& reason) {
+        log_.warn(reason);
+        return exit_code_ = 1;
+    }
+
+    /// Why the node does not take part yet, or no longer; empty while it does. The reference stays
+    /// valid and current.
+    std::string const& why_stopped() const { return why_stopped_; }
+    process_options const& options() const { return options_; }
+    program_names const& names() const { return names_; }
+    server_log& log() const { return log_; }
+
+    reloader files;
+    node_records records;
+
+private:
+    void started(std::string const& error) {
+        if (!error.empty()) return give_up(error);
+        why_stopped_.clear();
+        auto text = "clients at " + clients_.address + ", peers at " + node_.local_address();
+        if (!place_.advertise.empty()) text += " (listens at " + place_.listen + ")";
+        log_.info(text);
+        tell_service_manager(network_, "READY=1\nSTATUS=" + text);
+        node_.when_stopped([this](error_code, node_status const& status) {
+            if (!is_stopping_) stopped_by_itself(status);
+        });
+    }
+    /// A full or broken disk stops the node but not the process, so that clients can be told why.
+    void stopped_by_itself(node_status const& status) {
+        if (!status.cluster) return give_up(early_stop_error(options_, names_, status.failure));
+        exit_code_ = 1;
+        why_stopped_ = "this node has stopped: " + status.failure.text;
+        log_.warn(why_stopped_ + "; clients get " + clients_.rejection + " until it is restarted");
+        tell_service_manager(network_, "STATUS=" + why_stopped_);
+    }
+    void give_up(std::string const& reason) {
+        fail(reason);
+        stop();
+    }
+
+    void tick_later() {
+        timer_.expires_after(std::chrono::milliseconds{500});
+        timer_.async_wait([this](error_code ec) {
+            if (ec || is_stopping_) return;
+            clients_.tick();
+            records.log_repeats(options_.id, log_);
+            tick_later();
+        });
+    }
+    void wait_for_clients(int polls_left) {
+        if (clients_.are_gone() || polls_left == 0) {
+            if (exit_code_ == 0) log_.info("stopped");
+            return network_.stop();
+        }
+        timer_.expires_after(std::chrono::milliseconds{10});
+        timer_.async_wait([this, polls_left](error_code) { wait_for_clients(polls_left - 1); });
+    }
+
+    boost::asio::io_context& network_;
+    server_log& log_;
+    program_names names_;
+    process_options options_;
+    peer_place place_;
+    boost::asio::signal_set signals_;
+    boost::asio::steady_timer timer_;  // for the ticks, and after them for the last clients
+    node_controls node_;
+    client_hooks clients_;
+    std::string why_stopped_ = "this node is starting";
+    int exit_code_ = 0;
+    bool is_stopping_ = false;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,56 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <quorate/service/process/flags.hpp>
+#include <sstream>
+#include <string>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_process_flags)
+
+using namespace quorate::service;
+
+BOOST_AUTO_TEST_CASE(a_program_adds_and_replaces_flags) {
+    std::string text;
+    std::uint32_t number = 0;
+    bool is_on = false;
+    bool wants_help = false;
+    flag_table t;
+    t.add({"--n", "N", "replaced below", text_into(text)});
+    t.add({"--text", "T", "a text", text_into(text)});
+    t.add({"--on", "", "a switch", assign_to(is_on, true), "give --on once"});
+    t.add({"--n", "N", "a number", number_into(number)});
+    auto const parse = [&](std::vector<std::string> const& all) {
+        return t.parse(all, wants_help);
+    };
+
+    BOOST_TEST(parse({"--on", "--n", "7", "--text", "--help"}) == "");
+    BOOST_TEST((is_on && number == 7 && text == "--help" && !wants_help));
+    BOOST_TEST(parse({"--on", "--on"}) == "give --on once");
+    BOOST_TEST(parse({"--n"}) == "--n needs a value");
+    BOOST_TEST(parse({"--n", "100000001"}) == "--n: '100000001' is no number from 0 to 100000000");
+    BOOST_TEST(parse({"--text", "a\n"}).starts_with("--text: 'a\\n'"));
+    BOOST_TEST(parse({"-h", "--unknown"}) == "");
+    BOOST_TEST(wants_help);
+    BOOST_TEST(t.help() ==
+               "  --n N                 a number\n"
+               "  --text T              a text\n"
+               "  --on                  a switch\n"
+               "  --help                this text\n");
+}
+
+BOOST_AUTO_TEST_CASE(the_help_is_wrapped_and_loses_no_word) {
+    std::string text;
+    for (int i = 0; i < 60; ++i) text += "word ";
+    flag_table t;
+    t.add({"--a-name-that-needs-its-own-line", "VALUE", text, {}});
+    std::istringstream lines{t.help()};
+    for (std::string line; std::getline(lines, line);) BOOST_TEST(line.size() <= 100U);
+    std::istringstream words{t.help()};
+    int count = 0;
+    for (std::string word; words >> word;) count += word == "word" ? 1 : 0;
+    BOOST_TEST(count == 60);
+}
+
+BOOST_AUTO_TEST_SUITE_END()

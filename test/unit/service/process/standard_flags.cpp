@@ -1,0 +1,168 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/standard_flags.hpp>
+#include <string>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_process_standard_flags)
+
+using namespace quorate::service;
+
+namespace {
+
+std::string parse(std::vector<std::string> const& words, process_options& o) {
+    flag_table t;
+    add_start_flags(t, o, {"p"});
+    add_address_flags(t, o, {"p"});
+    add_tls_flags(t, o);
+    add_admin_port_flags(t, o);
+    add_access_flags(t, o, "--admin");
+    add_tuning_flags(t, o);
+    auto const error = t.parse(words, o.help);
+    return error.empty() ? complete_options(o) : error;
+}
+
+/// What is wrong with these words; without an error, what they advertise.
+std::string advertised(std::vector<std::string> words) {
+    process_options o;
+    words.insert(words.begin(), {"--id", "1", "--dir", "d"});
+    auto const error = parse(words, o);
+    return error.empty() ? o.advertise : error;
+}
+
+/// What is wrong with these flags of a program with a separate admin port.
+std::string admin_error(std::vector<std::string> words, std::string const& login_flag = "") {
+    process_options o;
+    words.insert(words.begin(), {"--id", "1", "--dir", "d"});
+    auto const error = parse(words, o);
+    return error.empty() ? refuse_admin_flags(o, login_flag) : error;
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(options_say_what_is_wrong_with_them) {
+    auto const error = [](std::vector<std::string> const& words) {
+        process_options o;
+        return parse(words, o);
+    };
+    std::string const no_address = " is no address: host:port, an IPv6 host in brackets";
+    BOOST_TEST(error({"--id", "1", "--dir", "d"}) == "");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--bootstrap", "1=h:1,2=[::1]:2"}) == "");
+    BOOST_TEST(error({"--dir", "d"}) == "--id is needed: this node's number, from 1");
+    BOOST_TEST(error({"--id", "x"}) == "--id: 'x' is no number from 1");
+    BOOST_TEST(error({"--id", "1"}) == "--dir is needed: the data directory");
+    BOOST_TEST(error({"--id"}) == "--id needs a value");
+    BOOST_TEST(error({"--what"}) == "unknown option '--what'; --help lists them");
+    BOOST_TEST(error({"--bootstrap", "1=h"}) == "--bootstrap: 'h' lacks the port: give host:port");
+    BOOST_TEST(error({"--bootstrap", "1=h:1,1=h:2"}) == "--bootstrap: member 1 is listed twice");
+    BOOST_TEST(error({"--bootstrap", ""}) == "--bootstrap: needs at least one member");
+    BOOST_TEST(error({"--id", "2", "--dir", "d", "--bootstrap", "1=h:1"}) ==
+               "--bootstrap: the list must contain this node, 2");
+    BOOST_TEST(error({"--join", "--bootstrap", "1=h:1"}) ==
+               "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--recover-lost-quorum", "--yes-lose-data"}) ==
+               "");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--yes-lose-data"}) ==
+               "--yes-lose-data is for --recover-lost-quorum");
+    BOOST_TEST(error({"--join", "--recover-lost-quorum"}) ==
+               "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", "h:70000"}) ==
+               "--client: 'h:70000'" + no_address);
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", ""}) == "--client: ''" + no_address);
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--peer", "[::1:7"}) ==
+               "--peer: '[::1:7'" + no_address);
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--advertise", "a b:7"}) ==
+               "--advertise: 'a b:7'" + no_address);
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--advertise", "a-b.c_d:7"}) == "");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--peer", "[::1]"}) ==
+               "--peer: '[::1]' lacks the port: give host:port");
+    BOOST_TEST(error({"--bootstrap", "1=a=b:1"}) == "--bootstrap: 'a=b:1'" + no_address);
+    BOOST_TEST(error({"--bootstrap", "1=h:1,"}) == "--bootstrap: '' is not id=host:port");
+}
+
+BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
+    process_options o;
+    auto const error = [&o](std::vector<std::string> words) {
+        o = {};
+        words.insert(words.end(), {"--id", "1", "--dir", "d"});
+        return parse(words, o);
+    };
+    BOOST_TEST(error({}) == "");
+    BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 100 && o.election_wait == 2000));
+    BOOST_TEST(error({"--election-timeout", "5000"}) == "");
+    BOOST_TEST((o.election_timeout == 5000 && o.heartbeat == 500 && o.election_wait == 10000));
+    BOOST_TEST(error({"--heartbeat", "50", "--election-wait", "0"}) == "");
+    BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 50 && o.election_wait == 0));
+    BOOST_TEST(error({"--heartbeat", "1500"}) ==
+               "--election-timeout 1000 is too short for a heartbeat every 1500 milliseconds: "
+               "three must fit into it, as one may be lost and one late");
+    BOOST_TEST(error({"--election-timeout", "0"}).starts_with("--election-timeout 0 is too short"));
+    BOOST_TEST(error({"--heartbeat", "0"}) == "--heartbeat: must be at least 1 millisecond");
+    BOOST_TEST(error({"--heartbeat", "1s"}) ==
+               "--heartbeat: '1s' is no number from 0 to 100000000");
+}
+
+BOOST_AUTO_TEST_CASE(the_others_dial_what_the_list_says) {
+    std::string const list = "1=kv1:7479,2=kv2:7479";
+    BOOST_TEST(advertised({"--bootstrap", list}) == "");
+    BOOST_TEST(advertised({"--bootstrap", list, "--peer", "0.0.0.0:7479"}) == "kv1:7479");
+    BOOST_TEST(advertised({"--found", list, "--peer", "[::]:7479"}) == "kv1:7479");
+    BOOST_TEST(advertised({"--bootstrap", list, "--peer", "0.0.0.0:1", "--advertise",
+                           "kv1:7479"}) == "kv1:7479");
+    for (auto const& words :
+         std::vector<std::vector<std::string>>{{"--bootstrap", list, "--peer", "127.0.0.1:1"},
+                                               {"--bootstrap", list, "--peer", "0.0.0.0:1"},
+                                               {"--bootstrap", list, "--advertise", "kv1:1"},
+                                               {"--bootstrap", "1=0.0.0.0:7479"},
+                                               {"--join", "--peer", "0.0.0.0:7479"}}) {
+        auto const error = advertised(words);
+        BOOST_TEST(error.find("--advertise ") != std::string::npos, error);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(the_flags_of_the_admin_port_are_read) {
+    process_options o;
+    BOOST_TEST(parse({"--id", "1", "--dir", "d", "--admin", "7579", "--host", "a", "--host", "b",
+                      "--admin-tls", "c,k"},
+                     o) == "");
+    BOOST_TEST(o.admin == "127.0.0.1:7579");
+    BOOST_TEST(o.hosts == (std::vector<std::string>{"a", "b"}));
+    BOOST_TEST(o.admin_tls.key == "k");
+    BOOST_TEST(admin_error({"--admin", "1", "--admin-tls", "c,k,"}) ==
+               "--admin-tls: give CERTIFICATE,KEY or CERTIFICATE,KEY,AUTHORITIES");
+    BOOST_TEST(admin_error({"--admin", "1", "--host", "a:1"}) ==
+               "--host: 'a:1' is no host name without a port");
+    BOOST_TEST(admin_error({"--admin", "1", "--access", ""}) == "--access needs a value");
+    BOOST_TEST(admin_error({"--admin", "h"}).starts_with("--admin: "));
+}
+
+BOOST_AUTO_TEST_CASE(an_advertised_address_can_be_dialled) {
+    for (std::string const option : {"--advertise-client", "--advertise-admin"}) {
+        BOOST_TEST(admin_error({"--admin", "1", option, "h:1"}) == "");
+        for (auto const* address : {"h:0", "0.0.0.0:1", "[::]:1", "h"})
+            BOOST_TEST(admin_error({"--admin", "1", option, address}).starts_with(option + ": "));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(flags_that_would_protect_nothing_are_refused) {
+    BOOST_TEST(admin_error({"--access", "f"}) == "--access is for --admin");
+    BOOST_TEST(admin_error({"--admin-tls", "c,k"}) == "--admin-tls is for --admin");
+    BOOST_TEST(admin_error({"--trust-network"}) == "--trust-network is for --admin");
+}
+
+BOOST_AUTO_TEST_CASE(the_admin_port_is_no_way_around_the_checks_on_clients) {
+    BOOST_TEST(admin_error({}, "--users") == "");
+    BOOST_TEST(admin_error({"--admin", "1"}) == "");
+    BOOST_TEST(admin_error({"--admin", "1", "--access", "f"}, "--users") == "");
+    BOOST_TEST(admin_error({"--admin", "1", "--trust-network"}, "--users")
+                   .starts_with("--users does not protect --admin"));
+    BOOST_TEST(admin_error({"--admin", "1", "--client-tls", "c,k"}) == "");
+    BOOST_TEST(admin_error({"--admin", "1", "--client-tls", "c,k,a"})
+                   .starts_with("--client-tls does not protect --admin"));
+    BOOST_TEST(admin_error({"--admin", "1", "--client-tls", "c,k,a", "--admin-tls", "c,k,a"}) ==
+               "");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
