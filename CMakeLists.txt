@@ -11,6 +11,8 @@ include(GNUInstallDirs)
 # A parent project gets one INTERFACE target and nothing else.
 option(QUORATE_BUILD_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(QUORATE_BUILD_EXAMPLES "Build the example programs" ${PROJECT_IS_TOP_LEVEL})
+option(QUORATE_BUILD_TOOLS
+    "Build quoratectl, quorate_inspect and quorum_lab, also without the other examples" OFF)
 option(QUORATE_INSTALL "Install the headers and the CMake package" ${PROJECT_IS_TOP_LEVEL})
 
 # --- Boost's headers ------------------------------------------------------------------------------
@@ -73,6 +75,9 @@ include(packaging/cmake/quorate-compiled.cmake)
 
 # --- the package ----------------------------------------------------------------------------------
 if(QUORATE_INSTALL)
+    if(PROJECT_IS_TOP_LEVEL)  # the other component is `tools` (example/CMakeLists.txt)
+        set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME library)
+    endif()
     set(quorate_package_dir "${CMAKE_INSTALL_DATADIR}/quorate")
     file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/quorate-config.cmake" @ONLY CONTENT [=[
 include(CMakeFindDependencyMacro)
@@ -122,7 +127,7 @@ Libs: -pthread
 endif()
 
 # --- our own programs -----------------------------------------------------------------------------
-if(NOT QUORATE_BUILD_TESTS AND NOT QUORATE_BUILD_EXAMPLES)
+if(NOT QUORATE_BUILD_TESTS AND NOT QUORATE_BUILD_EXAMPLES AND NOT QUORATE_BUILD_TOOLS)
     return()
 endif()
 if(PROJECT_IS_TOP_LEVEL AND NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
@@ -187,7 +192,7 @@ endif()
 # The tests start real servers. Those of a release build are what users run, and need not be
 # compiled twice.
 set(QUORATE_SERVERS_FROM "" CACHE PATH
-    "The bin/ of another build: kv, kv_client and kv_ctl are not built but taken from it")
+    "The bin/ of another build, from which kv, kv_client, kv_ctl and quoratectl are taken")
 
 set(QUORATE_WITHOUT "" CACHE STRING "The programs that are not built, by name")
 
@@ -237,7 +242,7 @@ function(quorate_program name)
         RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endfunction()
 
-set(quorate_servers kv kv_client kv_ctl)
+set(quorate_servers kv kv_client kv_ctl quoratectl)
 find_library(QUORATE_ROCKSDB rocksdb)  # optional
 if(QUORATE_ROCKSDB)
     add_library(quorate_rocksdb INTERFACE)
@@ -249,8 +254,8 @@ endif()
 # kv and the tests speak TLS. The library itself needs this only for transports/tls.hpp.
 find_package(OpenSSL 3.0 QUIET)
 if(NOT OPENSSL_FOUND)
-    message(FATAL_ERROR "quorate's examples and tests need OpenSSL 3.0 or newer. On Debian 12: "
-        "apt-get install libssl-dev")
+    message(FATAL_ERROR "quorate's tools, examples and tests need OpenSSL 3.0 or newer. "
+        "On Debian 12: apt-get install libssl-dev")
 endif()
 
 # kv hashes passwords by a crypt(3) that knows the methods of today: that of Linux, or libxcrypt.
@@ -266,7 +271,7 @@ if(QUORATE_MUTANTS)
     add_subdirectory(test/mutants)
     return()
 endif()
-if(QUORATE_BUILD_EXAMPLES)
+if(QUORATE_BUILD_EXAMPLES OR QUORATE_BUILD_TOOLS)
     add_subdirectory(example)
 endif()
 if(QUORATE_BUILD_TESTS)

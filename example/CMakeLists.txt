@@ -3,14 +3,21 @@
 
 # Each folder is one program of the same name.
 set(names backup billing check_history conformance counter grow inspect kv kv_client kv_ctl
-    live_counter own_machine own_quorum quorum_lab simulate three_nodes tls_cluster)
+    live_counter own_machine own_quorum quoratectl quorum_lab simulate three_nodes tls_cluster)
+set(tools inspect quoratectl quorum_lab)
+if(NOT QUORATE_BUILD_EXAMPLES)
+    set(names ${tools})
+endif()
+if(WIN32)  # it uses the sockets and the terminal of POSIX
+    list(REMOVE_ITEM names quoratectl)
+endif()
 if(QUORATE_SERVERS_FROM)
     list(REMOVE_ITEM names ${quorate_servers})
 endif()
 if(QUORATE_WITHOUT)
     list(REMOVE_ITEM names ${QUORATE_WITHOUT})
 endif()
-if(NOT TARGET quorate_crypt)
+if(QUORATE_BUILD_EXAMPLES AND NOT TARGET quorate_crypt)
     message(STATUS "kv and kv_ctl are not built: they need libxcrypt")
     list(REMOVE_ITEM names kv kv_ctl)
 endif()
@@ -30,9 +37,16 @@ if(TARGET live_counter)
     target_link_libraries(live_counter PRIVATE quorate::service)
 endif()
 
-# kv_ctl uses the words of kv and the connection of kv_client.
+# The commands that quoratectl and kv_ctl share. Both tools also use headers of kv_client.
+add_library(quoratectl_common STATIC EXCLUDE_FROM_ALL quoratectl/common/commands.cpp)
+quorate_compile(quoratectl_common)
+target_include_directories(quoratectl_common PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
 if(TARGET kv_ctl)
-    target_include_directories(kv_ctl PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
+    target_link_libraries(kv_ctl PRIVATE quoratectl_common)
+endif()
+if(TARGET quoratectl)  # of quorate::service it needs only Boost.JSON
+    target_link_libraries(quoratectl PRIVATE
+        quoratectl_common $<LINK_ONLY:quorate::service> OpenSSL::SSL)
 endif()
 
 foreach(name kv kv_client kv_ctl)
@@ -56,7 +70,8 @@ if(TARGET kv AND QUORATE_JEMALLOC AND QUORATE_SANITIZE STREQUAL "")
 endif()
 
 # Optimized in full these would take half as long again to compile, and nobody waits for them.
-set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp PROPERTIES
+set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.cpp
+    quoratectl/common/commands.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # The same server with its values in RocksDB. What does not depend on that is compiled once.
@@ -82,6 +97,21 @@ foreach(name inspect simulate)
 endforeach()
 if(TARGET inspect)
     set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
+endif()
+
+# The component `tools`. Unless they were asked for, they are installed only if they were built, so
+# that the library can be installed without a build.
+if(QUORATE_INSTALL AND (PROJECT_IS_TOP_LEVEL OR QUORATE_BUILD_TOOLS))
+    set(if_built OPTIONAL)
+    if(QUORATE_BUILD_TOOLS)
+        set(if_built "")
+    endif()
+    foreach(name IN LISTS tools)
+        if(TARGET ${name})
+            install(TARGETS ${name} RUNTIME COMPONENT tools ${if_built})
+        endif()
+    endforeach()
+    install(FILES ../LICENSE DESTINATION "${CMAKE_INSTALL_DOCDIR}" COMPONENT tools)
 endif()
 
 # These run seeds, and two of them simulate nodes.

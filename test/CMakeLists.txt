@@ -14,6 +14,7 @@ set(elsewhere unit/log_stores/rocksdb.cpp)
 if(WIN32)  # these use calls of POSIX
     list(APPEND elsewhere unit/log_stores/posix_*.cpp unit/log_stores/holes*.cpp
         unit/backups/stream*.cpp unit/transports/tls_*.cpp unit/observers/metrics*.cpp
+        unit/example_quoratectl/*.cpp
         unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp crash/allocations.cpp
         node/allocations.cpp)
 endif()
@@ -27,7 +28,7 @@ quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores
     unit/membership unit/observers unit/sim unit/snapshot_stores)
 quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/quorum_kind.cpp
     unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node)
-quorate_unit(network unit/example_kv unit/service unit/transports)
+quorate_unit(network unit/example_kv unit/example_quoratectl unit/service unit/transports)
 quorate_unit(quorums unit/analysis unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
@@ -47,8 +48,8 @@ quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
          node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
     LINK ${tls} $<LINK_ONLY:quorate::service>
-    ASAN unit/codecs unit/example_kv unit/log_stores unit/service unit/snapshot_stores
-         unit/transports
+    ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/log_stores unit/service
+         unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
@@ -101,6 +102,7 @@ endif()
 # --- examples, and what the manual shows of them --------------------------------------------------
 quorate_check(check_history 60 "${here}/check_history/run" <check_history>)
 quorate_check(inspect 60 "${here}/inspect/run" <inspect>)
+quorate_check(quoratectl 120 "${here}/quoratectl/run" <quoratectl> <live_counter>)
 quorate_check(quorum_lab 60 "${here}/quorum_lab/run" <quorum_lab>)
 quorate_check(tls_cluster 90 "${here}/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 <backup> SAYS "by mistake: -995\nrestored: 5")

@@ -12,12 +12,12 @@
 #include <fstream>
 #include <iterator>
 #include <kv/quorum.hpp>
-#include <kv_ctl/backup_text.hpp>
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/node/rehearsal.hpp>
 #include <quorate/service/process/progress_line.hpp>
 #include <quorate/version.hpp>
+#include <quoratectl/common/backup_text.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -150,7 +150,7 @@ quorate::failure inspect_snapshot(options const& o, quorate::work_progress& prog
     out.note(found.bad);
     out.report = inspect::snapshot(found);
     out.report["cluster"] = quorate::to_text(found.head.cluster);
-    if (found.head.taken_at != 0) out.report["taken"] = kv_ctl::utc_text(found.head.taken_at);
+    if (found.head.taken_at != 0) out.report["taken"] = quoratectl::utc_text(found.head.taken_at);
     out.report["configurations"] =
         inspect::configurations<kv::policies>(found.head.base.configurations);
     return {};

@@ -4,35 +4,25 @@
 #define QUORATE_EXAMPLE_KV_CTL_REMOTE_BACKUP_HPP
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
 #include <kv_client/redis_connection.hpp>
+#include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/file_format.hpp>
 #include <string>
-#include <thread>
 #include <utility>
 
 namespace kv_ctl {
 
-/// The failures of a server, and of what it sends, have other codes than those of a disk.
-inline bool is_of_server(quorate::failure const& f) {
-    return f.code == quorate::errc::not_running || f.code == quorate::errc::store_corrupt;
-}
-
-/// A backup that a server holds (kv/backup_desk.hpp), read by the connection of a client, as if it
-/// were a file.
+/// A backup that a server holds (kv/server/backup_commands.hpp), read as if it were a file.
 class remote_backup {
 public:
-    remote_backup() = default;
-    /// `bytes_per_second`: 0: as fast as they come.
-    remote_backup(kv_client::redis_connection c, std::uint64_t bytes_per_second)
-        : connection_{std::move(c)}, bytes_per_second_{bytes_per_second} {}
+    explicit remote_backup(kv_client::redis_connection c) : connection_{std::move(c)} {}
 
     /// Begins with this backup (INDEX-TIME), if the server still holds it, or with a new one.
     quorate::failure open(std::string const& begun) {
@@ -55,6 +45,8 @@ public:
 
     /// The connection broke, or the server was silent for too long. It may still hold the backup.
     bool is_cut_off() const { return is_cut_off_; }
+    /// The server cannot take a backup now, but may in a moment.
+    bool is_temporary() const { return is_temporary_; }
 
     quorate::snapshot_id const& id() const { return id_; }
     quorate::snapshot_head const& head() const { return head_; }
@@ -66,18 +58,13 @@ public:
         for (; asked_ < std::min(number + ahead, id_.digest.chunks); ++asked_)
             if (!connection_.send({"CLUSTER.BACKUP", name_, std::to_string(asked_)}))
                 return refused({});
-        if (auto f = receive(number, out)) return f;
-        if (bytes_per_second_ != 0) {
-            next_ = std::max(next_, std::chrono::steady_clock::now()) +
-                    std::chrono::nanoseconds{out.bytes.size() * 1'000'000'000 / bytes_per_second_};
-            std::this_thread::sleep_until(next_);
-        }
-        return {};
+        return receive(number, out);
     }
 
 private:
     quorate::failure refused(std::optional<kv_client::reply> const& said) {
         is_cut_off_ = !said;
+        is_temporary_ = said && said->is_error("TRYAGAIN");
         return {quorate::errc::not_running,
                 said ? said->text
                      : "the server gave no answer, or the connection broke; try the same again"};
@@ -93,14 +80,13 @@ private:
     }
 
     kv_client::redis_connection connection_;
-    std::uint64_t bytes_per_second_ = 0;
     quorate::snapshot_id id_;
     std::string name_;
     quorate::snapshot_head head_;
     std::uint32_t asked_ = 0;  ///< up to here, chunks were asked for
     std::optional<kv_client::reply> last_;
-    std::chrono::steady_clock::time_point next_{};
     bool is_cut_off_ = false;
+    bool is_temporary_ = false;
 };
 
 }  // namespace kv_ctl

@@ -67,6 +67,8 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/raft.cpp unit/driver/app
     unit/log_stores/store_directory.cpp unit/machines/sessions.cpp unit/membership/laws.cpp
     unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
     unit/service/admin/status_page.cpp
+    unit/service/client/address_book.cpp unit/service/client/outcome.cpp
+    unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
     unit/transports/route.cpp)
 with_bugs_by_group(noticing nodes parts simulated sockets)

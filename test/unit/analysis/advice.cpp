@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <kv_ctl/advice.hpp>
 #include <quorate/analysis/advice.hpp>
+#include <quoratectl/common/advice.hpp>
 #include "examples.hpp"
 
 BOOST_AUTO_TEST_SUITE(analysis_advice)
@@ -59,16 +59,17 @@ BOOST_AUTO_TEST_CASE(a_present_system_that_is_too_large_to_solve_is_not_said_to_
 
 // test/process/kv_ctl.cpp has real servers, which are not far apart.
 BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
-    std::vector<kv_ctl::seen_member> members{{{1}, 0, "2=900,3=80000,14=80000,9=1"},
-                                             {{2}, 0, "14=80000,3=80000"},
-                                             {{3}, 0, "14=700"},
-                                             {{14}, 0, ""},
-                                             {{9}, 0, ""}};
+    std::vector<quoratectl::seen_member> members{
+        {{1}, 0, {{2, 900}, {3, 80000}, {14, 80000}, {9, 1}}},
+        {{2}, 0, {{14, 80000}, {3, 80000}}},
+        {{3}, 0, {{14, 700}}},
+        {{14}, 0, {}},
+        {{9}, 0, {}}};
     auto const ask = [&](std::vector<std::string> const& words,
                          char const* system = "majority of (1,2,3,14)") {
-        auto const request = kv_ctl::read_advice_request(words);
+        auto const request = quoratectl::read_advice_request(words);
         if (auto const* bad = std::get_if<error>(&request)) return result<std::string>{*bad};
-        return kv_ctl::advice_text(system, members, std::get<0>(request));
+        return quoratectl::advice_text(system, members, std::get<0>(request), "kv_ctl");
     };
     auto const text = must(ask({"advise", "clients", "3,14"}));
     BOOST_TEST(text.ends_with("  system 'commit 2 of (1, 2, 3, 14) elect 3 of (1, 2, 3, 14)'\n"
@@ -85,7 +86,7 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
         fails(ask({"advise", "zone", "x", "1", "zone", "y", "1"}), fault::bad_input, "twice"));
     BOOST_TEST(fails(ask({"advise", "zone", "x"}), fault::bad_input, "from 'zone' on"));
     BOOST_TEST(fails(ask({"advise", "survive", "1", "zones"}), fault::bad_input, "name them"));
-    members[2].round_trips = "14=soon";
+    members[2].round_trips_us = {{14, 0}};
     BOOST_TEST(fails(ask({"advise"}), fault::unreachable, "between the nodes 3 and 14"));
 }
 

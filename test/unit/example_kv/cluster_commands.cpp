@@ -2,8 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <kv/server/cluster_commands.hpp>
-#include <kv_ctl/members_table.hpp>
+#include <kv_ctl/replies.hpp>
 #include <quorate/service/admin/make_view.hpp>
+#include <quoratectl/common/members_table.hpp>
 #include <string>
 #include <support/sample_members.hpp>
 
@@ -12,11 +13,17 @@ BOOST_AUTO_TEST_SUITE(example_kv_cluster_commands)
 using namespace sample_members;
 using quorate::errc;
 
+namespace {
+std::string table_of(std::string const& reply) {
+    return quoratectl::members_table(kv_ctl::read_members(reply), "kv_ctl");
+}
+}  // namespace
+
 BOOST_AUTO_TEST_CASE(a_member_that_repairs_its_log_is_named) {
     auto r = report();
     auto const named = [&] {
         auto const text = kv::members_text(kv::view_of(r, status()));
-        return kv_ctl::members_table(text).find("answers, REPAIRS ITS LOG: no vote") != text.npos;
+        return table_of(text).find("answers, REPAIRS ITS LOG: no vote") != text.npos;
     };
     BOOST_TEST(!named());
     r.members[1].repairs = true;
@@ -27,7 +34,7 @@ BOOST_AUTO_TEST_CASE(a_member_that_refuses_entries_is_named) {
     auto r = report();
     auto const named = [&] {
         auto const text = kv::members_text(kv::view_of(r, status()));
-        return kv_ctl::members_table(text).find("answers, REFUSES ENTRIES") != text.npos;
+        return table_of(text).find("answers, REFUSES ENTRIES") != text.npos;
     };
     BOOST_TEST(!named());
     r.members[1].refuses = true;
@@ -55,7 +62,7 @@ BOOST_AUTO_TEST_CASE(who_gets_a_snapshot_shows_how_much_of_it) {
     auto const text = kv::members_text(kv::view_of(report(), now));
     for (auto const* part : {"lag=3,snapshot=37,", "lag=?,snapshot=waits,"})
         BOOST_TEST(text.find(part) != std::string::npos, text);
-    auto const table = kv_ctl::members_table(text);
+    auto const table = table_of(text);
     BOOST_TEST(table.find("answers, has 37 % of a snapshot\n") != std::string::npos, table);
 }
 

@@ -4,13 +4,14 @@
 #include <unistd.h>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <kv_ctl/terminal.hpp>
-#include <kv_ctl/top_table.hpp>
+#include <kv_ctl/resp_link.hpp>
+#include <quoratectl/common/terminal.hpp>
+#include <quoratectl/common/top_table.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(example_kv_top_table)
 
-using namespace kv_ctl;
+using namespace quoratectl;
 
 namespace {
 
@@ -22,10 +23,11 @@ std::string const members =
 
 seen_server node(std::string const& id, std::string const& role, std::string const& metrics,
                  std::string const& term = "4") {
-    return {"",
-            "# Raft\r\nid:" + id + "\r\nstate:running\r\nrole:" + role +
-                "\r\nleader:1\r\nterm:" + term + "\r\nstalled:nothing\r\n",
-            role == "leader" ? members : "", metrics};
+    auto server = kv_ctl::read_info("# Raft\r\nid:" + id + "\r\nstate:running\r\nrole:" + role +
+                                    "\r\nleader:1\r\nterm:" + term + "\r\nstalled:nothing\r\n");
+    if (role == "leader") server.members = kv_ctl::read_members(members);
+    server.metrics = metrics;
+    return server;
 }
 
 }  // namespace
@@ -34,15 +36,15 @@ BOOST_AUTO_TEST_CASE(it_shows_what_was_done_between_two_moments) {
     std::string const count = "quorate_kv_command_seconds_count{kind=\"read\"} ";
     std::string const syncs = "quorate_disk_call_seconds_bucket{call=\"sync\",le=\"";
     auto const at = steady::now();
-    moment const before{at, {{node("1", "leader", count + "500\n")}, ""}};
+    moment const before{at, {{node("1", "leader", count + "500\n")}, {}}};
     moment const now{
         at + std::chrono::seconds{2},
         {{node("1", "leader",
                "# HELP x y 7\nquorate_kv_clients 3\n" + count + "2500\n" + syncs + "0.001\"} 0\n" +
                    syncs + "0.003\"} 100\n" + syncs + "+Inf\"} 100\n"),
           node("2", "follower", "")},
-         "c:1 is not there"}};
-    BOOST_TEST(top_table(now, before) ==
+         {"c:1 is not there"}}};
+    BOOST_TEST(top_table(now, before, kv_ctl::top_columns()) ==
                R"(node 1 leads in term 4; decides: majority of (1,2,3)
 
 id  role      lag  clients  reads/s  p99 ms  writes/s  p99 ms  sync ms
@@ -57,17 +59,18 @@ c:1 is not there
 // Each of them answers here, so only what it says tells why it takes no part.
 BOOST_AUTO_TEST_CASE(it_says_why_a_member_takes_no_part) {
     auto const alone = [](std::string const& id, std::string const& more) {
-        return seen_server{"",
-                           "# Raft\r\nid:" + id + "\r\nstate:running\r\nrole:candidate\r\n" +
-                               "leader:0\r\nstalled:nothing\r\n" + more,
-                           "", "quorate_failed 0\nquorate_repairs 1\n"};
+        auto server =
+            kv_ctl::read_info("# Raft\r\nid:" + id + "\r\nstate:running\r\nrole:candidate\r\n" +
+                              "leader:0\r\nstalled:nothing\r\n" + more);
+        server.metrics = "quorate_failed 0\nquorate_repairs 1\n";
+        return server;
     };
     moment const now{steady::now(),
                      {{node("1", "leader", ""), alone("3",
                                                       "certificate_warning:it has expired\r\n"
                                                       "note:refused by node 1\r\n")},
-                      ""}};
-    auto const table = top_table(now, now);
+                      {}}};
+    auto const table = top_table(now, now, kv_ctl::top_columns());
     BOOST_TEST(table.find("\n 3  SILENT") != table.npos, table);
     BOOST_TEST(table.ends_with(R"(
 node 3: it has expired
@@ -77,9 +80,14 @@ node 3: it knows no leader; refused by node 1
                table);
 }
 
+BOOST_AUTO_TEST_CASE(round_trips_that_are_no_numbers_are_left_out) {
+    auto const times = kv_ctl::read_info("\r\nround_trips_us:2=900,7,14=soon\r\n").round_trips_us;
+    BOOST_TEST((times == decltype(times){{2, 900}}));
+}
+
 BOOST_AUTO_TEST_CASE(a_leader_that_was_deposed_is_not_believed) {
-    moment const now{steady::now(), {{node("1", "leader", "", "5"), node("2", "leader", "")}, ""}};
-    BOOST_TEST(now.guide()->field("id") == "1");
+    moment const now{steady::now(), {{node("1", "leader", "", "5"), node("2", "leader", "")}, {}}};
+    BOOST_TEST(now.guide()->id.value == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(the_slowest_hundredth_is_that_of_prometheus) {

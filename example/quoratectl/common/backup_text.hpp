@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_CTL_BACKUP_TEXT_HPP
-#define QUORATE_EXAMPLE_KV_CTL_BACKUP_TEXT_HPP
+#ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_TEXT_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_TEXT_HPP
 
 #include <array>
 #include <cstdint>
@@ -11,7 +11,7 @@
 #include <quorate/types.hpp>
 #include <string>
 
-namespace kv_ctl {
+namespace quoratectl {
 
 /// Such as "2026-12-21 18:30:00 UTC".
 inline std::string utc_text(std::uint64_t unix_seconds) {
@@ -29,6 +29,6 @@ inline std::string backup_text(quorate::snapshot_head const& head, quorate::snap
            ", taken " + utc_text(head.taken_at) + ", digest " + std::to_string(id.digest.checksum);
 }
 
-}  // namespace kv_ctl
+}  // namespace quoratectl
 
 #endif

@@ -1,11 +1,12 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_CTL_ADVICE_HPP
-#define QUORATE_EXAMPLE_KV_CTL_ADVICE_HPP
+#ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_ADVICE_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_COMMON_ADVICE_HPP
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/deployment.hpp>
@@ -20,14 +21,12 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "commands.hpp"
 
-/// `kv_ctl advise`, as functions on what the operator asks and on what the servers have said.
-namespace kv_ctl {
+/// The command `advise`, as functions of the operator's request and the servers' reports.
+namespace quoratectl {
 
 namespace analysis = quorate::analysis;
-
-inline constexpr std::string_view advise_words =
-    "ADVISE [ZONE name id,id,...]... [CLIENTS id,id,...] [SURVIVE n NODES|ZONES]...";
 
 struct advice_request {
     struct zone {
@@ -43,14 +42,14 @@ struct advice_request {
 struct seen_member {
     quorate::node_id id;
     std::int64_t priority = 0;
-    std::string round_trips;  ///< `round_trips_us` of its INFO; empty if it was not asked
+    std::map<std::uint64_t, std::int64_t> round_trips_us{};  ///< empty if it was not asked
 };
 
 /// "1,2,3"; empty if the text is anything else.
 inline std::vector<quorate::node_id> read_ids(std::string_view text) {
     std::vector<quorate::node_id> ids;
-    for (auto const item : quorate::service::split_list(text)) {
-        auto const id = quorate::service::parse_integer(item);
+    for (auto const item : service::split_list(text)) {
+        auto const id = service::parse_integer(item);
         if (!id || *id < 1) return {};
         ids.push_back({static_cast<std::uint64_t>(*id)});
     }
@@ -64,24 +63,23 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
         auto const word = [&](std::size_t ahead) -> std::string_view {
             return i + ahead < words.size() ? words[i + ahead] : std::string_view{};
         };
-        auto const count = quorate::service::parse_integer(word(1)).value_or(-1);
-        bool const survives = quorate::service::same_word(word(0), "SURVIVE") && count >= 0;
-        if (quorate::service::same_word(word(0), "CLIENTS") && !read_ids(word(1)).empty()) {
+        auto const count = service::parse_integer(word(1)).value_or(-1);
+        bool const survives = service::same_word(word(0), "SURVIVE") && count >= 0;
+        if (service::same_word(word(0), "CLIENTS") && !read_ids(word(1)).empty()) {
             r.clients = read_ids(word(1));
             i += 2;
             continue;
         }
-        if (quorate::service::same_word(word(0), "ZONE") && !word(1).empty() &&
-            !read_ids(word(2)).empty())
+        if (service::same_word(word(0), "ZONE") && !word(1).empty() && !read_ids(word(2)).empty())
             r.zones.push_back({std::string{word(1)}, read_ids(word(2))});
-        else if (survives && (quorate::service::same_word(word(2), "NODES") ||
-                              quorate::service::same_word(word(2), "NODE")))
+        else if (survives &&
+                 (service::same_word(word(2), "NODES") || service::same_word(word(2), "NODE")))
             r.survive_nodes = static_cast<std::size_t>(count);
-        else if (survives && (quorate::service::same_word(word(2), "ZONES") ||
-                              quorate::service::same_word(word(2), "ZONE")))
+        else if (survives &&
+                 (service::same_word(word(2), "ZONES") || service::same_word(word(2), "ZONE")))
             r.survive_zones = static_cast<std::size_t>(count);
         else
-            return analysis::bad_input("wrong words from " + quorate::service::in_quotes(word(0)) +
+            return analysis::bad_input("wrong words from " + service::in_quotes(word(0)) +
                                        " on; it is " + std::string{advise_words});
         i += 3;
     }
@@ -93,14 +91,10 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
 /// The milliseconds that `from` has measured to `to` and back, or else `to` to `from`.
 inline std::optional<double> round_trip(seen_member const& from, seen_member const& to) {
     for (auto const& [asker, asked] : {std::pair{&from, &to}, std::pair{&to, &from}}) {
-        auto const head = std::to_string(asked->id.value) + "=";
-        for (auto const item : quorate::service::split_list(asker->round_trips)) {
-            auto const time = item.starts_with(head)
-                                  ? quorate::service::parse_integer(item.substr(head.size()))
-                                  : std::nullopt;
-            // An older server reports 0 where the system measures nothing.
-            if (time && *time > 0) return static_cast<double>(*time) / 1000;
-        }
+        auto const time = asker->round_trips_us.find(asked->id.value);
+        // An older server reports 0 where the system measures nothing.
+        if (time != asker->round_trips_us.end() && time->second > 0)
+            return static_cast<double>(time->second) / 1000;
     }
     return std::nullopt;
 }
@@ -145,7 +139,8 @@ inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_mem
 
 /// The commands that make the cluster follow the advice. Priorities are left alone as long as they
 /// prefer each leader to those that are clearly slower.
-inline std::string commands_for(analysis::advice const& a, std::vector<seen_member> const& voters) {
+inline std::string commands_for(analysis::advice const& a, std::vector<seen_member> const& voters,
+                                std::string const& program) {
     std::string out = a.steps.size() == 1 ? "" : "  system '" + a.system.text() + "'\n";
     bool are_in_order = true;
     for (auto const& x : a.leaders)
@@ -156,7 +151,8 @@ inline std::string commands_for(analysis::advice const& a, std::vector<seen_memb
         if (!are_in_order && voters[l.node].priority != l.priority)
             out += "  priority " + std::to_string(voters[l.node].id.value) + " " +
                    std::to_string(l.priority) + "\n";
-    return out.empty() ? "Nothing is to be done.\n" : "To follow this advice, tell kv_ctl:\n" + out;
+    return out.empty() ? "Nothing is to be done.\n"
+                       : "To follow this advice, tell " + program + ":\n" + out;
 }
 
 inline void print_round_trips(std::ostream& out, analysis::deployment const& d) {
@@ -172,10 +168,12 @@ inline void print_round_trips(std::ostream& out, analysis::deployment const& d) 
     out << '\n';
 }
 
-/// The advice for a cluster that decides by the text `system`. Learners stay what they are.
+/// The advice for a cluster with this quorum system. Learners stay what they are. `program` is the
+/// name of the tool.
 inline analysis::result<std::string> advice_text(std::string_view system,
                                                  std::vector<seen_member> const& members,
-                                                 advice_request const& r) {
+                                                 advice_request const& r,
+                                                 std::string const& program) {
     quorate::threshold_tree now;
     quorate::letter_names names;
     if (auto const bad = quorate::threshold_tree::parse(system, names, now))
@@ -184,7 +182,7 @@ inline analysis::result<std::string> advice_text(std::string_view system,
     std::vector<seen_member> voters;
     for (auto const id : now.members()) {
         auto const at = std::ranges::find(members, id, &seen_member::id);
-        voters.push_back(at == members.end() ? seen_member{id, 0, ""} : *at);
+        voters.push_back(at == members.end() ? seen_member{id} : *at);
     }
     auto const described = deployment_of(voters, r);
     if (auto const* bad = std::get_if<analysis::error>(&described)) return *bad;
@@ -208,10 +206,10 @@ inline analysis::result<std::string> advice_text(std::string_view system,
     printer.advice(a, asked);
     out << '\n';
     printer.leaders(std::get<analysis::placement>(analysis::place(a.system, d)));
-    out << '\n' << commands_for(a, voters);
+    out << '\n' << commands_for(a, voters, program);
     return out.str();
 }
 
-}  // namespace kv_ctl
+}  // namespace quoratectl
 
 #endif

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_CTL_BACKUP_TARGET_HPP
-#define QUORATE_EXAMPLE_KV_CTL_BACKUP_TARGET_HPP
+#ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_TARGET_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_TARGET_HPP
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -11,7 +11,7 @@
 #include <system_error>
 
 /// Where a backup goes: to a file, or to the standard output.
-namespace kv_ctl {
+namespace quoratectl {
 
 /// Takes the standard output away from the rest of the program: what is printed from now on goes to
 /// the standard error, and only the backup to the pipe.
@@ -56,6 +56,6 @@ inline std::string refuse_file(std::string const& path) {
     return "";
 }
 
-}  // namespace kv_ctl
+}  // namespace quoratectl
 
 #endif

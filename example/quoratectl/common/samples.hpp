@@ -1,9 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_CTL_SAMPLES_HPP
-#define QUORATE_EXAMPLE_KV_CTL_SAMPLES_HPP
+#ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_SAMPLES_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_COMMON_SAMPLES_HPP
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 #include <functional>
 #include <map>
@@ -11,10 +12,10 @@
 #include <string>
 #include <string_view>
 
-namespace kv_ctl {
+namespace quoratectl {
 
-/// What a server counts, from the text that it has for Prometheus. A sample is found by its name
-/// and labels as they stand there: `quorate_stalled{work="disk"}`.
+/// The metrics of a server, from the text format of Prometheus. A sample is found by its name and
+/// labels as they are written there: `quorate_stalled{work="disk"}`.
 class samples {
 public:
     samples() = default;
@@ -50,8 +51,9 @@ public:
         std::map<double, double> upto;  // by the upper ends
         for (auto at = values_.lower_bound(buckets);
              at != values_.end() && at->first.starts_with(buckets); ++at)
-            upto[std::strtod(at->first.c_str() + buckets.size(), nullptr)] =
-                growth(at->first, before);
+            if (auto const end = std::strtod(at->first.c_str() + buckets.size(), nullptr);
+                !std::isnan(end))
+                upto[end] = growth(at->first, before);
         if (upto.empty() || upto.rbegin()->second == 0) return std::nullopt;
         auto const rank = 0.99 * upto.rbegin()->second;
         double begin = 0;
@@ -69,6 +71,6 @@ private:
     std::map<std::string, double, std::less<>> values_;
 };
 
-}  // namespace kv_ctl
+}  // namespace quoratectl
 
 #endif

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_KV_CTL_TERMINAL_HPP
-#define QUORATE_EXAMPLE_KV_CTL_TERMINAL_HPP
+#ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_TERMINAL_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_COMMON_TERMINAL_HPP
 
 #include <poll.h>
 #include <sys/ioctl.h>
@@ -15,10 +15,10 @@
 #include <string>
 #include <string_view>
 
-namespace kv_ctl {
+namespace quoratectl {
 
-/// A screen of its own in the terminal. The destructor leaves the terminal as it was, also after a
-/// signal to end.
+/// The alternate screen of the terminal. The destructor restores the terminal, also after SIGTERM
+/// and SIGHUP.
 class terminal {
 public:
     static bool is_there() { return ::isatty(0) == 1 && ::isatty(1) == 1; }
@@ -39,7 +39,7 @@ public:
         ::tcsetattr(0, TCSANOW, &before_);
     }
 
-    /// As much of the text as there is room for. What was there before is overwritten and not
+    /// Shows as much of the text as fits; it must be escaped. The screen is overwritten and not
     /// cleared first, so that nothing flickers.
     static void show(std::string_view text) {
         ::winsize size{};
@@ -53,7 +53,7 @@ public:
         write(out + "\x1b[J");
     }
 
-    /// Waits until then. False if somebody wants to end it: with q, Ctrl-C or a signal.
+    /// Waits until then. False after q, Ctrl-C or a signal.
     static bool wait(std::chrono::steady_clock::time_point until) {
         for (;;) {
             auto const left = std::chrono::ceil<std::chrono::milliseconds>(
@@ -78,6 +78,6 @@ private:
     ::termios before_{};
 };
 
-}  // namespace kv_ctl
+}  // namespace quoratectl
 
 #endif

@@ -1,0 +1,123 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_KV_CTL_REPLIES_HPP
+#define QUORATE_EXAMPLE_KV_CTL_REPLIES_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <kv_client/redis_connection.hpp>
+#include <optional>
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/json/writer.hpp>
+#include <quorate/service/text/words.hpp>
+#include <quoratectl/common/seen_server.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+/// Reads the replies of kv to INFO and CLUSTER.MEMBERS. An older server lacks some fields.
+namespace kv_ctl {
+
+namespace service = quorate::service;
+
+/// The value of `name` in "id=1,address=...,lag=0".
+inline std::string_view part(std::string_view line, std::string_view name) {
+    for (auto const item : service::split_list(line))
+        if (item.starts_with(name) && item.substr(name.size()).starts_with('='))
+            return item.substr(name.size() + 1);
+    return {};
+}
+
+inline std::optional<std::uint64_t> number_in(std::string_view text) {
+    auto const number = service::parse_integer(text).value_or(-1);
+    return number < 0 ? std::nullopt : std::optional{static_cast<std::uint64_t>(number)};
+}
+
+inline quoratectl::seen_server read_info(std::string_view info) {
+    auto const field = [&](char const* name) { return kv_client::info_field(info, name); };
+    auto const number = [&](char const* name) { return number_in(field(name)).value_or(0); };
+    quoratectl::seen_server s{
+        .id = {number("id")},
+        .store = quoratectl::parse_uuid<quorate::incarnation>(field("store")),
+        .cluster = quoratectl::parse_uuid<quorate::cluster_id>(field("cluster")),
+        .address = field("address"),
+        .state = field("state"),
+        .role = field("role"),
+        .leader = {number("leader")},
+        .term = number("term"),
+        .stalled = field("stalled") == "nothing" ? "" : field("stalled"),
+        .behind = field("behind") == "yes",
+        .note = field("note")};
+    for (auto const* const name : {"snapshot_error", "certificate_warning"})
+        if (auto text = field(name); !text.empty()) s.warnings.push_back(std::move(text));
+    auto const round_trips = field("round_trips_us");
+    for (auto const item : service::split_list(round_trips)) {
+        auto const equals = item.find('=');
+        auto const id = number_in(item.substr(0, equals));
+        auto const time = service::parse_integer(item.substr(equals + 1));
+        if (equals != std::string_view::npos && id && time) s.round_trips_us[*id] = *time;
+    }
+    return s;
+}
+
+inline service::member_view read_member(std::string_view line) {
+    using quorate::reachability;
+    auto const answers = part(line, "answers");
+    bool const waits = part(line, "snapshot") == "waits";
+    return {.id = {number_in(part(line, "id")).value_or(0)},
+            .address = std::string{part(line, "address")},
+            .store = quoratectl::parse_uuid<quorate::incarnation>(part(line, "store")),
+            .votes = part(line, "votes") == "yes",
+            .priority = static_cast<std::uint8_t>(number_in(part(line, "priority")).value_or(0)),
+            .answers = answers == "?"     ? reachability::unknown
+                       : answers == "yes" ? reachability::yes
+                                          : reachability::no,
+            .lag = number_in(part(line, "lag")),
+            .snapshot_percent = number_in(waits ? "0" : part(line, "snapshot")),
+            .waits_for_snapshot = waits,
+            .other_store = service::parse_store(part(line, "other_store")),
+            .repairs = part(line, "repairs") == "yes",
+            .refuses = part(line, "refuses") == "yes"};
+}
+
+inline service::cluster_view read_members(std::string_view text) {
+    auto const field = [&](char const* name) { return kv_client::info_field(text, name); };
+    auto const number = [&](char const* name) { return number_in(field(name)).value_or(0); };
+    service::cluster_view v{.asked = {number("asked")},
+                            .leader = {number("leader")},
+                            .at = {{}, {number("index")}},
+                            .committed = field("committed") == "yes",
+                            .commit = {number("commit")},
+                            .system = field("system"),
+                            .change = field("change") == "none" ? "" : field("change")};
+    constexpr std::string_view head = "\r\nmember:";
+    for (auto at = text.find(head); at != std::string_view::npos; at = text.find(head, at + 1)) {
+        auto const rest = text.substr(at + head.size());
+        v.members.push_back(read_member(rest.substr(0, rest.find("\r\n"))));
+    }
+    return v;
+}
+
+/// The fields of `kv_ctl members --json`. What is not known is null.
+inline void write_members(service::json_writer& out, service::cluster_view const& v) {
+    using quorate::reachability;
+    out.field("system", v.system).field("index", v.at.index.value).field("committed", v.committed);
+    out.field("commit", v.commit.value).field("leader", v.leader.value);
+    out.text_or_null("change", v.change).key("members").begin_array();
+    for (auto const& m : v.members) {
+        out.begin_object().field("id", m.id.value).field("address", m.address);
+        out.field("store", quorate::to_text(m.store)).field("votes", m.votes);
+        out.field("priority", m.priority).key("answers");
+        if (m.answers == reachability::unknown) out.value(nullptr);
+        else out.value(m.answers == reachability::yes);
+        out.field("lag", m.lag).field("snapshot_percent", m.snapshot_percent);
+        out.text_or_null("other_store", m.other_store ? quorate::to_text(*m.other_store) : "");
+        out.field("repairs", m.repairs).field("refuses", m.refuses).end_object();
+    }
+    out.end_array();
+}
+
+}  // namespace kv_ctl
+
+#endif

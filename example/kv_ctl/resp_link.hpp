@@ -1,0 +1,159 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_KV_CTL_RESP_LINK_HPP
+#define QUORATE_EXAMPLE_KV_CTL_RESP_LINK_HPP
+
+#include <chrono>
+#include <cstdint>
+#include <kv_client/redis_connection.hpp>
+#include <memory>
+#include <optional>
+#include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/text/odd_characters.hpp>
+#include <quoratectl/common/link.hpp>
+#include <sstream>
+#include <string>
+#include <utility>
+#include <vector>
+#include "remote_backup.hpp"
+#include "replies.hpp"
+
+/// How kv_ctl talks to a kv server: by RESP, at the port for clients.
+namespace kv_ctl {
+
+using quoratectl::absence;
+using quoratectl::answer;
+using quoratectl::seen_server;
+
+/// What an operator has to check: the host, the server on it, or the address. `none`: it sent what
+/// no kv server sends.
+inline std::string trouble_text(kv_client::trouble why) {
+    using enum kv_client::trouble;
+    auto const& how = kv_client::redis_connection::how;
+    switch (why) {
+        case unknown_name: return " has a name that nobody knows";
+        case refused: return " is not there: nothing listens at this port";
+        case silence: return " did not answer";
+        case no_trust: return " has no certificate that --cacert vouches for, or no TLS";
+        case no_login: {
+            auto const odd = service::name_odd_character(how.user + how.password);
+            return " refuses the user or the password: --user, and REDISCLI_AUTH" +
+                   (odd.empty() ? "" : "; there is " + odd + " in them");
+        }
+        case none:
+        case closed: break;
+    }
+    std::string const what = why == none
+                                 ? " is no kv server"
+                                 : " closed the connection without an answer: it was killed";
+    // A server that wants more closes the connection without a reply.
+    if (how.authorities.empty())
+        return what + ", or wants TLS (--cacert), or is the --peer of one: give its --client";
+    return what + ", or wants a certificate of yours (--cert, --key)";
+}
+
+inline quoratectl::sighting look_closely(kv_client::redis_connection& c, std::string const& address,
+                                         seen_server server) {
+    auto const members = c.call({"CLUSTER.MEMBERS"});
+    if (members && members->is_error("NOPERM")) return absence{address + ": " + members->text};
+    auto const metrics = c.call({"CLUSTER.METRICS"});
+    if (members && members->type == '$') server.members = read_members(members->text);
+    if (metrics && metrics->type == '$') server.metrics = metrics->text;
+    return server;
+}
+
+inline quoratectl::sighting look(service::server_address const& at,
+                                 std::chrono::milliseconds patience, bool closely) {
+    kv_client::redis_connection c;
+    auto const info = c.connect(at.text, patience) ? c.call({"INFO"}) : std::nullopt;
+    if (!info) return absence{at.text + trouble_text(c.why())};
+    if (kv_client::info_field(info->text, "server_name") == "quorate-kv")
+        return closely ? look_closely(c, at.text, read_info(info->text)) : read_info(info->text);
+    if (info->is_error("NOAUTH"))
+        return absence{at.text + " wants a password: export REDISCLI_AUTH, and --user if need be"};
+    if (info->type == '-') return absence{at.text + " says: " + info->text};  // it may be full
+    return absence{at.text + trouble_text(kv_client::trouble::none)};
+}
+
+inline std::vector<std::string> command_of(service::cluster_request r) {
+    std::vector<std::string> words;
+    if (std::exchange(r.plan, false)) words.emplace_back("PLAN");
+    for (auto const& zone : r.zones) {
+        std::vector<std::string> ids;
+        for (auto const id : zone.nodes) ids.push_back(std::to_string(id.value));
+        words.insert(words.end(), {"ZONE", zone.name, quoratectl::joined(ids, ",")});
+    }
+    auto const system = std::exchange(r.system, {});  // it has blanks
+    std::istringstream text{service::to_text(r)};
+    text >> words.emplace_back();
+    if (!system.empty()) words.push_back(system);
+    for (std::string word; text >> word;) words.push_back(word);
+    words.front().insert(0, "CLUSTER.");
+    return words;
+}
+
+inline answer ask(seen_server const& server, service::cluster_request const& request,
+                  std::chrono::milliseconds patience) {
+    using enum answer::kind;
+    auto const& address = server.at.text;
+    kv_client::redis_connection c;
+    if (!c.connect(address, patience)) return {try_again, address + trouble_text(c.why())};
+    auto const reply = c.call(command_of(request));
+    if (!reply) {
+        auto const* const what = c.why() == kv_client::trouble::silence
+                                     ? " gave no answer in time"
+                                     : " was killed, or closed the connection, before it answered";
+        return {unknown, address + what + ": whether it does it is not known; look at members"};
+    }
+    auto const line = reply->text.substr(reply->text.find(' ') + 1);  // without the code
+    if (reply->is_error("NOTLEADER") || reply->is_error("TRYAGAIN")) return {try_again, line};
+    if (reply->is_error("UNKNOWN")) return {unknown, line};
+    if (reply->type == '-') return {refused, line};
+    if (request.verb != service::cluster_verb::members) return {done, reply->text};
+    auto const view = read_members(reply->text);
+    return {done, "", view,
+            [view](service::json_writer& out) { kv_ctl::write_members(out, view); }};
+}
+
+inline quoratectl::backup_offer open_backup(seen_server const& server, std::string const& key) {
+    kv_client::redis_connection c;
+    if (!c.connect(server.at.text, quoratectl::saving_time_max))
+        return quoratectl::refused_backup{};
+    auto const from = std::make_shared<remote_backup>(std::move(c));
+    if (auto bad = from->open(key))
+        return quoratectl::refused_backup{std::move(bad), from->is_temporary()};
+    return quoratectl::offered_backup{from->id(), from->head(),
+                                      [from](std::uint32_t number, quorate::snapshot_chunk& out) {
+                                          return from->read(number, out);
+                                      },
+                                      [from] { return from->is_cut_off(); }};
+}
+
+/// The columns of `top` that only kv has.
+inline std::vector<quoratectl::top_column> top_columns() {
+    using enum quoratectl::top_column::kind;
+    return {{"clients", value, "quorate_kv_clients"},
+            {"reads/s", rate, R"(quorate_kv_command_seconds_count{kind="read"})"},
+            {"p99 ms", p99_ms, R"(quorate_kv_command_seconds_bucket{kind="read",le=")"},
+            {"writes/s", rate, R"(quorate_kv_command_seconds_count{kind="write"})"},
+            {"p99 ms", p99_ms, R"(quorate_kv_command_seconds_bucket{kind="write",le=")"}};
+}
+
+inline quoratectl::server_link resp_link() {
+    return {{.program = "kv_ctl",
+             .no_server = "; --at wants the addresses that the servers have as --client",
+             .leader_unseen = ", and --at has not its server",
+             .no_cluster = "these servers belong to no cluster yet: one must be started with "
+                           "--bootstrap, and all members of its list must run",
+             .second_cluster = "If one of them began a cluster by mistake, start it with --join "
+                               "and an empty directory",
+             .hints = {.status = "INFO"}},
+            top_columns(),
+            look,
+            ask,
+            open_backup};
+}
+
+}  // namespace kv_ctl
+
+#endif

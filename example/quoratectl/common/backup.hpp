@@ -1,0 +1,161 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <optional>
+#include <quorate/backups/file.hpp>
+#include <quorate/backups/stream.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_stores/system_files.hpp>
+#include <quorate/service/process/piped_backup.hpp>
+#include <quorate/service/process/progress_line.hpp>
+#include <quorate/snapshot_stores/file_source.hpp>
+#include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
+#include <string>
+#include <system_error>
+#include <thread>
+#include <utility>
+#include <variant>
+#include "backup_target.hpp"
+#include "backup_text.hpp"
+#include "link.hpp"
+#include "servers.hpp"
+
+/// The commands `backup` and `verify`. Each returns a line for people, or a failure.
+namespace quoratectl {
+
+using backup_result = std::pair<std::string, quorate::failure>;
+
+/// The key by which a server resumes the backup that was begun in this file; "0" if none was.
+inline std::string resume_key_of(std::string const& path) {
+    quorate::log_stores::system_files files;
+    quorate::log_stores::system_files::file file;
+    quorate::snapshot_head head;
+    quorate::snapshot_stores::file_layout layout;
+    if (files.open(path, quorate::log_stores::file_mode::read, file)) return "0";
+    if (quorate::snapshot_stores::read_head(files, file, path, head, layout)) return "0";
+    return std::to_string(head.base.at.index.value) + "-" + std::to_string(head.taken_at);
+}
+
+/// A server's backup as a source for `backups::write`, which is read at a limited rate.
+struct paced_backup {
+    offered_backup from{};
+    std::uint64_t bytes_per_second = 0;  ///< 0 is no limit
+    steady::time_point next{};
+
+    quorate::snapshot_id const& id() const { return from.id; }
+    quorate::snapshot_head const& head() const { return from.head; }
+    quorate::failure read(std::uint32_t number, quorate::snapshot_chunk& out) {
+        if (auto f = from.read(number, out)) return f;
+        if (bytes_per_second == 0) return {};
+        next = std::max(next, steady::now()) +
+               std::chrono::nanoseconds{out.bytes.size() * 1'000'000'000 / bytes_per_second};
+        std::this_thread::sleep_until(next);
+        return {};
+    }
+};
+
+/// Fetches backups until one is complete. A partial file is continued or begun again; what was
+/// written to a pipe cannot be taken back.
+class backup_taker {
+public:
+    backup_taker(server_link const& link, std::string path, std::uint64_t bytes_per_second)
+        : link_{link}, path_{std::move(path)}, bytes_per_second_{bytes_per_second} {
+        if (is_standard_output(path_)) pipe_.emplace();
+    }
+    /// True if this server has delivered the backup, or if no other one could do better.
+    bool take_from(seen_server const& server) {
+        // After a broken connection, the same server can resume.
+        for (int tries = 0; tries < 3; ++tries) {
+            auto offer = link_.open_backup(server, pipe_ ? "0" : resume_key_of(path_ + ".part"));
+            if (auto const* const refusal = std::get_if<refused_backup>(&offer)) {
+                if (refusal->why) last_ = *refusal;
+                return false;
+            }
+            paced_backup from{std::get<offered_backup>(std::move(offer)), bytes_per_second_};
+            last_ = {write(from)};
+            if (!last_.why)
+                text_ = (pipe_ ? "standard output" : path_) + ": " +
+                        backup_text(from.head(), from.id()) + ", from " + node_name(server.id);
+            if (pipe_ || !is_of_server(last_.why)) return true;
+            ++times_cut_;
+            retry_until_ = steady::now() + std::chrono::seconds{20};
+            if (!from.from.is_cut_off()) return false;
+        }
+        return false;
+    }
+    /// Whether to ask the servers again. One that began to deliver may be restarting.
+    bool may_try_again(steady::time_point deadline) const {
+        auto const now = steady::now();
+        return (last_.is_temporary && now < deadline) || (times_cut_ < 8 && now < retry_until_);
+    }
+    backup_result result() const { return {text_, last_.why}; }
+
+private:
+    /// The failures of a server, and of what it sends, have other codes than those of a disk.
+    static bool is_of_server(quorate::failure const& f) {
+        return f.code == quorate::errc::not_running || f.code == quorate::errc::store_corrupt;
+    }
+    quorate::failure write(paced_backup& from) const {
+        quorate::work_progress progress;
+        service::progress_line const line{progress};
+        if (!pipe_) return quorate::backups::write(from, path_, progress);
+        return quorate::backups::write(from, {pipe_->descriptor(), "standard output"}, progress);
+    }
+
+    server_link const& link_;
+    std::string path_;
+    std::uint64_t bytes_per_second_;
+    std::optional<output_pipe> pipe_;
+    int times_cut_ = 0;
+    steady::time_point retry_until_{};
+    std::string text_;
+    refused_backup last_;
+};
+
+/// Asks one server after the other, and the leader last. During an election it tries again.
+inline backup_result take_backup(servers& all, std::string const& path,
+                                 std::uint64_t bytes_per_second) {
+    if (auto why = refuse_file(path); !why.empty())
+        return {"", {quorate::errc::option_invalid, std::move(why)}};
+    backup_taker taker{all.link(), path, bytes_per_second};
+    for (;;) {
+        auto const seen = all.look(reach::all);
+        if (!seen.conflict.empty()) return {"", {quorate::errc::wrong_cluster, seen.conflict}};
+        for (bool const leads : {false, true})
+            for (auto const& server : seen.servers)
+                if (server.leads() == leads && taker.take_from(server)) return taker.result();
+        if (!taker.may_try_again(all.deadline())) {
+            if (auto last = taker.result(); last.second) return last;
+            auto const why = joined(seen.missing, "; ");
+            return {"", {quorate::errc::not_running, why.empty() ? "no server answers" : why}};
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds{200});
+    }
+}
+
+/// Reads and checks all of a backup.
+template <class Source>
+backup_result verify(std::string const& name, Source& from) {
+    if (auto f = from.open()) return {"", std::move(f)};
+    quorate::work_progress progress;
+    service::progress_line const line{progress};
+    if (auto f = quorate::backups::read_all(from, progress)) return {"", f};
+    return {name + ": whole: " + backup_text(from.head(), from.id()), {}};
+}
+inline backup_result verify_backup(std::string const& path) {
+    if (auto pipe = service::piped_backup(path)) return verify(path, *pipe);
+    std::error_code ignored;
+    quorate::backups::file file{{}, std::filesystem::weakly_canonical(path, ignored).string()};
+    return verify(path, file);
+}
+
+}  // namespace quoratectl
+
+#endif

@@ -1,0 +1,90 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include "commands.hpp"
+#include <quorate/analysis/deployment.hpp>
+#include <quorate/service/admin/cluster_words.hpp>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+#include "advice.hpp"
+#include "backup.hpp"
+#include "members_table.hpp"
+#include "servers.hpp"
+#include "top.hpp"
+
+namespace quoratectl {
+namespace {
+
+using enum exit_code;
+
+/// Shows the members as the leader sees them. Without a leader any server is asked, because an
+/// operator then wants to see which members are missing.
+ending show_members(servers& all) {
+    std::string why_no_leader;
+    auto a = all.read([](auto const&) { return service::cluster_request{}; }, why_no_leader);
+    if (!a.members) return {refused, "", std::move(a.text), std::move(a.fields)};
+    ending e{done, members_table(*a.members, all.link().texts.program), "", a.fields, true};
+    if (why_no_leader.empty()) return e;
+    e.code = refused;
+    e.error = "no leader was asked, so who answers and who lags is not known: " + why_no_leader;
+    return e;
+}
+
+/// Asks the leader for the members, and every server for its round trips.
+ending advise(options const& o, servers& all) {
+    auto const request = read_advice_request(o.words);
+    if (auto const* bad = std::get_if<analysis::error>(&request))
+        return fail(wrong_arguments, bad->text);
+    std::vector<seen_server> seen;
+    auto const remember = [&](std::vector<seen_server> const& now) {
+        seen = now;
+        return service::cluster_request{};
+    };
+    auto const a = all.at_leader(remember, reach::all);
+    if (!a.members) return fail(refused, a.text);
+    if (!a.members->change.empty())
+        return fail(refused, "a change of the members is under way: ask again when it has ended");
+    std::vector<seen_member> members;
+    for (auto const& m : a.members->members) {
+        members.push_back({m.id, m.priority, {}});
+        for (auto const& server : seen)
+            if (server.store == m.store) members.back().round_trips_us = server.round_trips_us;
+    }
+    auto text = advice_text(a.members->system, members, std::get<advice_request>(request),
+                            all.link().texts.program);
+    if (auto const* bad = std::get_if<analysis::error>(&text)) return fail(refused, bad->text);
+    return {.text = std::get<std::string>(std::move(text))};
+}
+
+ending run_file_command(options const& o, servers& all) {
+    if (o.words.size() != 2)
+        return fail(wrong_arguments, "name the file of the backup, and no more");
+    auto [text, bad] = o.is_command("verify") ? verify_backup(o.words[1])
+                                              : take_backup(all, o.words[1], o.rate << 20U);
+    if (bad) return fail(refused, std::move(bad.text));
+    return {.text = std::move(text)};
+}
+
+}  // namespace
+
+ending run_command(options const& o, server_link const& link) {
+    servers all{link, o.at, o.wait};
+    if (o.is_command("backup") || o.is_command("verify")) return run_file_command(o, all);
+    if (o.is_command("advise")) return advise(o, all);
+    if (o.is_command("top"))
+        return o.words.size() == 1 ? top(all, o.once || o.json)
+                                   : fail(wrong_arguments, "top takes no more words");
+    auto const parsed = service::parse_cluster(o.words, link.texts.hints);
+    if (auto const* error = std::get_if<std::string>(&parsed)) {
+        bool const is_known = service::is_cluster_word(o.words[0]);
+        return fail(wrong_arguments, *error + (is_known ? "" : "; --help lists them"));
+    }
+    auto const& request = std::get<service::cluster_request>(parsed);
+    if (request.verb == service::cluster_verb::members) return show_members(all);
+    auto const make = [&](auto const& seen) { return with_store(request, seen); };
+    std::string why_no_leader;
+    return ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
+}
+
+}  // namespace quoratectl

@@ -1,0 +1,135 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HTTP_LINK_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HTTP_LINK_HPP
+
+#include <unistd.h>
+#include <chrono>
+#include <cstdint>
+#include <cstdio>
+#include <future>
+#include <memory>
+#include <quorate/service/client/outcome.hpp>
+#include <quorate/service/text/escape.hpp>
+#include <string>
+#include <utility>
+#include "admin_client.hpp"
+#include "change_progress.hpp"
+#include "common/link.hpp"
+#include "http_backup.hpp"
+#include "json.hpp"
+
+/// How quoratectl talks to a server: by HTTP and JSON, at the port of its `admin_server`.
+namespace quoratectl {
+
+/// The members are always read, because they tell where the other servers are.
+inline sighting look(credentials const& own, service::server_address const& at,
+                     std::chrono::milliseconds patience, bool closely) {
+    admin_client client{own, at, patience};
+    auto const status = client.get("/v1/status");
+    auto server = status.status == 200 ? read_status(status.value) : std::nullopt;
+    if (!server) return absence{client.complaint(status), status.is_denied()};
+    server->members = read_members(client.get("/v1/members").value);
+    if (server->members)
+        for (auto const& m : server->members->members)
+            if (m.round_trip)
+                server->round_trips_us[m.id.value] = *m.round_trip / std::chrono::microseconds{1};
+    if (!closely) return std::move(*server);
+    if (auto metrics = client.get("/metrics"); metrics.status == 200)
+        server->metrics = std::move(metrics.body);
+    return std::move(*server);
+}
+
+/// What the answer to a POST means. `is_plan`: the request changes nothing.
+inline answer answer_of(admin_client const& client, http_answer const& a, bool is_plan) {
+    using enum answer::kind;
+    using service::request_outcome;
+    if (!a.was_sent) return {try_again, client.complaint(a)};
+    json_fields const fields = [value = a.value](service::json_writer& out) {
+        if (auto const name = text_in(value, "error"); !name.empty()) out.field("code", name);
+        if (auto const& result = field_of(value, "result"); !result.is_null())
+            write_value(out.key("result"), result);
+    };
+    auto const text = text_in(a.value, "text");
+    auto const line = a.is_denied() || text.empty() ? client.complaint(a)  //
+                                                    : service::terminal_text(text);
+    switch (a.outcome()) {
+        case request_outcome::applied: return {done, service::terminal_text(text), {}, fields};
+        case request_outcome::try_again: return {try_again, line, {}, fields};
+        case request_outcome::rejected: return {refused, line, {}, fields};
+        case request_outcome::planned:
+            if (is_plan) return {done, text, {}, fields};  // it has several lines
+            break;
+        case request_outcome::unknown: break;
+    }
+    if (is_plan) return {try_again, line, {}, fields};
+    return {
+        unknown, line + "; the request may have been executed, and was not repeated", {}, fields};
+}
+
+inline answer ask_members(admin_client& client) {
+    auto const a = client.get("/v1/members");
+    auto view = a.status == 200 ? read_members(a.value) : std::nullopt;
+    if (view)
+        return {answer::kind::done, "", std::move(view),
+                [value = a.value](service::json_writer& out) { write_fields(out, value); }};
+    bool const is_final = a.outcome() == service::request_outcome::rejected;
+    return {is_final ? answer::kind::refused : answer::kind::try_again, client.complaint(a)};
+}
+
+/// Shows on the standard error how far a change has come, until its answer is there.
+inline void show_progress(credentials const& own, seen_server const& leader,
+                          quorate::node_id subject, std::future<http_answer> const& pending) {
+    bool is_shown = false;
+    while (pending.wait_for(std::chrono::milliseconds{500}) == std::future_status::timeout) {
+        admin_client client{own, leader.at, std::chrono::milliseconds{900}};
+        auto const view = ask_members(client).members;
+        if (!view) continue;
+        std::fprintf(stderr, "\r\033[K%s", change_progress(*view, subject).c_str());
+        is_shown = true;
+    }
+    if (is_shown) std::fputs("\r\033[K", stderr);
+}
+
+inline answer ask(credentials const& own, seen_server const& server,
+                  service::cluster_request const& request, std::chrono::milliseconds patience) {
+    admin_client client{own, server.at, patience};
+    if (request.verb == service::cluster_verb::members) return ask_members(client);
+    auto pending = std::async(std::launch::async | std::launch::deferred,
+                              [&] { return client.post(path_of(request.verb), body_of(request)); });
+    if (::isatty(STDERR_FILENO) == 1) show_progress(own, server, request.id, pending);
+    return answer_of(client, pending.get(), request.plan);
+}
+
+inline backup_offer open_backup(credentials const& own, seen_server const& server,
+                                std::string const& resume_key) {
+    auto const from = std::make_shared<http_backup>(own, server);
+    if (auto refusal = from->open(resume_key)) return std::move(*refusal);
+    return offered_backup{from->id(), from->head(),
+                          [from](std::uint32_t number, quorate::snapshot_chunk& out) {
+                              return from->read(number, out);
+                          },
+                          [from] { return from->is_cut_off(); }};
+}
+
+/// The credentials must outlive the link.
+inline server_link http_link(credentials const& own) {
+    using enum top_column::kind;
+    return {{.program = "quoratectl",
+             .no_server = "; --at needs the address of a program's admin port",
+             .leader_unseen = ", but its admin port could not be used (--at takes its address)",
+             .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
+                           "member, or bootstrap one of them",
+             .second_cluster = "If one of them began a cluster by mistake, let it join with an "
+                               "empty directory"},
+            {{"applied/s", rate, "quorate_applied_index"},
+             {"pending writes", value, "quorate_pending_writes"},
+             {"pending reads", value, "quorate_pending_reads"}},
+            [&own](auto const&... all) { return look(own, all...); },
+            [&own](auto const&... all) { return ask(own, all...); },
+            [&own](auto const&... all) { return open_backup(own, all...); }};
+}
+
+}  // namespace quoratectl
+
+#endif

@@ -1,0 +1,132 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// Operates any program that has a quorate::admin_server (doc/quoratectl.md): `quoratectl --help`.
+#include <cstdlib>
+#include <exception>
+#include <quorate/service/process/own_process.hpp>
+#include <quorate/service/text/odd_characters.hpp>
+#include <quorate/version.hpp>
+#include <string>
+#include "common/commands.hpp"
+#include "http_link.hpp"
+#include "node_commands.hpp"
+#include "settings.hpp"
+#include "token.hpp"
+
+namespace {
+
+using namespace quoratectl;
+
+constexpr char const* usage =
+    R"(quoratectl: operates a cluster of any program that has a quorate::admin_server
+
+Usage: quoratectl [--at HOST:PORT[,HOST:PORT]...] [OPTION]... COMMAND
+
+Commands that change nothing:
+  members                     list the members, their roles and their lag
+  status                      show the own status of each server in --at
+  top [--once]                show the members' activity each second; q quits
+  plan [zone NAME ID,...]... CHANGE
+                              list the steps of a change, and the failures that each survives
+  advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]...
+                              suggest a quorum system and a leader from measured round trips
+
+Changes (the cluster keeps running; HOST:PORT is the address for peers, not the admin port):
+  add ID HOST:PORT [learner] [priority N]
+                              add a server that was started to join
+  remove ID                   remove a member
+  replace ID HOST:PORT [store UUID]
+                              give the place of a member that lost its disk to an empty server;
+                              if that has a new address, put its admin port into --at too
+  promote ID, demote ID       make a learner a voter, or a voter a learner
+  system TEXT                 set the quorum system, such as 'majority of (1,2,3)'
+  address ID HOST:PORT        change where the other members reach a member
+  priority ID N               prefer a member as the leader: 0 to 255, the highest first
+  upgrade                     enable the features that all members have; cannot be undone
+Append 'force' to make a change even if the members that answer would no longer be a quorum, or
+if the member to replace still answers.
+
+Other commands:
+  transfer [ID]               hand the leadership to another voter
+  snapshot                    make each server in --at save its state
+  backup FILE|-               save all acknowledged writes; repeat it to resume a partial FILE
+  verify FILE|-               check a backup; needs no server
+  token NAME read|write|admin print a line with a new token for an access file; needs no server
+
+Options:
+  --at HOST:PORT,...          admin ports; one is enough to find the others (default: $QUORATE_AT)
+  --token-file FILE           read the token from FILE (default: the value of $QUORATE_TOKEN)
+  --cacert FILE               use TLS, and trust the authorities in FILE
+  --cert FILE, --key FILE     present this client certificate
+  --trust-network             send the token without TLS also to addresses that are not in --at
+  --wait SECONDS              wait this long for a change to end (default: 60; at least 10 s apply)
+  --rate MIB                  fetch a backup at no more than MIB mebibytes a second
+  --json                      print one JSON object
+  --help, --version
+
+Examples:
+  export QUORATE_AT=127.0.0.1:7579
+  quoratectl members
+  quoratectl plan add 4 10.0.0.4:7479
+  quoratectl add 4 10.0.0.4:7479
+  quoratectl backup - | gzip > today.backup.gz
+
+Exit codes: 0 done; 1 refused or failed; 2 wrong arguments; 3 the outcome is unknown: check
+'members' before you repeat the change.
+)";
+
+std::string variable(char const* name) {
+    auto const* const value = std::getenv(name);
+    return value ? value : "";
+}
+
+bool is_change(options const& o) {
+    for (auto const verb : service::membership_verbs)
+        if (o.is_command(service::to_string(verb))) return true;
+    return o.is_command("transfer");
+}
+
+/// Adds the field `outcome`, which is there also if no server has answered.
+ending with_outcome(ending e, char const* success) {
+    auto const* const outcome = e.code == exit_code::done      ? success
+                                : e.code == exit_code::unknown ? "unknown"
+                                                               : "rejected";
+    e.fields = [outcome, more = e.fields](service::json_writer& out) {
+        out.field("outcome", outcome);
+        if (more) more(out);
+    };
+    return e;
+}
+
+ending run(options const& o, credentials const& own) {
+    if (o.is_command("token")) return new_token(o.words);
+    auto const link = http_link(own);
+    if (o.is_command("status") || o.is_command("snapshot")) {
+        if (o.words.size() != 1)
+            return fail(exit_code::wrong_arguments,
+                        o.words[0] + " takes no arguments: --at selects the servers");
+        return o.is_command("status") ? show_status(o, own) : take_snapshots(o, own, link);
+    }
+    auto e = run_command(o, link);
+    if (o.is_command("plan")) return with_outcome(e, "planned");
+    return is_change(o) ? with_outcome(e, "applied") : e;
+}
+
+}  // namespace
+
+int main(int argc, char** argv) try {
+    service::keep_standard_streams();
+    options o;
+    credentials own;
+    auto const bad = read_settings(service::words_as_typed(argc, argv),
+                                   {variable("QUORATE_AT"), variable("QUORATE_TOKEN")}, o, own);
+    if (o.help || o.version)
+        return print("quoratectl", {.text = o.help ? usage : "quoratectl " QUORATE_VERSION_STRING},
+                     false);
+    return print("quoratectl", bad.empty() ? run(o, own) : fail(exit_code::wrong_arguments, bad),
+                 o.json);
+} catch (std::exception const& e) {
+    // The system had no memory or no descriptor left, perhaps after a change was sent.
+    return print("quoratectl", fail(exit_code::unknown, e.what()), false);
+}

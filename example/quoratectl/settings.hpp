@@ -1,0 +1,68 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
+
+#include <kv_client/access.hpp>
+#include <quorate/service/client/trust.hpp>
+#include <quorate/service/text/odd_characters.hpp>
+#include <quorate/service/text/text_file.hpp>
+#include <string>
+#include <vector>
+#include "common/arguments.hpp"
+#include "token.hpp"
+
+namespace quoratectl {
+
+/// How quoratectl proves who it is, and whom it trusts.
+struct credentials {
+    std::string token{};  ///< empty if there is none
+    kv_client::access tls{};
+    service::client_trust trust{};
+};
+
+/// The values of QUORATE_AT and QUORATE_TOKEN; empty if they are not set.
+struct environment {
+    std::string at{};
+    std::string token{};
+};
+
+inline std::string read_token(options const& o, environment const& env, std::string& token) {
+    auto const path = o.value("--token-file");
+    if (path.empty())
+        return env.token.empty() ? "" : parse_token("QUORATE_TOKEN", env.token, token);
+    std::string text;
+    if (auto const bad = service::read_text(path, text); !bad.empty())
+        return "--token-file: " + bad;
+    return parse_token("--token-file " + path, text, token);
+}
+
+/// Reads the arguments, the environment and the files that they name. Returns one line that says
+/// what is wrong, or an empty string.
+inline std::string read_settings(std::vector<std::string> const& words, environment const& env,
+                                 options& o, credentials& c) {
+    own_options const own{{"--token-file", "--cacert", "--cert", "--key"}, {"--trust-network"}};
+    auto bad = parse_arguments(words, own, o);
+    if (!bad.empty() || o.help || o.version) return bad;
+    if (o.is_command("verify") || o.is_command("token")) return "";
+    if (o.at.empty() && env.at.empty())
+        return "--at is needed: give the host:port of an admin port, or set QUORATE_AT";
+    if (o.at.empty()) bad = add_addresses(o, "QUORATE_AT", service::as_typed(env.at));
+    if (!bad.empty()) return bad;
+    // An unset variable in `--cacert "$FILE"` must not turn TLS off.
+    for (auto const& [name, value] : o.own)
+        if (value.empty()) return name + " needs a value";
+    c.tls.authorities = o.value("--cacert");
+    c.tls.certificate = o.value("--cert");
+    c.tls.key = o.value("--key");
+    if (c.tls.certificate.empty() && !c.tls.key.empty()) return "--cert is needed with --key";
+    if (c.tls.authorities.empty() && !c.tls.certificate.empty())
+        return "--cacert is needed with --cert";
+    c.trust = {!c.tls.authorities.empty(), o.own.contains("--trust-network")};
+    bad = read_token(o, env, c.token);
+    return bad.empty() ? kv_client::refuse_files(c.tls) : bad;
+}
+
+}  // namespace quoratectl
+
+#endif

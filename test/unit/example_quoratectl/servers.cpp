@@ -1,0 +1,119 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <quoratectl/common/servers.hpp>
+#include <set>
+#include <string>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(example_quoratectl_servers)
+
+using quoratectl::answer;
+using quoratectl::reach;
+using quoratectl::seen_server;
+using texts = std::vector<std::string>;
+
+namespace {
+
+/// Three members at n1:1 to n3:1, of which node 3 leads.
+struct network {
+    std::map<std::string, seen_server> at;
+    std::vector<answer::kind> answers{answer::kind::done};  ///< the last one comes first
+    texts asked;
+    std::set<std::string> looked;
+    std::mutex guard;
+    quoratectl::server_link link;
+
+    network() {
+        quorate::service::cluster_view view;
+        for (std::uint64_t id = 1; id <= 3; ++id)
+            view.members.push_back({.id = {id}, .admin_address = "n" + std::to_string(id) + ":1"});
+        for (auto const& m : view.members)
+            at[m.admin_address] = {.id = m.id,
+                                   .cluster = {1, 1},
+                                   .state = "running",
+                                   .role = m.id.value == 3 ? "leader" : "follower",
+                                   .leader = {3},
+                                   .term = 5,
+                                   .members = view};
+        link.look = [this](auto const& where, auto, bool) -> quoratectl::sighting {
+            std::lock_guard const lock{guard};
+            looked.insert(where.text);
+            if (at.contains(where.text)) return at.at(where.text);
+            return quoratectl::absence{where.text + " is down"};
+        };
+        link.ask = [this](seen_server const& s, auto const&, auto) {
+            asked.push_back(s.at.text);
+            answer a{answers.back()};
+            answers.pop_back();
+            return a;
+        };
+    }
+    answer change(texts const& given, int seconds = 0) {
+        return quoratectl::servers{link, given, std::chrono::seconds{seconds}}.at_leader(
+            [](auto const&) { return quorate::service::cluster_request{}; });
+    }
+};
+
+}  // namespace
+
+BOOST_FIXTURE_TEST_CASE(the_leader_is_found_without_asking_the_others, network) {
+    BOOST_TEST((change({"n1:1"}).what == answer::kind::done));
+    BOOST_TEST(asked == texts{"n3:1"});
+    BOOST_TEST(!looked.contains("n2:1"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_deposed_leader_leads_to_the_new_one, network) {
+    at["n1:1"].term = at["n2:1"].term = 4;
+    at["n1:1"].leader = {2};
+    at["n2:1"].leader = {};
+    change({"n1:1"});
+    at["n1:1"].role = "leader";
+    at["n2:1"] = at["n3:1"];
+    at["n2:1"].id = {2};
+    at["n2:1"].role = "follower";
+    answers = {answer::kind::done};
+    change({"n1:1", "n2:1"});
+    BOOST_TEST(asked == (texts{"n3:1", "n3:1"}));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_request_is_repeated_only_if_it_was_not_executed, network) {
+    answers = {answer::kind::done, answer::kind::unknown, answer::kind::try_again};
+    BOOST_TEST((change({"n1:1"}, 10).what == answer::kind::unknown));
+    BOOST_TEST(asked.size() == 2U);
+}
+
+BOOST_FIXTURE_TEST_CASE(learned_addresses_outlive_the_given_server, network) {
+    quoratectl::servers all{link, {"n1:1"}, {}};
+    BOOST_TEST(all.look(reach::given).servers.size() == 1U);
+    at.erase("n1:1");
+    auto const seen = all.look(reach::all);
+    BOOST_TEST(seen.servers.size() == 2U);
+    BOOST_TEST(seen.missing == texts{"n1:1 is down"});
+}
+
+BOOST_FIXTURE_TEST_CASE(strangers_are_not_asked, network) {
+    at["n3:1"].cluster = {2, 2};
+    BOOST_TEST(change({"n1:1"}).text.ends_with("node 3: n3:1 belongs to another cluster"));
+    BOOST_TEST(change({"n1:1", "n3:1"}).text.starts_with("n1:1 and n3:1 belong to different"));
+    BOOST_TEST(asked.empty());
+}
+
+BOOST_FIXTURE_TEST_CASE(replace_takes_the_store_of_the_server_at_the_new_address, network) {
+    quorate::service::cluster_request const request{
+        .verb = quorate::service::cluster_verb::replace, .id = {2}, .address = "new:2"};
+    seen_server fresh{.id = {2}, .store = {7, 7}, .address = "new:2", .state = "waiting"};
+    auto const store = [&] { return quoratectl::with_store(request, {at["n3:1"], fresh}).store; };
+    BOOST_TEST((store() == fresh.store));
+    fresh.id = {4};
+    BOOST_TEST(!store());
+    fresh.id = {2};
+    fresh.state = "running";
+    BOOST_TEST(!store());
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,63 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quoratectl/settings.hpp>
+#include <string>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(example_quoratectl_settings)
+
+using texts = std::vector<std::string>;
+
+namespace {
+
+std::string const token(32, 'x');
+
+struct command_line {
+    quoratectl::options options;
+    quoratectl::credentials own;
+    std::string read(texts const& words, quoratectl::environment const& env = {"a:1"}) {
+        *this = {};
+        return quoratectl::read_settings(words, env, options, own);
+    }
+};
+
+}  // namespace
+
+BOOST_FIXTURE_TEST_CASE(options_win_over_the_environment, command_line) {
+    BOOST_TEST(read({"members"}, {"a:1, b:2\r\n", token + "\r\n"}) == "");
+    BOOST_TEST(options.at == (texts{"a:1", "b:2"}));
+    BOOST_TEST((own.token == token && !own.trust.trusts_network && !own.trust.verifies_tls));
+    BOOST_TEST(read({"remove", "--trust-network", "--at=c:3", "2", "--wait", "7"}, {"bad"}) == "");
+    BOOST_TEST((options.at == texts{"c:3"} && options.words == texts{"remove", "2"}));
+    BOOST_TEST((options.wait.count() == 7 && own.trust.trusts_network));
+    BOOST_TEST(read({"verify", "file"}, {"bad", "bad"}) == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(wrong_arguments_are_named, command_line) {
+    BOOST_TEST(read({"members"}, {}).starts_with("--at is needed"));
+    BOOST_TEST(read({"members"}, {"a"}).starts_with("QUORATE_AT: 'a' lacks the port"));
+    BOOST_TEST(read({"members", "--token=" + token}).starts_with("unknown option '--token';"));
+    BOOST_TEST(read({"members", "--cacert", ""}) == "--cacert needs a value");
+    BOOST_TEST(read({"members", "--cert", "a"}) == "--cacert is needed with --cert");
+    BOOST_TEST(read({"members", "--trust-network=no"}) == "--trust-network takes no value");
+    BOOST_TEST(read({"members", "--rate", "0"}) == "--rate: '0' is no rate");
+    BOOST_TEST(read({"members", "--token-file", "/"}).starts_with("--token-file: cannot read /"));
+}
+
+BOOST_AUTO_TEST_CASE(a_token_is_read_as_people_save_it) {
+    for (auto const& text : {token, " " + token + " \n\n", "# mine\n" + token + " # new\n",
+                             "\"" + token + "\"", "ann admin token " + token, token + "\u00A0"}) {
+        std::string found;
+        BOOST_TEST(quoratectl::parse_token("file", text, found) == "");
+        BOOST_TEST(found == token);
+    }
+    for (auto const& text : {std::string{"\n"}, std::string{"'"}, token.substr(1), token + "\x01",
+                             token + "\nX: y", token + " " + token}) {
+        std::string found;
+        auto const why = quoratectl::parse_token("file", text, found);
+        BOOST_TEST((why.starts_with("file") && why.find("xxx") == why.npos && found.empty()), why);
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,46 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quoratectl/change_progress.hpp>
+#include <quoratectl/common/ending.hpp>
+#include <quoratectl/common/top_table.hpp>
+#include <string>
+
+BOOST_AUTO_TEST_SUITE(example_quoratectl_tables)
+
+using quorate::service::cluster_view;
+
+BOOST_AUTO_TEST_CASE(text_of_a_server_adds_no_line_and_no_escape_sequence) {
+    std::string const bad = "\x1b[2J\n";
+    cluster_view view{.asked = {1}, .leader = {1}, .system = bad, .change = bad};
+    view.members = {{.id = {1}, .address = bad, .votes = true}};
+    BOOST_TEST(quoratectl::members_table(view, "ctl") ==
+               R"(decides: \x1b[2J\x0a  (configuration 0, not committed, commit index 0)
+under way: \x1b[2J\x0a
+id  address      role   lag  priority  state
+ 1  \x1b[2J\x0a  voter    ?         0  leads
+)");
+    quoratectl::seen_server const server{.id = {1}, .state = bad, .note = bad, .members = view};
+    quoratectl::moment const now{{}, {{server}, {bad}}};
+    BOOST_TEST(quoratectl::top_table(now, now, {}) ==
+               R"(nobody leads in term 0; decides: \x1b[2J\x0a
+
+id  role         lag  sync ms
+ 1  \x1b[2J\x0a    ?        -
+
+node 1: \x1b[2J\x0a
+\x1b[2J\x0a
+)");
+    BOOST_TEST(quoratectl::terminal_lines(bad + "\xff") == "\\x1b[2J\n\\xff\n");
+}
+
+BOOST_AUTO_TEST_CASE(progress_shows_the_member_that_catches_up) {
+    cluster_view view;
+    view.members = {{.id = {1}, .votes = true, .lag = 9000}, {.id = {4}, .lag = 120}};
+    BOOST_TEST(quoratectl::change_progress(view, {4}) == "node 4 is 120 entries behind");
+    BOOST_TEST(quoratectl::change_progress(view, {5}) == "waiting for node 5");
+    view.members[1].snapshot_percent = 37;
+    BOOST_TEST(quoratectl::change_progress(view, {}) == "node 4 has 37 % of a snapshot");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
