@@ -97,6 +97,7 @@ foreach(name inspect simulate)
 endforeach()
 if(TARGET inspect)
     set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
+    target_link_libraries(inspect PRIVATE $<LINK_ONLY:quorate::service>)  # for Boost.JSON
 endif()
 
 # The component `tools`. Unless they were asked for, they are installed only if they were built, so

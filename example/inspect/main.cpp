@@ -5,7 +5,6 @@
 // `quorate_inspect --help`.
 #include <sys/stat.h>
 #include <algorithm>
-#include <boost/json/src.hpp>
 #include <charconv>
 #include <cstdio>
 #include <filesystem>
@@ -22,6 +21,7 @@
 #include <string>
 #include <string_view>
 #include "command_text.hpp"
+#include "command_types.hpp"
 #include "report.hpp"
 #include "table.hpp"
 
@@ -38,15 +38,20 @@ constexpr char const* usage =
     "\n"
     "  quorate_inspect [--json] [--entries FROM[-TO]] DIRECTORY|FILE\n"
     "\n"
-    "  --entries  entries of the log, by index, at most 1000; commands are those of example/kv\n"
+    "  --entries  entries of the log, by index, at most 1000; the commands of example/kv are\n"
+    "             decoded, and those of other programs are shown as bytes\n"
     "  --json     prints one JSON object\n"
-    "  --rehearse FILE  applies the log of a copy of a directory: writes FILE if there is none,\n"
+    "  --rehearse FILE  applies the log of a copy of a kv directory: writes FILE if there is "
+    "none,\n"
     "             and otherwise compares with what another version has written there\n"
     "  --version, --help\n"
     "\n"
     "A node may run on the directory meanwhile. Exit code: 0 all is whole, 1 something is "
     "damaged,\n"
     "2 nothing could be read.\n";
+
+/// Of the first command type of the state machine that this program decodes.
+constexpr auto own_fingerprint = quorate::codecs::fingerprints_upto<kv::store::command>().front();
 
 struct options {
     std::string path;
@@ -126,6 +131,13 @@ quorate::failure inspect_directory(options const& o, quorate::work_progress& pro
     if (!log.note().empty()) r["note"] = log.note();
     r["segments"] = inspect::segments(log);
     r["configurations"] = inspect::configurations<kv::policies>(log.image().configurations);
+    auto const types = inspect::command_types(o.path, log.image().state.identity.store);
+    bool const is_foreign = !types.empty() && types.front().fingerprint != own_fingerprint;
+    if (is_foreign) {
+        auto& list = r["command_types"].emplace_array();
+        for (auto const& type : types)
+            list.push_back({{"number", list.size()}, {"fields", type.text}});
+    }
     json::array found;
     for (auto const& s : inspect::look_around(o.path + "/snapshots", progress)) {
         found.push_back(inspect::snapshot(s));
@@ -138,7 +150,7 @@ quorate::failure inspect_directory(options const& o, quorate::work_progress& pro
     auto const& state = log.image().state;
     auto const first = std::max(o.first, quorate::next(state.base.index));
     out.note(log.for_each_entry(first, std::min(o.last, state.last.index), [&](auto const& e) {
-        entries.push_back(inspect::entry<kv::store, kv::policies>(e));
+        entries.push_back(inspect::entry<kv::store, kv::policies>(e, is_foreign));
     }));
     r["entries"] = std::move(entries);
     return {};

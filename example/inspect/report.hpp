@@ -3,9 +3,11 @@
 #ifndef QUORATE_EXAMPLE_INSPECT_REPORT_HPP
 #define QUORATE_EXAMPLE_INSPECT_REPORT_HPP
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/value.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/uuid_text.hpp>
@@ -83,15 +85,29 @@ inline void add_state(json::object& out, stores::log_state const& s) {
     if (s.joined == quorate::in_repair) out["repairs"] = true;
 }
 
-/// `Machine` decodes the commands, and text_of(command) says what one does.
+/// The first bytes of a command, in hexadecimal.
+inline std::string bytes_text(quorate::bytes_view payload) {
+    constexpr std::size_t bytes_max = 32;
+    constexpr std::string_view digits = "0123456789abcdef";
+    std::string out = "bytes";
+    for (auto const each : payload.first(std::min(payload.size(), bytes_max))) {
+        auto const byte = std::to_integer<std::size_t>(each);
+        out.append({' ', digits[byte >> 4U], digits[byte & 15U]});
+    }
+    return payload.size() > bytes_max ? out + " ..." : out;
+}
+
+/// `Machine` decodes the commands, and text_of(command) says what one does. `is_foreign`: another
+/// program wrote them, so they could decode only by accident.
 template <class Machine, class Policies>
-json::object entry(quorate::entry_view const& e) {
+json::object entry(quorate::entry_view const& e, bool is_foreign) {
     std::string text = "a new leader's first entry";
     if (e.header.kind == quorate::entry_kind::configuration)
         text = configuration_text<Policies>(e.payload);
     if (e.header.kind == quorate::entry_kind::command) {
         typename Machine::command c{};
-        text = quorate::decode_value(e.payload, c) ? text_of(c) : "a command of another program";
+        text =
+            !is_foreign && quorate::decode_value(e.payload, c) ? text_of(c) : bytes_text(e.payload);
     }
     return {{"index", e.header.index.value},
             {"term", e.header.term.value},

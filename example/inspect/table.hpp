@@ -9,6 +9,7 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 #include <cstddef>
+#include <quorate/service/text/escape.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,7 +23,8 @@ inline std::string as_words(std::string_view name) {
     return words;
 }
 inline std::string as_cell(boost::json::value const& v) {
-    return v.is_string() ? std::string{v.get_string()} : boost::json::serialize(v);
+    if (!v.is_string()) return boost::json::serialize(v);
+    return quorate::service::terminal_text(v.get_string());
 }
 
 /// Numbers stand on the right of their column, texts on the left.
