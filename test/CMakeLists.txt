@@ -108,6 +108,7 @@ quorate_check(tls_cluster 90 "${here}/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 <backup> SAYS "by mistake: -995\nrestored: 5")
 quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, none twice")
 quorate_check(grow 60 <grow> SAYS "node 3 votes, lags [0-9]+\nadded 7: [^\n]*, now 12")
+quorate_check(live_counter 300 "${here}/live_counter/run" <live_counter> <quoratectl>)
 quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
 quorate_check(conformance 120 <conformance> SAYS "state machine: findings

@@ -90,6 +90,7 @@ struct peer_lost {
 struct peer_refused {
     node_id id;  ///< none if it called, and so may be anybody
     failure const& why;
+    bool has_notice = false;  ///< a `notice` about it follows; repeated refusals have none
 };
 
 /// A blocking call of the log store has ended: "open", "sync", "read", "maintain" or "close". One

@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
-#include <quorate/service/process/reply_queue.hpp>
+#include <quorate/service/port/reply_queue.hpp>
 #include <span>
 #include <utility>
 #include <variant>

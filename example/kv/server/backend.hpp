@@ -12,9 +12,9 @@
 #include <quorate/service/admin/backup_desk.hpp>
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/port/leader_wait.hpp>
 #include <quorate/service/port/read_gate.hpp>
 #include <quorate/service/port/turns.hpp>
-#include <quorate/service/process/leader_wait.hpp>
 #include <string>
 #include <string_view>
 #include "../quorum.hpp"

@@ -10,7 +10,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/service/admin/cluster_words.hpp>
-#include <quorate/service/process/pending_commands.hpp>
+#include <quorate/service/port/pending_commands.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

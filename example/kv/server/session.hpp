@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
-#include <quorate/service/process/pending_commands.hpp>
+#include <quorate/service/port/pending_commands.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <string>
 #include <string_view>

@@ -20,7 +20,7 @@
 #include <functional>
 #include <memory>
 #include <quorate/service/port/fair_queue.hpp>
-#include <quorate/service/process/guess_budget.hpp>
+#include <quorate/service/port/guess_budget.hpp>
 #include <quorate/service/process/worker_pool.hpp>
 #include <stdexcept>
 #include <string>

@@ -178,8 +178,9 @@ public:
         if (l.dialled && life_.at() == stage::meeting) identity_.bootstrapping().lose(l.id);
     }
     void on(mail::refused& r) {
-        says_.tell(events::peer_refused{r.id, r.why});
-        tell(network_.news_of(r.id, r.why, pump_.now()));
+        auto news = network_.news_of(r.id, r.why, pump_.now());
+        says_.tell(events::peer_refused{r.id, r.why, !news.empty()});
+        tell(std::move(news));
     }
 
     // ---- what the disk has done

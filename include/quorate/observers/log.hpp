@@ -51,9 +51,10 @@ public:
         if (e.lost != events::leader_loss::none) text += codecs::concat({": ", to_string(e.lost)});
         write(text);
     }
-    /// These two precede their notices. A peer that does not answer has not been refused.
-    void on(events::peer_refused const& e) { is_refusal_ = e.why.code != errc::node_not_found; }
-    void on(events::waiting const&) { is_refusal_ = false; }
+    /// A peer that does not answer has not been refused.
+    void on(events::peer_refused const& e) {
+        is_refusal_ = e.has_notice && e.why.code != errc::node_not_found;
+    }
     /// A stranger who is refused tries again and again. The first such line is written, and the
     /// others are counted.
     void on(events::notice const& e) {

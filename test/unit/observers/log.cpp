@@ -61,9 +61,9 @@ BOOST_AUTO_TEST_CASE(a_server_counts_only_refusals_and_a_slow_disk) {
     failure const wrong{errc::wrong_cluster, "why"};
     failure const silent{errc::node_not_found, "why"};
     for (auto const* caller : {"10.0.0.9:1111", "10.0.0.9:2222"}) {
-        log.on(events::peer_refused{{}, wrong});
+        log.on(events::peer_refused{{}, wrong, true});
         log.on(events::notice{"refused: " + std::string{caller}});
-        log.on(events::peer_refused{{2}, silent});
+        log.on(events::peer_refused{{2}, silent, true});
         log.on(events::notice{"silent"});
         log.on(events::peer_refused{{2}, wrong});  // a repeat, which has no notice
         log.on(events::waiting{{1}, "waits"});

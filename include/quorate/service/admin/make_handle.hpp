@@ -35,8 +35,8 @@ void ask_engine(boost::intrusive_ptr<Engine> const& engine, Handler handler, Arg
     driver::initiate_request<Engine, Request>{engine}(std::move(handler), std::move(all)...);
 }
 
-/// If the node has stopped, posts `refuse(not_running)` and returns true. An engine that has stopped
-/// and whose node was destroyed would drop a request without an answer.
+/// If the node has stopped, posts `refuse(not_running)` and returns true. A stopped engine
+/// whose node was destroyed would drop a request without an answer.
 template <class Engine, class Refuse>
 bool refuse_if_stopped(boost::intrusive_ptr<Engine> const& engine, Refuse refuse) {
     auto const status = engine->status();

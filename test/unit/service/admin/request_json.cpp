@@ -38,8 +38,8 @@ BOOST_AUTO_TEST_CASE(every_field_is_read) {
     BOOST_TEST(
         (parsed(add,
                 R"({"id": 9007199254740993, "address": "[::1]:7", "learner": true, "priority": "3",
-        "plan": true, "zones": {"east": [1, 4], "west": [2]}, "force": true, "based_on": "2-77"})") ==
-         expected));
+        "plan": true, "zones": {"east": [1, 4], "west": [2]}, "force": true,
+        "based_on": "2-77"})") == expected));
     BOOST_TEST(
         (parsed(replace, R"({"id":1,"address":"h:1","store":"0000000000000009000000000000000a"})")
              .store == quorate::incarnation{9, 10}));

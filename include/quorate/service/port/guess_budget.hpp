@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_PROCESS_GUESS_BUDGET_HPP
-#define QUORATE_SERVICE_PROCESS_GUESS_BUDGET_HPP
+#ifndef QUORATE_SERVICE_PORT_GUESS_BUDGET_HPP
+#define QUORATE_SERVICE_PORT_GUESS_BUDGET_HPP
 
 #include <boost/asio/ip/address.hpp>
 #include <chrono>

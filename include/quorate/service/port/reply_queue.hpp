@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_PROCESS_REPLY_QUEUE_HPP
-#define QUORATE_SERVICE_PROCESS_REPLY_QUEUE_HPP
+#ifndef QUORATE_SERVICE_PORT_REPLY_QUEUE_HPP
+#define QUORATE_SERVICE_PORT_REPLY_QUEUE_HPP
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_PROCESS_LEADER_WAIT_HPP
-#define QUORATE_SERVICE_PROCESS_LEADER_WAIT_HPP
+#ifndef QUORATE_SERVICE_PORT_LEADER_WAIT_HPP
+#define QUORATE_SERVICE_PORT_LEADER_WAIT_HPP
 
 #include <boost/system/error_code.hpp>
 #include <quorate/errc.hpp>

@@ -3,9 +3,9 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/service/process/guess_budget.hpp>
+#include <quorate/service/port/guess_budget.hpp>
 
-BOOST_AUTO_TEST_SUITE(service_process_guess_budget)
+BOOST_AUTO_TEST_SUITE(service_port_guess_budget)
 
 using namespace quorate::service;
 

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_PROCESS_PENDING_COMMANDS_HPP
-#define QUORATE_SERVICE_PROCESS_PENDING_COMMANDS_HPP
+#ifndef QUORATE_SERVICE_PORT_PENDING_COMMANDS_HPP
+#define QUORATE_SERVICE_PORT_PENDING_COMMANDS_HPP
 
 #include <boost/asio/cancellation_signal.hpp>
 #include <functional>
