@@ -102,7 +102,7 @@ endif()
 # --- examples, and what the manual shows of them --------------------------------------------------
 quorate_check(check_history 60 "${here}/check_history/run" <check_history>)
 quorate_check(inspect 60 "${here}/inspect/run" <inspect>)
-quorate_check(quoratectl 120 "${here}/quoratectl/run" <quoratectl> <live_counter>)
+quorate_check(quoratectl 120 "${here}/quoratectl/run" <quoratectl> <live_counter> <inspect>)
 quorate_check(quorum_lab 60 "${here}/quorum_lab/run" <quorum_lab>)
 quorate_check(tls_cluster 90 "${here}/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 <backup> SAYS "by mistake: -995\nrestored: 5")

@@ -17,6 +17,7 @@
 #include "new_user.hpp"
 #include "resp_link.hpp"
 
+namespace kv_ctl {
 namespace {
 
 using quoratectl::ending;
@@ -97,21 +98,25 @@ std::string parse(std::vector<std::string> const& words, options& o) {
 }
 
 ending run(options const& o) {
-    if (!o.is_command("user")) return quoratectl::run_command(o, kv_ctl::resp_link());
-    auto [text, bad] = kv_ctl::new_user(o.words);
+    if (!o.is_command("user")) return quoratectl::run_command(o, resp_link());
+    auto [text, bad] = new_user(o.words);
     if (!bad.empty()) return quoratectl::fail(exit_code::wrong_arguments, std::move(bad));
     return {.text = std::move(text)};
 }
 
 }  // namespace
+}  // namespace kv_ctl
 
 int main(int argc, char** argv) {
     quorate::service::keep_standard_streams();
-    options o;
-    auto const bad = parse(quorate::service::words_as_typed(argc, argv), o);
-    if (o.help) return quoratectl::print("kv_ctl", {.text = usage()}, false);
+    quoratectl::options o;
+    auto const bad = kv_ctl::parse(quorate::service::words_as_typed(argc, argv), o);
+    if (o.help) return quoratectl::print("kv_ctl", {.text = kv_ctl::usage()}, false);
     if (o.version)
         return quoratectl::print("kv_ctl", {.text = "kv_ctl " QUORATE_VERSION_STRING}, false);
-    return quoratectl::print(
-        "kv_ctl", bad.empty() ? run(o) : quoratectl::fail(exit_code::wrong_arguments, bad), o.json);
+    return quoratectl::print("kv_ctl",
+                             bad.empty()
+                                 ? kv_ctl::run(o)
+                                 : quoratectl::fail(quoratectl::exit_code::wrong_arguments, bad),
+                             o.json);
 }

@@ -80,6 +80,7 @@ inline std::vector<std::string> command_of(service::cluster_request r) {
     if (std::exchange(r.plan, false)) words.emplace_back("PLAN");
     for (auto const& zone : r.zones) {
         std::vector<std::string> ids;
+        ids.reserve(zone.nodes.size());
         for (auto const id : zone.nodes) ids.push_back(std::to_string(id.value));
         words.insert(words.end(), {"ZONE", zone.name, quoratectl::joined(ids, ",")});
     }

@@ -32,6 +32,9 @@ public:
 
     /// Asks for the backup, and reads its head. Returns why that failed.
     std::optional<refused_backup> open(std::string const& resume_key) {
+        if (!cluster_)
+            return refused_backup{{quorate::errc::not_running, name_ + " belongs to no cluster"},
+                                  true};
         service::json_writer body;
         body.begin_object().field("resume", resume_key).end_object();
         auto const a = client_.post("/v1/backups", body.take());

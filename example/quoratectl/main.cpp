@@ -14,9 +14,8 @@
 #include "settings.hpp"
 #include "token.hpp"
 
+namespace quoratectl {
 namespace {
-
-using namespace quoratectl;
 
 constexpr char const* usage =
     R"(quoratectl: operates a cluster of any program that has a quorate::admin_server
@@ -114,8 +113,10 @@ ending run(options const& o, credentials const& own) {
 }
 
 }  // namespace
+}  // namespace quoratectl
 
 int main(int argc, char** argv) try {
+    using namespace quoratectl;
     service::keep_standard_streams();
     options o;
     credentials own;
@@ -128,5 +129,5 @@ int main(int argc, char** argv) try {
                  o.json);
 } catch (std::exception const& e) {
     // The system had no memory or no descriptor left, perhaps after a change was sent.
-    return print("quoratectl", fail(exit_code::unknown, e.what()), false);
+    return quoratectl::print("quoratectl", {quoratectl::exit_code::unknown, "", e.what()}, false);
 }

@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(a_token_is_read_as_people_save_it) {
         BOOST_TEST(found == token);
     }
     for (auto const& text : {std::string{"\n"}, std::string{"'"}, token.substr(1), token + "\x01",
-                             token + "\nX: y", token + " " + token}) {
+                             token + "\nX: y", token + " word"}) {
         std::string found;
         auto const why = quoratectl::parse_token("file", text, found);
         BOOST_TEST((why.starts_with("file") && why.find("xxx") == why.npos && found.empty()), why);
