@@ -78,7 +78,7 @@ set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.c
 if(TARGET kv AND QUORATE_ROCKSDB)
     quorate_program(kv_rocksdb kv/main.cpp
         $<FILTER:$<TARGET_OBJECTS:kv>,INCLUDE,engine>)
-    quorate_calls_only(kv_rocksdb quorate_rocksdb quorate::service_tls quorate_crypt)
+    quorate_calls_only(kv_rocksdb quorate_rocksdb quorate::service OpenSSL::SSL quorate_crypt)
 endif()
 
 # What the tests of whole processes start.

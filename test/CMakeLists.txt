@@ -61,7 +61,7 @@ if(QUORATE_ROCKSDB)
         ASAN rocksdb unit/log_stores/rocksdb.cpp)
 endif()
 if(WIN32)
-    quorate_suite(windows 300 platforms/windows_*.cpp)
+    quorate_suite(windows 300 platforms/windows_*.cpp LINK quorate::service)
 endif()
 
 if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)

@@ -116,6 +116,8 @@ private:
         std::string const what = why == trouble::not_http
                                      ? " does not answer in HTTP: it is not an admin port"
                                      : " closed the connection: it has ended, is not an admin port";
+        if (why != trouble::not_http && !own_.tls.certificate.empty())
+            return what + ", or does not trust the authority of --cert";
         return what + (own_.trust.verifies_tls ? ", or needs a client certificate (--cert, --key)"
                                                : ", or needs TLS (--cacert)");
     }

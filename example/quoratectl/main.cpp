@@ -42,7 +42,7 @@ Changes (the cluster keeps running; HOST:PORT is the address for peers, not the 
   system TEXT                 set the quorum system, such as 'majority of (1,2,3)'
   address ID HOST:PORT        change where the other members reach a member
   priority ID N               prefer a member as the leader: 0 to 255, the highest first
-  upgrade                     enable the features that all members have; cannot be undone
+  upgrade                     use the new program in full, once all have it; cannot be undone
 Append 'force' to make a change even if the members that answer would no longer be a quorum, or
 if the member to replace still answers.
 
@@ -52,6 +52,7 @@ Other commands:
   backup FILE|-               save all acknowledged writes; repeat it to resume a partial FILE
   verify FILE|-               check a backup; needs no server
   token NAME read|write|admin print a line with a new token for an access file; needs no server
+A backup is restored by the program itself, into a new directory (doc/admin.md).
 
 Options:
   --at HOST:PORT,...          admin ports; one is enough to find the others (default: $QUORATE_AT)

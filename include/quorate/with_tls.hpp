@@ -21,6 +21,7 @@ struct with_tls : service::any_tls {
     /// The files are in PEM, and are read when the server is constructed or reloaded. With
     /// `authorities`, every client must show a certificate that one of them has signed.
     with_tls(std::string certificate, std::string key, std::string authorities = {}) {
+        verifies_clients = !authorities.empty();
         transports::tls_credentials credentials{
             {std::move(certificate), std::move(key), std::move(authorities), false}};
         load = [credentials]() mutable { return credentials.load(); };

@@ -83,7 +83,7 @@ endif()
 
 # quorate::service: a library with the HTTP port of admin_server, for any policies. Boost.JSON is an
 # archive member of its own, so the linker leaves it out if the program brings its own.
-# quorate::service_tls: the same with OpenSSL, for with_tls.
+# A program that names with_tls links OpenSSL::SSL beside it.
 if(NOT TARGET quorate::service)
     file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-service.cpp"
         CONTENT "#include <quorate/service/src.hpp>\n")
@@ -101,9 +101,4 @@ if(NOT TARGET quorate::service)
         set_target_properties(quorate_service PROPERTIES POSITION_INDEPENDENT_CODE ON)
     endif()
     add_library(quorate::service ALIAS quorate_service)
-
-    # The program finds OpenSSL itself, so that nobody else has to.
-    add_library(quorate_service_tls INTERFACE)
-    target_link_libraries(quorate_service_tls INTERFACE quorate_service OpenSSL::SSL)
-    add_library(quorate::service_tls ALIAS quorate_service_tls)
 endif()

@@ -108,9 +108,11 @@ int main(int argc, char** argv) {
         members.push_back({{id}, nodes[id - 1].local_address()});
     }
     nodes[0].async_bootstrap(members, asio::use_future).get();
-    auto const leader =
-        nodes[0].async_wait(quorate::until::leader_known, asio::use_future).get().leader;
-    for (int i = 0; i < 64; ++i) keep_writing(nodes[leader.value - 1], written);
+    nodes[0].async_wait(quorate::until::leader_known, asio::use_future).get();
+    if (auto const leader = nodes[0].status().leader.value; leader != 1)
+        nodes[leader - 1].async_transfer_leadership({1}, asio::use_future).get();
+    nodes[0].async_lead(asio::use_future).get();
+    for (int i = 0; i < 64; ++i) keep_writing(nodes[0], written);
 
     measure(argc > 1 ? std::max(1UL, std::strtoul(argv[1], nullptr, 10)) : 21,
             admin.local_address(), written);

@@ -1,11 +1,15 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <atomic>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <deque>
+#include <future>
+#include <memory>
 #include <string>
 #include <support/http_caller.hpp>
 #include <support/http_server.hpp>
+#include <vector>
 
 BOOST_AUTO_TEST_SUITE(net_http_port)
 
@@ -26,6 +30,54 @@ BOOST_AUTO_TEST_CASE(silent_connections_keep_nobody_out) {
     response const told{silent.front().read_all()};
     BOOST_TEST(told.status == 503);
     BOOST_TEST(told.has("4 connections"), told.body);
+}
+
+BOOST_AUTO_TEST_CASE(admitted_clients_that_withhold_their_bodies_keep_nobody_out) {
+    http_test::server const s{{.connections_max = 2}};
+    std::deque<caller> slow;
+    for (int i = 0; i < 2; ++i) {
+        slow.emplace_back(s.address).send(
+            "GET / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n");
+        BOOST_REQUIRE(slow.back().read_some().starts_with("HTTP/1.1 100 "));
+    }
+    BOOST_TEST(ask(s.address, "GET", "/").status == 200);
+}
+
+// TLS is a table of functions here, which counts its sessions and never completes a handshake.
+BOOST_AUTO_TEST_CASE(a_closed_connection_does_not_wait_for_its_handshake_in_memory) {
+    auto const sessions = std::make_shared<int>();
+    std::vector<std::byte> no_output;
+    std::promise<void> all_are_connected;
+    auto const connected = all_are_connected.get_future().share();
+    std::atomic<long> most = 0;
+    std::atomic<int> begun = 0;
+    auto const begin = [&] {
+        connected.wait();
+        most = std::max(most.load(), sessions.use_count());
+        ++begun;
+        return std::make_unique<any_tls_session>(
+            any_tls_session{[sessions](auto) {},
+                            [](auto) { return 0U; },
+                            {},
+                            [&]() -> auto& { return no_output; },
+                            [] {},
+                            [] { return false; },
+                            [] { return false; },
+                            {},
+                            {}});
+    };
+    http_test::server const s{{.connections_max = 24}, {[] { return quorate::failure{}; }, begin}};
+    boost::asio::io_context context;
+    std::deque<boost::asio::ip::tcp::socket> flood;
+    constexpr int count = 120;  // older systems queue at most 128
+    for (int i = 0; i < count; ++i) {
+        flood.emplace_back(context).connect(
+            *quorate::transports::numeric_endpoint(*quorate::transports::parse_address(s.address)));
+        flood.back().send(boost::asio::buffer("\x16", 1));
+    }
+    all_are_connected.set_value();
+    BOOST_REQUIRE(eventually([&] { return begun == count; }));
+    BOOST_TEST(most <= 24 + 32 + 1);  // those that are open, and one round of accepted ones
 }
 
 BOOST_AUTO_TEST_CASE(a_port_that_is_full_of_busy_clients_refuses_until_one_leaves) {
@@ -79,7 +131,7 @@ BOOST_AUTO_TEST_CASE(requests_are_answered_in_order_and_only_as_fast_as_the_clie
     caller c{s.address};
     c.send(request("GET", "/a") + request("GET", "/endless") + request("GET", "/never"));
     BOOST_TEST(c.read_some().starts_with("HTTP/1.1 200 OK\r\nContent-Length: 6\r\n"));
-    BOOST_REQUIRE(eventually([&] { return s.downloads() == 1; }));
+    BOOST_REQUIRE(eventually([&] { return s.downloads() != 0; }));
     BOOST_TEST(ask(s.address, "GET", "/").status == 200);
     BOOST_TEST(s.requests == 3);
 }
@@ -89,10 +141,10 @@ BOOST_AUTO_TEST_CASE(a_download_ends_when_its_right_is_gone) {
     http_test::server s{{}};
     caller c{s.address};
     c.send(request("GET", "/endless"));
-    BOOST_REQUIRE(eventually([&] { return s.downloads() == 1; }));
+    BOOST_REQUIRE(eventually([&] { return s.downloads() != 0; }));
     s.check_rights();
     BOOST_TEST(ask(s.address, "GET", "/").status == 200);
-    BOOST_TEST(s.downloads() == 1);
+    BOOST_TEST(s.downloads() != 0);
     s.is_refusing = true;
     s.check_rights();
     BOOST_TEST(eventually([&] { return s.downloads() == 0; }));

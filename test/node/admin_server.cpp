@@ -28,14 +28,14 @@ using quorate::error_code;
 
 namespace {
 
-/// A state of three chunks.
+/// A state of 13 chunks, which is more than the buffers of a connection hold.
 struct large {
     using command = std::int64_t;
     using result = void;
     void apply(command) {}
     void save(quorate::writer& out) const { quorate::encode(out, bytes); }
     void load(quorate::reader& in) { quorate::decode(in, bytes); }
-    std::string bytes = std::string(5 * quorate::snapshot_stores::chunk_bytes_default / 2, 'x');
+    std::string bytes = std::string(25 * quorate::snapshot_stores::chunk_bytes_default / 2, 'x');
 };
 
 /// One node whose context has two threads. The test is the client, on a third one.
@@ -114,6 +114,14 @@ BOOST_AUTO_TEST_CASE(it_answers_before_the_node_starts_and_closes_when_the_node_
     BOOST_TEST(o.runs_out_of_work());
 }
 
+BOOST_AUTO_TEST_CASE(a_closed_server_leaves_no_work_beside_an_idle_node) {
+    operated o;
+    BOOST_TEST(ask(o.address, "GET", "/ready").status == 503);
+    o.admin->close();
+    BOOST_TEST(o.runs_out_of_work());
+    BOOST_TEST(!http_test::caller{o.address}.is_connected());
+}
+
 BOOST_AUTO_TEST_CASE(it_can_outlive_its_node) {
     operated o{{.outlive_node = true}};
     o.start();
@@ -168,8 +176,15 @@ BOOST_AUTO_TEST_CASE(a_backup_is_resumed_in_the_middle_of_a_chunk) {
     quorate::work_progress progress;
     BOOST_REQUIRE(!backup.open());
     BOOST_TEST(quorate::backups::read_all(backup, progress).text == "");
-    BOOST_TEST(backup.id().digest.chunks == 3U);
+    BOOST_TEST(backup.id().digest.chunks == 13U);
     BOOST_TEST(ask(o.address, "GET", "/v1/backups/../backup").status == 404);
+
+    // Another client takes a backup of the same state while a download waits for its reader.
+    http_test::caller slow{o.address};
+    slow.send(http_test::request("GET", path, "", "Connection: close\r\n"));
+    auto const beginning = slow.read_some();
+    BOOST_TEST(ask(o.address, "POST", "/v1/backups").body == taken.body);
+    BOOST_TEST((http_test::response{beginning + slow.read_all()}.body == first.body + rest.body));
 
     // All is destroyed in the middle of a download, and the context before the disk's thread.
     http_test::caller unfinished{o.address};
@@ -198,6 +213,9 @@ BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_and_a_broken_file_changes_nothing)
     BOOST_TEST(o.admin->reload().text.find("line 1") != std::string::npos);
     BOOST_TEST(snapshot(new_token) == 401);
     BOOST_TEST(snapshot(old_token) == 200);
+    BOOST_TEST(o.log().find("the reload failed") != std::string::npos, o.log());
+    write_secret(file, "ada admin certificate ada");
+    BOOST_TEST(o.admin->reload().text.find("the port asks for none") != std::string::npos);
     write_secret(file, "ada admin token " + new_token);
     BOOST_TEST(!o.admin->reload());
     BOOST_TEST(snapshot(old_token) == 401);

@@ -75,11 +75,11 @@ ending run_command(options const& o, server_link const& link) {
     if (o.is_command("top"))
         return o.words.size() == 1 ? top(all, o.once || o.json)
                                    : fail(wrong_arguments, "top takes no more words");
-    auto const parsed = service::parse_cluster(o.words, link.texts.hints);
-    if (auto const* error = std::get_if<std::string>(&parsed)) {
-        bool const is_known = service::is_cluster_word(o.words[0]);
-        return fail(wrong_arguments, *error + (is_known ? "" : "; --help lists them"));
-    }
+    service::cluster_parser parser{o.words, link.texts.hints};
+    auto const parsed = parser.parse();
+    if (auto const* error = std::get_if<std::string>(&parsed))
+        return fail(wrong_arguments,
+                    *error + (parser.met_unknown_command() ? "; --help lists them" : ""));
     auto const& request = std::get<service::cluster_request>(parsed);
     if (request.verb == service::cluster_verb::members) return show_members(all);
     auto const make = [&](auto const& seen) { return with_store(request, seen); };

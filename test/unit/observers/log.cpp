@@ -66,7 +66,6 @@ BOOST_AUTO_TEST_CASE(a_server_counts_only_refusals_and_a_slow_disk) {
         log.on(events::peer_refused{{2}, silent, true});
         log.on(events::notice{"silent"});
         log.on(events::peer_refused{{2}, wrong});  // a repeat, which has no notice
-        log.on(events::waiting{{1}, "waits"});
         log.on(events::notice{"waits"});
         log.on(events::notice{"waits"});
         log.on(events::disk_used{"sync", 1s});

@@ -5,6 +5,7 @@
 
 #include <boost/asio/post.hpp>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -66,9 +67,7 @@ public:
         if (auto bad = port->listen(found, listen, "operators")) return bad;
         port_ = port;
         address_ = port->address();
-        boost::asio::post(strand_, [port] { port->start(); });
-        if (!options_.outlive_node)
-            node_.when_stopped(on_strand<>([](admin_service& s) { s.close_port(); }));
+        boost::asio::post(strand_, [self = shared_from_this(), port] { self->start(*port); });
         return {};
     }
     std::string const& address() const { return address_; }
@@ -86,9 +85,12 @@ public:
         std::lock_guard const one_at_a_time{reload_guard_};
         std::optional<access_list> fresh;
         auto bad = read_files(fresh);
-        boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh)] {
+        boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad] {
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
+            self->log(bad ? "admin: the reload failed, and what was read before stays valid: " +
+                                bad.text
+                          : "admin: the credentials were read again");
         });
         return bad;
     }
@@ -96,17 +98,31 @@ public:
 private:
     /// Reads the access file and the files of TLS, each whatever is wrong with the other.
     failure read_files(std::optional<access_list>& access) const {
-        failure bad;
-        if (access_list list;
-            !options_.access.empty() && !(bad = read_access(options_.access, list)))
-            access = std::move(list);
+        auto bad = options_.access.empty() ? failure{} : read_access_file(access);
         auto const of_tls = options_.tls ? options_.tls.load() : failure{};
         if (bad && of_tls) bad.text += "; " + of_tls.text;
         return bad ? bad : of_tls;
     }
+    failure read_access_file(std::optional<access_list>& access) const {
+        access_list list;
+        if (auto bad = read_access(options_.access, list)) return bad;
+        for (auto const& e : list.entries())
+            if (!e.is_token && !options_.tls.verifies_clients)
+                return {errc::option_invalid, options_.access + ": the line of " + e.name +
+                                                  " names a certificate, but the port asks for "
+                                                  "none: give its TLS a file of authorities"};
+        access = std::move(list);
+        return {};
+    }
+    void start(http_port& port) {
+        port.start();
+        if (options_.outlive_node) return;
+        stop_waiting_ = node_.when_stopped(on_strand<>([](admin_service& s) { s.close_port(); }));
+    }
     void close_port() {
         if (auto const port = port_.lock()) port->close();
         backups_.close();
+        if (stop_waiting_) stop_waiting_();  // the wait counts as work of the context
     }
     /// A callback for the node, which calls `f(*this, values...)` on the strand.
     template <class... Values, class F>
@@ -214,8 +230,10 @@ private:
                      http_responder const& respond) {
         std::string key;
         if (auto bad = read_backup_request(r.body, key)) return respond(rejection(400, bad));
-        log_request(r, client, "backup");
-        backups_.open(key, [respond](failure const& bad, backup_pointer const& b) {
+        // The desk is a member, and drops its callbacks when the port closes.
+        backups_.open(key, [this, subject = subject_of(r, client, "backup "), respond](
+                               failure const& bad, backup_pointer const& b) {
+            if (!bad) log(subject + b->name);
             respond(bad ? storage_rejection(bad) : backup_response(*b));
         });
     }
@@ -227,11 +245,11 @@ private:
                 404, {errc::store_not_found, "this server holds no backup " + in_quotes(name) +
                                                  ": POST /v1/backups takes a new one"}));
         struct download {
-            std::weak_ptr<held_backup const> backup;  // a download does not keep it from closing
+            std::string name;  // another request may replace the backup by an equal one
             backup_image image;
             byte_range left;
         };
-        auto const d = std::make_shared<download>(download{b, backup_image{b->from}, {}});
+        auto const d = std::make_shared<download>(download{name, backup_image{b->from}, {}});
         auto response = download_response(r.head, *b, d->image.size(), d->left);
         if (response.source_size == 0) return respond(std::move(response));
         log_request(r, client, "download " + name + " from byte " + std::to_string(d->left.begin));
@@ -245,17 +263,21 @@ private:
             };
             auto const number = d->image.chunk_at(d->left.begin);
             if (!number) return give({}, {});
-            if (auto const held = d->backup.lock()) backups_.read(held, *number, give);
+            if (auto const held = backups_.find(d->name)) backups_.read(held, *number, give);
             else take(std::nullopt);
         };
         respond(std::move(response));
     }
 
+    static std::string subject_of(http_request const& r, http_client const& client,
+                                  std::string const& what) {
+        return "admin: " + (r.caller.empty() ? "" : r.caller + " at ") + client.from.to_string() +
+               ": " + what;
+    }
     /// Logs who asks for what, and returns that line.
     std::string log_request(http_request const& r, http_client const& client,
                             std::string const& what) {
-        auto line = "admin: " + (r.caller.empty() ? "" : r.caller + " at ") +
-                    client.from.to_string() + ": " + what;
+        auto line = subject_of(r, client, what);
         log(line);
         return line;
     }
@@ -274,6 +296,7 @@ private:
     std::optional<access_list> access_;  ///< empty if there is no access file
     std::weak_ptr<http_port> port_;      ///< it owns this object
     std::string address_;
+    std::function<void()> stop_waiting_;
     std::mutex reload_guard_;
     std::mutex hooks_guard_;  ///< held while the program's functions run
     bool has_hooks_ = true;

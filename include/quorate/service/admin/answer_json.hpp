@@ -113,11 +113,16 @@ inline http_response answer_response(cluster_answer const& a) {
     json_writer out;
     out.begin_object().field("outcome", outcome_name(a.kind));
     if (a.error != errc::ok) out.field("error", error_name(a.error));
-    out.field("text", a.text);
+    auto const* const leader = a.view ? a.view->find(a.view->leader) : nullptr;
+    bool const redirects =
+        a.kind == answer_kind::not_leader && leader && leader->id != a.view->asked;
+    out.field("text", redirects && !leader->admin_address.empty()
+                          ? "node " + std::to_string(leader->id.value) + " leads: ask it at " +
+                                leader->admin_address
+                          : a.text);
     if (a.index) out.key("result").begin_object().field("index", a.index.value).end_object();
     if (a.kind == answer_kind::planned) out.field("based_on", configuration_id_text(a.view->at));
-    auto const* const leader = a.view ? a.view->find(a.view->leader) : nullptr;
-    if (a.kind == answer_kind::not_leader && leader && leader->id != a.view->asked)
+    if (redirects)
         out.field("leader", leader->id.value).text_or_null("leader_address", leader->admin_address);
     return json_response(http_status_of(a), out.end_object());
 }

@@ -111,7 +111,9 @@ inline cluster_answer transfer_error(error_code const& ec, node_id to, bool was_
                                      node_status const& status, admin_hints const& hints) {
     auto const who = to ? "node " + std::to_string(to.value) : "another node";
     if (ec == errc::unknown_node)
-        return {answer_kind::refused, errc::unknown_node, who + " does not vote: it cannot lead"};
+        return {answer_kind::refused, errc::unknown_node,
+                to ? who + " does not vote: it cannot lead"
+                   : "there is no other voter that could lead"};
     bool const has_begun = ec == errc::transfer_failed || ec == errc::leadership_lost ||
                            ec == errc::cancelled || (ec == errc::not_running && was_running);
     if (!has_begun) return change_error(ec, {}, status, hints);

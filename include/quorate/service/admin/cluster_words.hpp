@@ -52,13 +52,6 @@ inline constexpr cluster_syntax cluster_words[] = {
 inline constexpr std::string_view plan_arguments =
     "[ZONE name id,id,...]... and one of the other commands";
 
-/// Whether a request can begin with this word.
-inline bool is_cluster_word(std::string_view word) {
-    return same_word(word, "PLAN") || std::ranges::any_of(cluster_words, [&](auto const& c) {
-               return same_word(word, c.word);
-           });
-}
-
 /// Reads one request, word by word. Of several errors it reports the first.
 class cluster_parser {
 public:
@@ -74,6 +67,8 @@ public:
         if (ok()) return r;
         return error_;
     }
+    /// Whether the error of `parse` is that it does not know the command.
+    bool met_unknown_command() const { return is_unknown_; }
 
 private:
     void command(cluster_request& r) {
@@ -82,6 +77,7 @@ private:
         if (c == std::end(cluster_words)) {
             bool const none = at_ == words_.size();
             if (r.plan) usage_ = std::string{"PLAN "}.append(plan_arguments);
+            is_unknown_ = !none;
             if (!none) return fail("unknown command " + in_quotes(words_[at_]));
             return fail(r.plan ? "what is to be planned?" : "a command is missing");
         }
@@ -185,6 +181,7 @@ private:
     std::size_t at_ = 0;
     std::string usage_;
     std::string error_;
+    bool is_unknown_ = false;
 };
 
 inline parsed_cluster parse_cluster(std::span<std::string const> words,

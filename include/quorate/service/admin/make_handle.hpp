@@ -169,13 +169,18 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
     h.take_backup = [engine](callback<error_code, open_backup> done) {
         service::take_backup<Policies>(engine, std::move(done));
     };
-    h.when_stopped = [engine](callback<> done) {
-        ask_engine<driver::requests::wait>(
-            engine,
-            [done = std::move(done)](error_code ec, node_status const&) {
-                if (ec != errc::queue_full) done();
-            },
-            until::stopped);
+    h.when_stopped = [engine](callback<> done) -> callback<> {
+        auto ended = [done = std::move(done)](error_code ec, node_status const& = {}) {
+            if (!ec || ec == errc::not_running) done();
+        };
+        if (refuse_if_stopped(engine, ended)) return [] {};
+        // A cancellation slot would be used by two strands.
+        driver::requests::wait request{until::stopped};
+        auto const id = request.id = engine->next_id();
+        request.op =
+            driver::make_operation<error_code, node_status>(std::move(ended), engine->executor());
+        engine->ask(std::move(request));
+        return [engine, id] { engine->cancel_request({id, false}); };
     };
     h.run_blocking = [executor = h.executor, disk = engine->disk()](callback<> job) {
         if (disk) boost::asio::post(*disk, std::move(job));

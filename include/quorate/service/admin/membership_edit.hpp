@@ -9,6 +9,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
 #include <quorate/service/admin/hints.hpp>
@@ -181,6 +182,11 @@ private:
             if (std::find(next.begin(), next.end(), id) == next.end())
                 gone += (gone.empty() ? "" : ", ") + std::to_string(id.value);
         if (!gone.empty()) note_ = "without a vote from then on: " + gone;
+        // The steps of a plan show some types only by their name and their voters.
+        auto const text = system_text(wanted_.quorum);
+        auto const lease = membership::lease_text(quorums::lease_of(wanted_.quorum));
+        if (!is_majority(wanted_.quorum) && membership::rule_text(wanted_.quorum) != text + lease)
+            note_ += (note_.empty() ? "the new system is " : "; the new system is ") + text;
         return "";
     }
     std::string move(cluster_request const& r) {

@@ -39,8 +39,8 @@ struct node_handle {
     std::function<void(cluster_request, callback<cluster_answer>)> run;
     std::function<void(callback<error_code, snapshot_report>)> take_snapshot;
     std::function<void(callback<error_code, open_backup>)> take_backup;
-    /// Calls back when the node has stopped.
-    std::function<void(callback<>)> when_stopped;
+    /// Calls back when the node has stopped. The function that it returns cancels the wait.
+    std::function<callback<>(callback<>)> when_stopped;
     /// Runs a job on `node_options::disk`, or on the node's executor if there is none.
     std::function<void(callback<>)> run_blocking;
 };

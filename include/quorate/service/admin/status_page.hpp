@@ -6,6 +6,7 @@
 #include <chrono>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/known_types.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/readiness.hpp>
@@ -68,12 +69,13 @@ inline html notice_sections(cluster_view const& view) {
             view.committed ? html{}
                            : html{"<p class='muted'>As far as this node knows, this "
                                   "configuration is not committed yet.</p>"}};
-    if (view.level < view.level_possible)
+    if (!levels::covers(view.level, view.level_known) &&
+        levels::covers(view.level_possible, view.level_known))
         out += html{
             "<section><h2>An upgrade is possible</h2><p>The cluster uses level {}, and all "
             "members support level {}. <code>quoratectl upgrade</code> raises the level, "
             "which cannot be undone.</p></section>\n",
-            view.level, view.level_possible};
+            levels::text(view.level), levels::text(view.level_known)};
     return out;
 }
 

@@ -26,19 +26,36 @@
 /// read and write quorum systems.
 namespace quorate::inline v1::service {
 
-/// The system as a tree; nothing if its type does not describe itself by gates.
+/// The gates of a system in the canonical form of `threshold_tree`. Making a tree would also check
+/// that the quorums intersect, which can take 50 ms, and every view of the members needs these.
+struct system_gates {
+    id_list members;
+    gate_tree commit;
+    gate_tree elect;
+    friend bool operator==(system_gates const&, system_gates const&) = default;
+};
+
+/// Nothing if the type does not describe itself by gates.
 template <class Quorum>
-std::optional<threshold_tree> tree_of(Quorum const& q) {
-    if constexpr (std::same_as<Quorum, threshold_tree>) return q;
-    else if constexpr (quorums::gate_described<Quorum>) return threshold_tree::from(q);
-    else return std::nullopt;
+std::optional<system_gates> gates_of_system(Quorum const& q) {
+    auto const members = id_list::make(q.members());
+    if (!members) return std::nullopt;
+    auto const canonical = [&](question which) {
+        auto const gates = quorums::gates_of(q, which);
+        quorums::slot_map const places{q, [&](node_id id) { return *members->slot_of(id); }};
+        return gates ? quorums::canonical(gates->moved(places)) : std::nullopt;
+    };
+    auto const commit = canonical(question::commits);
+    auto const elect = canonical(question::elects);
+    if (!commit || !elect) return std::nullopt;
+    return system_gates{*members, *commit, *elect};
 }
 
 /// Whether the system is a plain majority. A majority follows its voters when they change.
 template <class Quorum>
 bool is_majority(Quorum const& q) {
     auto const m = majority::make(std::vector<node_id>{q.members().begin(), q.members().end()});
-    return m && tree_of(q) == tree_of(*m);
+    return m && gates_of_system(q) == gates_of_system(*m);
 }
 
 /// The value of a quorum type that decides as the tree does; nothing if the type has no such value.
@@ -67,7 +84,7 @@ inline thresholds outer_thresholds(threshold_tree const& tree) {
 }
 inline std::optional<flexible> from_tree(threshold_tree const& tree, flexible const&) {
     auto const q = flexible::make(tree.members(), outer_thresholds(tree));
-    return q && tree_of(*q) == tree ? q : std::nullopt;
+    return q && gates_of_system(*q) == gates_of_system(tree) ? q : std::nullopt;
 }
 inline std::optional<weighted> from_tree(threshold_tree const& tree, weighted const&) {
     std::vector<quorums::weight_of> weights;
@@ -77,7 +94,7 @@ inline std::optional<weighted> from_tree(threshold_tree const& tree, weighted co
             if (gate.members.contains(slot)) weights.back().weight = gate.weight;
     }
     auto const q = weighted::make(weights, outer_thresholds(tree));
-    return q && tree_of(*q) == tree ? q : std::nullopt;
+    return q && gates_of_system(*q) == gates_of_system(tree) ? q : std::nullopt;
 }
 inline std::optional<sets> from_tree(threshold_tree const& tree, sets const&) {
     auto const ids = tree.members();
@@ -122,7 +139,7 @@ std::optional<leased<Rule>> from_tree(threshold_tree const& tree, leased<Rule> c
 template <class Quorum>
 std::optional<Quorum> majority_of(std::vector<node_id> const& voters, Quorum const& now = {}) {
     auto const m = majority::make(voters);
-    auto const tree = m ? tree_of(*m) : std::nullopt;
+    auto const tree = m ? threshold_tree::from(*m) : std::nullopt;
     return tree ? service::from_tree(*tree, now) : std::nullopt;
 }
 
@@ -131,7 +148,13 @@ std::optional<Quorum> majority_of(std::vector<node_id> const& voters, Quorum con
 template <class Quorum>
 std::string system_text(Quorum const& q) {
     bool const is_plain = is_majority(q);
-    if (auto const tree = tree_of(q); tree && !is_plain) return tree->text();
+    if (auto const g = gates_of_system(q); g && !is_plain) {
+        auto const text = [&](gate_tree const& rule) {
+            return quorate::to_text(rule, g->members.ids(), letter_names{});
+        };
+        return g->commit == g->elect ? text(g->commit)
+                                     : "commit " + text(g->commit) + " elect " + text(g->elect);
+    }
     std::string ids;
     for (auto id : q.members()) ids += (ids.empty() ? "" : ",") + std::to_string(id.value);
     return (is_plain ? "majority" : kind_of(q)) + " of (" + ids + ")";

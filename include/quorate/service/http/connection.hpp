@@ -75,6 +75,8 @@ public:
         is_.closed = true;
         source_ = {};
         stream_.close_now();
+        // Otherwise a flood of connections would stay in memory until each had its turn.
+        if (std::exchange(is_.queued, false)) handshakes_.cancel(this);
     }
 
     occupant occupancy() {
@@ -82,8 +84,8 @@ public:
         bool const waits = conversation_.now() == phase::answer;
         if (is_.closed || (waits && stream_.other_end() != client_end::open))
             return {leaving, client_.from};
-        if (!conversation_.is_identified()) return {stranger, client_.from};
-        return {conversation_.now() == phase::idle && !is_sending() ? idle : busy, client_.from};
+        if (waits || source_) return {busy, client_.from};
+        return {conversation_.now() == phase::idle && !is_sending() ? idle : slow, client_.from};
     }
     /// Closes at once, for lack of room. A client whose request was not admitted is told why, if
     /// that is possible without TLS and without waiting.
@@ -185,13 +187,13 @@ private:
         stream_.read([self = shared_from_this()](error_code ec, std::size_t size) {
             if (self->is_.closed) return;
             if (ec || self->stream_.is_open()) return self->received(ec, size);
-            self->handshakes_.wait(self->client_.from, [self, size] {
-                if (!self->is_.closed) self->received({}, size);
-            });
+            self->is_.queued = true;
+            self->handshakes_.wait(
+                self->client_.from, [self, size] { self->received({}, size); }, self.get());
         });
     }
     void received(error_code const& ec, std::size_t size) {
-        is_.reading = false;
+        is_.reading = is_.queued = false;
         constexpr char tls_handshake = '\x16';
         bool const is_first = !std::exchange(is_.heard, true);
         if (ec) {
@@ -200,7 +202,8 @@ private:
                    !stream_.received(size).starts_with(tls_handshake)) {
             stream_.drop_tls();
             conversation_.refuse(
-                rejection(400, {errc::request_invalid, "this port needs TLS: use https://"}));
+                rejection(400, {errc::request_invalid,
+                                "this port needs TLS: use https://, or give quoratectl --cacert"}));
         } else if (!stream_.open(size, [this](std::string_view s) { conversation_.receive(s); })) {
             is_.input_ended = true;
         }
@@ -219,6 +222,7 @@ private:
     }
     void finish() {
         if (stream_.must_say_goodbye() && stream_.take(conversation_, 0)) return write();
+        if (is_.queued) return close_now();
         is_.closed = true;
         stream_.close(shared_from_this());
     }
@@ -237,6 +241,7 @@ private:
     } timed_{{phase::head, 0}, deadline_};
     struct {
         bool reading = false;
+        bool queued = false;  ///< its input waits for a turn among the handshakes
         bool writing = false;
         bool fetching = false;
         bool heard = false;

@@ -25,13 +25,12 @@ namespace quorate::inline v1::service {
 struct http_verdict {
     /// If set, this is the whole answer, and the body is not read.
     std::optional<http_response> answer{};
-    std::string caller{};        ///< see `http_request`
-    bool is_identified = false;  ///< the client has shown that it has a right here
+    std::string caller{};  ///< see `http_request`
 };
 
 enum class http_style : std::uint8_t {
     persistent,  ///< any number of requests, and a refusal for what is malformed
-    terse,       ///< one request, and no answer to what is malformed or late
+    terse,       ///< one request, and no answer unless a whole head of HTTP has arrived
 };
 
 /// The protocol of one connection, without its socket: bytes go in, and requests and bytes come
@@ -52,8 +51,6 @@ public:
     phase now() const { return phase_; }
     /// The head of the request in progress. Precondition: the phase is `body` or `answer`.
     http_head const& head() const { return request_.head; }
-    /// Whether any request of this connection was identified. It gives later requests no right.
-    bool is_identified() const { return is_identified_; }
     /// How many responses it has written.
     std::uint64_t responses() const { return responses_; }
 
@@ -95,9 +92,9 @@ public:
         phase_ = phase::ended;
     }
     /// Ends the conversation with this answer to whatever the client has sent.
-    void refuse(http_response const& r) {
+    void refuse(http_response const& r, bool is_http = false) {
         request_ = {};
-        if (style_ == http_style::persistent) write(r, false);
+        if (is_http || style_ == http_style::persistent) write(r, false);
         phase_ = phase::ended;
     }
 
@@ -119,7 +116,7 @@ private:
         phase_ = phase::head;
         if (!is_worth_parsing()) return false;
         auto parsed = parse_head(input_, limits_.head_bytes_max);
-        if (parsed.refusal) refuse(*parsed.refusal);
+        if (parsed.refusal) refuse(*parsed.refusal, parsed.is_http);
         if (parsed.size == 0) return false;
         input_.erase(0, parsed.size);
         examined_ = 0;
@@ -139,7 +136,6 @@ private:
 
     void admit(http_verdict verdict) {
         auto const& head = request_.head;
-        is_identified_ = is_identified_ || verdict.is_identified;
         if (!verdict.answer && head.content_length > limits_.body_bytes_max)
             verdict.answer = rejection(
                 413, {errc::request_too_large,
@@ -179,7 +175,6 @@ private:
     http_request request_;      ///< without its body
     std::string output_;
     std::uint64_t responses_ = 0;
-    bool is_identified_ = false;
 };
 
 }  // namespace quorate::inline v1::service

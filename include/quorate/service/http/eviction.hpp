@@ -16,10 +16,10 @@ namespace quorate::inline v1::service {
 /// What a connection is doing, as far as it matters for its place at a full port.
 struct occupant {
     enum class kind : std::uint8_t {
-        leaving,   ///< it is being closed, or its client has gone while it waits for an answer
-        stranger,  ///< its client has not shown that it has a right
-        idle,      ///< between two requests
-        busy,
+        leaving,  ///< it is being closed, or its client has gone while it waits for an answer
+        slow,     ///< the port waits for its client to complete a request, or to read an answer
+        idle,     ///< between two requests
+        busy,     ///< its client waits for the node, or downloads a backup
     };
     kind is;
     boost::asio::ip::address from;
@@ -28,18 +28,18 @@ struct occupant {
 /// Chooses the connection that a full port closes for a new one; nothing if all are busy, and the
 /// new one must be refused. `all` is ordered by age, oldest first.
 ///
-/// Among strangers it is the oldest one of the host that has most of them. A flood then displaces
-/// only its own host's connections, and silent connections keep nobody out. (`strangers` closes the
-/// newest, for logins that take seconds. A request over HTTP is checked as soon as it arrives.)
+/// Among slow connections it is the oldest one of the host that has most of them. A flood then
+/// displaces only its own host's connections, and silent clients keep nobody out, whatever their
+/// rights are. (`strangers` closes the newest, because a login there can take seconds.)
 inline std::optional<std::size_t> choose_eviction(std::span<occupant const> all) {
     using enum occupant::kind;
-    std::map<boost::asio::ip::address, std::size_t> strangers;
+    std::map<boost::asio::ip::address, std::size_t> counts;
     for (auto const& o : all)
-        if (o.is == stranger) ++strangers[transports::machine_of(o.from)];
+        if (o.is == slow) ++counts[transports::machine_of(o.from)];
     auto const priority = [&](occupant const& o) -> std::size_t {
         if (o.is == leaving) return SIZE_MAX;
-        // A host's only stranger is probably a client whose request has not arrived yet.
-        if (o.is == stranger) return 2 * strangers[transports::machine_of(o.from)] - 1;
+        // A host's only slow connection is probably a client whose request has not arrived yet.
+        if (o.is == slow) return 2 * counts[transports::machine_of(o.from)] - 1;
         return o.is == idle ? 2 : 0;
     };
     std::optional<std::size_t> chosen;

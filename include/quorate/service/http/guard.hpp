@@ -127,7 +127,7 @@ inline http_verdict check_request(http_head const& head, right needed, http_clie
     if (!head.is_get() && head.count("Origin") != 0)
         return {rejection(403, {errc::access_denied,
                                 "a web page may not change anything here: send no Origin field"})};
-    http_verdict verdict{{}, {}, true};
+    http_verdict verdict;
     if (policy.access) {
         std::string why_not;
         auto const* const caller = identify(head, client, *policy.access, why_not);

@@ -24,6 +24,7 @@ struct parsed_head {
     std::size_t size = 0;  ///< in bytes; 0 if the head is incomplete or refused
     http_head head{};
     std::optional<http_response> refusal{};
+    bool is_http = false;  ///< the refusal is of a whole, well-formed head
 };
 
 /// Sets the path, the query and the authority.
@@ -93,7 +94,7 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     head.is_http_1_0 = request.version() == 10;
     head.keep_alive = !head.is_http_1_0 && request.keep_alive();
     if (auto refusal = refuse_ambiguous(head, input.substr(0, size)))
-        return {.refusal = std::move(refusal)};
+        return {.refusal = std::move(refusal), .is_http = true};
     return {size, std::move(head)};
 }
 

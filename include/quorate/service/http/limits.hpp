@@ -10,7 +10,7 @@ namespace quorate::inline v1::service {
 
 /// The bounds of an HTTP port. A client that exceeds one gets a refusal that names it.
 struct http_limits {
-    /// Open connections. At the limit, a new connection replaces an idle or unidentified one.
+    /// Open connections. At the limit, a new connection replaces an idle or slow one.
     std::size_t connections_max = 64;
     std::size_t head_bytes_max = 8U << 10U;  ///< the request line and the header fields
     std::size_t body_bytes_max = 16U << 10U;

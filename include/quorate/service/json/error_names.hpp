@@ -5,7 +5,6 @@
 
 #include <array>
 #include <cstddef>
-#include <optional>
 #include <quorate/errc.hpp>
 #include <string_view>
 
@@ -31,12 +30,6 @@ inline constexpr auto error_names = std::to_array<std::string_view>({
 inline std::string_view error_name(errc e) {
     auto const at = static_cast<std::size_t>(e);
     return at < error_names.size() ? error_names[at] : "unknown";
-}
-
-inline std::optional<errc> parse_error_name(std::string_view name) {
-    for (std::size_t i = 0; i < error_names.size(); ++i)
-        if (error_names[i] == name) return static_cast<errc>(i);
-    return std::nullopt;
 }
 
 }  // namespace quorate::inline v1::service

@@ -36,6 +36,7 @@ struct any_tls {
     /// Reads the files. Blocks. After an error, the previous certificate stays in use.
     std::function<failure()> load{};
     std::function<std::unique_ptr<any_tls_session>()> begin_session{};
+    bool verifies_clients = false;  ///< every client must show a certificate
 
     explicit operator bool() const { return static_cast<bool>(load); }
 };

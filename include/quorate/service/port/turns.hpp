@@ -23,24 +23,34 @@ class turns {
 public:
     explicit turns(boost::asio::any_io_executor executor) : executor_{std::move(executor)} {}
 
-    /// Runs `work` later, when the host `from` has its turn.
-    void wait(boost::asio::ip::address const& from, std::function<void()> work) {
+    /// Runs `work` later, when the host `from` has its turn. `owner` identifies it for `cancel`.
+    void wait(boost::asio::ip::address const& from, std::function<void()> work,
+              void const* owner = nullptr) {
         auto waiting = waiting_.lock();
         if (!waiting) {
             waiting_ = waiting = std::make_shared<queue>();
             run_next(executor_, waiting);
         }
-        waiting->push(from, std::move(work));
+        waiting->push(from, {std::move(work), owner});
+    }
+    /// Destroys the waiting work of this owner.
+    void cancel(void const* owner) {
+        if (auto const waiting = waiting_.lock())
+            waiting->drop_if([owner](piece const& p) { return p.owner == owner; });
     }
 
 private:
-    using queue = fair_queue<std::function<void()>>;
+    struct piece {
+        std::function<void()> work;
+        void const* owner;
+    };
+    using queue = fair_queue<piece>;
 
     static void run_next(boost::asio::any_io_executor const& executor,
                          std::shared_ptr<queue> waiting) {
         boost::asio::post(executor, [executor, waiting = std::move(waiting)]() mutable {
             auto const owned = std::move(waiting);
-            owned->pop()();
+            if (!owned->empty()) owned->pop().work();
             if (!owned->empty()) run_next(executor, owned);
         });
     }

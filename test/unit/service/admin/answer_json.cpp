@@ -35,6 +35,15 @@ BOOST_AUTO_TEST_CASE(applied_rejected_and_unknown_stay_apart) {
                "\n");
 }
 
+BOOST_AUTO_TEST_CASE(a_follower_names_the_admin_address_of_its_leader) {
+    cluster_view v{.asked = {2}, .leader = {1}};
+    v.members = {{.id = {1}, .admin_address = "a:9"}};
+    auto const r = answer_response({answer_kind::not_leader, errc::not_leader, "t", {}, v});
+    BOOST_TEST(r.body.ends_with(R"(leads: ask it at a:9","leader":1,"leader_address":"a:9"})"
+                                "\n"),
+               r.body);
+}
+
 BOOST_AUTO_TEST_CASE(what_is_unknown_of_a_member_is_null) {
     json_writer out;
     write_member(out, view_of(sample_members::report(), sample_members::status()).members[2]);

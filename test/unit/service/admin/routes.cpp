@@ -69,7 +69,6 @@ fields bearer(std::string const& token) { return {{"Authorization", "Bearer " + 
 BOOST_AUTO_TEST_CASE(each_route_needs_its_right) {
     port p{true};
     BOOST_TEST(p.ask("GET", "/ready") == 0U);
-    BOOST_TEST(!p.verdict.is_identified);
     for (auto const* path : read_paths) {
         BOOST_TEST(p.ask("GET", path) == 401U, path);
         BOOST_TEST(p.ask("HEAD", path, bearer(reader_token)) == 0U, path);

@@ -117,6 +117,9 @@ BOOST_AUTO_TEST_CASE(changes_and_upgrades_appear_only_when_there_are_any) {
     v = joint_view(voters(majority_text(3)), voters("2 of (3,4,5)"));
     v.level = 2;
     v.level_possible = 3;
+    v.level_known = 4;  // the command would be refused
+    BOOST_TEST(!has(page(v), "upgrade"));
+    v.level_known = 3;
     for (auto const* const part : {"in progress", "support level 3", "Old system", "New system"})
         BOOST_TEST(has(page(v), part), "the page lacks " << part);
 }

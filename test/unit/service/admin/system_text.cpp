@@ -50,6 +50,8 @@ BOOST_AUTO_TEST_CASE(each_type_takes_the_texts_that_it_can_hold) {
     auto const* const nested = "2 of (2 of (1, 2, 3), 2 of (4, 5, 6), 7)";
     auto const as_tree = [](char const* text) { return after<threshold_tree>(text); };
     BOOST_TEST(after<majority>("2 of (3, 2, 1)") == plain);
+    for (auto const* text : {uneven, heavy, nested})
+        BOOST_TEST(as_tree(text) == threshold_tree::of(text).text());
     BOOST_TEST(after<majority>(uneven) == "refused");
     BOOST_TEST(after<quorate::flexible>(plain) == plain);
     BOOST_TEST(after<quorate::flexible>(uneven) == as_tree(uneven));

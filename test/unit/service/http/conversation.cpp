@@ -36,7 +36,7 @@ struct server {
     void step() {
         auto const request = conversation.advance([this](http_head const& head) {
             judged.push_back(head.path);
-            if (head.path != "/forbidden") return http_verdict{{}, "", true};
+            if (head.path != "/forbidden") return http_verdict{};
             return http_verdict{text_response(403, "no")};
         });
         if (!request) return;
@@ -152,6 +152,8 @@ BOOST_AUTO_TEST_CASE(another_protocol_is_refused_at_its_first_bytes) {
     server terse{http_style::terse};
     BOOST_TEST(terse.send("*1\r\n") == "");
     BOOST_TEST((terse.conversation.now() == phase::ended));
+    BOOST_TEST(
+        server{http_style::terse}.send(get("/a", "Host: i\r\n")).starts_with("HTTP/1.1 400 "));
 }
 
 BOOST_AUTO_TEST_CASE(only_a_client_that_has_begun_a_request_is_told_that_it_is_late) {

@@ -17,11 +17,10 @@ BOOST_AUTO_TEST_CASE(a_flood_displaces_its_own_connections_first) {
     auto const chosen = [](std::vector<occupant> const& all) {
         return choose_eviction(all).value_or(99);
     };
-    BOOST_TEST(chosen({{stranger, other}, {idle, other}, {stranger, flood}, {stranger, flood}}) ==
-               2U);
-    BOOST_TEST(chosen({{stranger, flood}, {stranger, flood}, {leaving, other}}) == 2U);
-    BOOST_TEST(chosen({{busy, other}, {stranger, other}, {idle, other}, {idle, other}}) == 2U);
-    BOOST_TEST(chosen({{busy, other}, {stranger, other}}) == 1U);
+    BOOST_TEST(chosen({{slow, other}, {idle, other}, {slow, flood}, {slow, flood}}) == 2U);
+    BOOST_TEST(chosen({{slow, flood}, {slow, flood}, {leaving, other}}) == 2U);
+    BOOST_TEST(chosen({{busy, other}, {slow, other}, {idle, other}, {idle, other}}) == 2U);
+    BOOST_TEST(chosen({{busy, other}, {slow, other}}) == 1U);
     BOOST_TEST(chosen({{busy, other}, {busy, flood}}) == 99U);
 }
 

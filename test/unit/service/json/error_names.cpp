@@ -23,8 +23,6 @@ BOOST_AUTO_TEST_CASE(the_names_are_the_enumerators_in_their_order) {
     BOOST_CHECK_EQUAL_COLLECTIONS(declared.begin(), declared.end(), error_names.begin(),
                                   error_names.end());
     BOOST_TEST(error_name(quorate::errc::not_leader) == "not_leader");
-    BOOST_TEST((parse_error_name("access_denied") == quorate::errc::access_denied));
-    BOOST_TEST(!parse_error_name("of_a_later_release"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

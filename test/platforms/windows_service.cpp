@@ -1,0 +1,70 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// The parts of a server process that have a form for Windows. Elsewhere kv uses them.
+#include <boost/test/unit_test.hpp>
+#include <quorate/service/process/client_limit.hpp>
+#include <quorate/service/process/client_port.hpp>
+#include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/event_rate.hpp>
+#include <quorate/service/process/exit_reasons.hpp>
+#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/host_facts.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/lone_quorum.hpp>
+#include <quorate/service/process/member_list.hpp>
+#include <quorate/service/process/node_setup.hpp>
+#include <quorate/service/process/node_trace.hpp>
+#include <quorate/service/process/operator_ports.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/own_process.hpp>
+#include <quorate/service/process/peer_place.hpp>
+#include <quorate/service/process/piped_backup.hpp>
+#include <quorate/service/process/process_main.hpp>
+#include <quorate/service/process/progress_line.hpp>
+#include <quorate/service/process/recover.hpp>
+#include <quorate/service/process/reloader.hpp>
+#include <quorate/service/process/restore.hpp>
+#include <quorate/service/process/server_observer.hpp>
+#include <quorate/service/process/server_process.hpp>
+#include <quorate/service/process/service_manager.hpp>
+#include <quorate/service/process/standard_flags.hpp>
+#include <quorate/service/process/worker_pool.hpp>
+#include <string>
+#include <support/counter.hpp>
+#include <support/temporary_directory.hpp>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(windows_service)
+
+using namespace quorate::service;
+
+BOOST_AUTO_TEST_CASE(a_process_reads_its_flags_and_ends_with_their_exit_code) {
+    wal_test::temporary_directory const directory;
+    auto const exit_code = [&](std::vector<std::string> words) {
+        words.insert(words.begin(), {"server", "--id", "1", "--dir", directory.path() + "/node"});
+        std::vector<char*> argv;
+        for (auto& word : words) argv.push_back(word.data());
+        process_options options;
+        program_names const names{"server"};
+        auto const parse = [&](std::vector<std::string> const& arguments) {
+            flag_table flags;
+            add_start_flags(flags, options, names);
+            auto const error = flags.parse(arguments, options.help);
+            return error.empty() ? complete_options(options) : error;
+        };
+        auto const run = [](server_log& log) {
+            log.info("it runs");
+            return 7;
+        };
+        return process_main<quorate::default_policies>(
+            static_cast<int>(argv.size()), argv.data(), options,
+            {names, "", parse, quorate::backups::state_versions::of<quorate_test::counter>(), run});
+    };
+    BOOST_TEST(exit_code({"--join"}) == 7);
+    BOOST_TEST(exit_code({"--no-such-flag"}) == 2);
+    BOOST_TEST(exit_code({"--restore", directory.path() + "/missing"}) == 1);
+    BOOST_TEST(exit_code({"--recover-lost-quorum"}) == 1);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
