@@ -20,6 +20,8 @@ namespace quorate::inline v1::levels {
 
 inline constexpr std::uint32_t alternatives = 0xFF;
 inline constexpr std::uint32_t with_sessions = 1U << 8U;  ///< machines/sessions.hpp
+/// Sessions may have many writes in flight and an owner, and can be closed.
+inline constexpr std::uint32_t with_session_window = 1U << 9U;
 
 /// Does who knows `level` know all of `other`?
 constexpr bool covers(std::uint32_t level, std::uint32_t other) {
@@ -30,10 +32,11 @@ constexpr bool covers(std::uint32_t level, std::uint32_t other) {
 constexpr std::uint32_t common(std::uint32_t a, std::uint32_t b) {
     return std::min(a & alternatives, b & alternatives) | (a & b & ~alternatives);
 }
-/// "3", or "3 and sessions"; `unit` stands behind the number.
+/// "3", "3 and sessions", or "3 and sessions with a window"; `unit` follows the number.
 inline std::string text(std::uint32_t level, std::string_view unit = {}) {
     auto const* const more = (level & with_sessions) != 0 ? " and sessions" : "";
-    return std::to_string(level & alternatives).append(unit).append(more);
+    auto const* const window = (level & with_session_window) != 0 ? " with a window" : "";
+    return std::to_string(level & alternatives).append(unit).append(more).append(window);
 }
 
 }  // namespace quorate::inline v1::levels

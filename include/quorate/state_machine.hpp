@@ -259,6 +259,8 @@ consteval bool check_state_machine() {
 /// - `level_bit` stands for them in a level (known_types.hpp), and `static std::uint32_t
 ///   level_of(bytes_view)` gives the level that a command needs.
 /// - `version_bit` in the version of a snapshot says that the state of the wrapper is in it.
+/// - `second_level_bit` and `second_version_bit` are optional. They do the same for what a later
+///   release of the wrapper has added.
 template <class M>
 concept wrapping_machine = requires {
     typename M::wrapped;
@@ -275,6 +277,21 @@ template <class M>
 constexpr std::uint32_t version_of() {
     if constexpr (requires { M::snapshot_version; }) return M::snapshot_version;
     else return 0;
+}
+
+/// All bits that a wrapper adds to a level.
+template <wrapping_machine M>
+constexpr std::uint32_t level_bits_of() {
+    if constexpr (requires { M::second_level_bit; }) return M::level_bit | M::second_level_bit;
+    else return M::level_bit;
+}
+/// The bits that a wrapper adds to the version of a snapshot at this level; by default all.
+template <wrapping_machine M>
+constexpr std::uint32_t version_bits_of(std::uint32_t level = level_bits_of<M>()) {
+    if ((level & M::level_bit) != M::level_bit) return 0;
+    if constexpr (requires { M::second_level_bit; })
+        if ((level & M::second_level_bit) != 0) return M::version_bit | M::second_version_bit;
+    return M::version_bit;
 }
 
 /// Applies a command as a node does, whether the machine wants to know its place or not.

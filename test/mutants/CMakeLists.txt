@@ -66,6 +66,7 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/raft.cpp unit/driver/app
     unit/log_stores/recovery.cpp unit/log_stores/spare_segment.cpp
     unit/log_stores/store_directory.cpp unit/machines/sessions.cpp unit/membership/laws.cpp
     unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
+    unit/machines/session_records.cpp unit/node/session_window.cpp
     unit/service/admin/status_page.cpp
     unit/service/client/address_book.cpp unit/service/client/outcome.cpp
     unit/service/client/trust.cpp

@@ -7,6 +7,9 @@
 #include <cstdint>
 #include <cstdlib>
 #include <new>
+#include <quorate/codec.hpp>
+#include <quorate/machines/sessions.hpp>
+#include <utility>
 #include "three_nodes.hpp"
 
 namespace {
@@ -68,6 +71,15 @@ double allocations_of_one(three_nodes& t, int width, int count) {
     return static_cast<double>(allocated - before) / count;
 }
 
+struct summing {
+    using command = std::int64_t;
+    using result = std::int64_t;
+    result apply(command by) { return sum += by; }
+    void save(quorate::writer& out) const { out(sum); }
+    void load(quorate::reader& in) { in(sum); }
+    std::int64_t sum = 0;
+};
+
 }  // namespace
 
 // The machine allocates nothing. The memory of an operation serves the next one, so there is on
@@ -79,6 +91,26 @@ BOOST_AUTO_TEST_CASE(an_entry_in_steady_state_allocates_nothing) {
     BOOST_TEST(allocations_of_one(t, 256, 20000) < 0.1);
     BOOST_TEST(by_asio - before < 20000U);  // of twice as many writes; handlers are posted together
     BOOST_TEST(allocations_of_one(t, 1, 300) < 3.1);
+}
+
+BOOST_AUTO_TEST_CASE(a_write_in_a_window_allocates_nothing) {
+    quorate::sessions<summing> machine;
+    quorate::entry_place const at{{1, 1}, {{1}, {1}}};
+    auto const session = machine.apply(quorate::open_session{1}, at).session;
+    quorate::writer out;
+    std::size_t before = 0;
+    for (std::uint64_t number = 1; number <= 5000; ++number) {
+        if (number == 2000) before = allocated;
+        auto const lowest = number - (number - 1) % 1024;  // bursts that fill the window
+        decltype(machine)::command c =
+            quorate::once_in_window<std::int64_t>{session, number, lowest, 1, {7}, 1};
+        out.clear();
+        quorate::encode_value(out, c);
+        if (quorate::decode_value(out.view(), c)) machine.apply(std::move(c), at);
+    }
+    auto const after = allocated.load();
+    BOOST_TEST(after == before);
+    BOOST_TEST(machine.machine().sum == 5000);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

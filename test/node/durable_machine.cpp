@@ -3,8 +3,9 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <map>
+#include <quorate/machines/sessions.hpp>
 #include <string>
+#include <support/durable_counter.hpp>
 #include <support/snapshot_policies.hpp>
 #include <utility>
 #include <vector>
@@ -17,65 +18,20 @@ using namespace quorate_test;
 
 namespace {
 
-/// What a database has on its disk: a few states, of which the newest has the highest number.
-struct machine_disk {
-    struct state {
-        quorate::machine_position at;
-        std::int64_t value = 0;
-    };
-    std::map<int, state> states;
-    std::vector<std::int64_t> applied;  ///< by any machine on this disk, since the node started
-    int loads = 0;
-    bool is_wide = false;  ///< the program saves twice as much as another one
-};
+template <class Machine>
+struct basic_databases : basic_cluster<test_policies, Machine> {
+    using base = basic_cluster<test_policies, Machine>;
+    using base::bootstrap, base::destroy, base::leader, base::make, base::options, base::settle,
+        base::size, base::until;
 
-class durable_counter {
-public:
-    using command = std::int64_t;
-    using result = std::int64_t;
-
-    explicit durable_counter(machine_disk* disk = nullptr) : disk_{disk} {
-        if (disk_ && !disk_->states.empty()) now_ = disk_->states.rbegin()->second;
-    }
-    durable_counter fresh() const {
-        durable_counter m;
-        m.disk_ = disk_;
-        return m;
-    }
-    result apply(command delta) {
-        disk_->applied.push_back(delta);
-        return now_.value += delta;
-    }
-    void commit(quorate::machine_position const& p) {
-        now_.at = p;
-        auto const last = disk_->states.empty() ? 0 : disk_->states.rbegin()->first;
-        disk_->states[last + 1] = now_;
-    }
-    quorate::machine_position position() const { return now_.at; }
-    void save(quorate::writer& out) const {
-        for (int i = 0; i < (disk_->is_wide ? 2 : 1); ++i)
-            out.u64(static_cast<std::uint64_t>(now_.value));
-    }
-    void load(quorate::reader& in) {
-        now_.value = static_cast<std::int64_t>(in.u64());
-        ++disk_->loads;
-    }
-    std::int64_t value() const { return now_.value; }
-
-private:
-    machine_disk* disk_;
-    machine_disk::state now_;
-};
-
-struct with_databases : basic_cluster<test_policies, durable_counter> {
-    explicit with_databases(std::uint64_t size) : basic_cluster{size}, databases(size) {}
+    explicit basic_databases(std::uint64_t count) : base{count}, databases(count) {}
 
     void open(std::uint64_t id) {
         destroy(id);
         settle();
         databases[id - 1].applied.clear();
         databases[id - 1].loads = 0;
-        make(id, options(id, *this), durable_counter{&databases[id - 1]});
+        make(id, options(id, *this), Machine{durable_counter{&databases[id - 1]}});
     }
     bool start() {
         for (std::uint64_t id = 1; id <= size(); ++id) open(id);
@@ -112,6 +68,25 @@ struct with_databases : basic_cluster<test_policies, durable_counter> {
     std::vector<machine_disk> databases;
     error_code opened;
     std::string why;
+};
+using with_databases = basic_databases<durable_counter>;
+
+struct with_sessions : basic_databases<quorate::sessions<durable_counter>> {
+    using basic_databases::basic_databases;
+    using machine = quorate::sessions<durable_counter>;
+
+    machine::result propose(machine::command const& c) {
+        BOOST_REQUIRE_MESSAGE(until([&] { return leader() != 0; }), why);
+        outcome_of_call<machine::result> done;
+        (*this)[leader()].async_propose(c, done.handler());
+        BOOST_REQUIRE(until([&] { return done.calls != 0; }));
+        BOOST_REQUIRE(!done.ec);
+        return done.value;
+    }
+    /// Adds 1, for a client that has none of its answers.
+    std::int64_t add(quorate::session_id session, std::uint64_t number) {
+        return propose(quorate::once_in_window<std::int64_t>{session, number, 1, 1}).what;
+    }
 };
 
 }  // namespace
@@ -253,6 +228,47 @@ BOOST_AUTO_TEST_CASE(a_state_beside_another_log_is_refused_by_name) {
     c.pass(1s);
     BOOST_TEST((c.opened == errc::store_foreign), c.why);
     BOOST_TEST((c.why.find("wipe that state, too") != std::string::npos), c.why);
+}
+
+// The state that is found has the sessions of its own position: the newest one, one that the log
+// continues, or one that a snapshot replaces (rule: sessions-commit-with-the-state).
+BOOST_AUTO_TEST_CASE(a_write_of_a_session_runs_once_whatever_the_database_lost) {
+    for (std::size_t lost = 0; lost <= 8; ++lost) {
+        with_sessions c{1};
+        BOOST_REQUIRE(c.start());
+        auto const session = c.propose(quorate::open_session{}).session;
+        for (std::uint64_t number = 1; number <= 6; ++number) {
+            c.add(session, number);
+            if (number == 2 || number == 4) c.take(1);
+        }
+        auto& states = c.databases[0].states;
+        for (std::size_t i = 0; i < lost && !states.empty(); ++i) states.erase(--states.end());
+        // The second start finds what the first one loaded or applied again.
+        for (int starts = 0; starts < 2; ++starts) {
+            c.reopen(1);
+            for (std::int64_t number = 1; number <= 6; ++number)
+                BOOST_TEST(c.add(session, static_cast<std::uint64_t>(number)) == number);
+        }
+        BOOST_TEST(c.databases[0].loads == 0);
+        BOOST_TEST(c.databases[0].applied.empty());
+        BOOST_TEST(c.add(session, 7) == 7);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(damaged_session_records_stop_the_start) {
+    with_sessions c{1};
+    BOOST_REQUIRE(c.start());
+    auto const session = c.propose(quorate::open_session{}).session;
+    c.add(session, 1);
+    c.databases[0].states.rbegin()->second.session_records.erase(1);
+    c.reopen(1);
+    c.pass(1s);
+    BOOST_TEST((c.opened == errc::machine_failed), c.why);
+    BOOST_TEST((c.why.find("session records are damaged") != std::string::npos), c.why);
+    c.databases[0].states.clear();  // as the message advises
+    c.reopen(1);
+    BOOST_TEST(c.add(session, 1) == 1);
+    BOOST_TEST(c.add(session, 2) == 2);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -18,6 +18,7 @@
 BOOST_AUTO_TEST_SUITE(node_sessions)
 
 using namespace quorate_test;
+using quorate::levels::with_session_window;
 using quorate::levels::with_sessions;
 
 namespace {
@@ -85,7 +86,7 @@ public:
 BOOST_AUTO_TEST_CASE(a_write_that_is_sent_again_elsewhere_runs_once) {
     shops<machine> c;
     BOOST_REQUIRE(c.start());
-    BOOST_TEST(c.look(c[1]).level == (with_sessions | 2U));
+    BOOST_TEST(c.look(c[1]).level == (with_sessions | with_session_window | 2U));
     auto const s = c.write(c[1], quorate::open_session{}).second.session;
     BOOST_TEST((s.cluster == c[1].status().cluster));
     write const one{s, 1, put{5}};
@@ -112,17 +113,31 @@ BOOST_AUTO_TEST_CASE(a_running_cluster_gets_sessions_node_by_node) {
         if (id < 3) BOOST_TEST(!c.write(c[id + 1], put{1}).first);
         BOOST_TEST((c.write(*node, quorate::open_session{}).first == errc::level_too_low));
         // A snapshot of it is one of the old program.
-        BOOST_TEST(c.look(*node).level_possible == (id < 3 ? 2U : with_sessions | 2U));
+        BOOST_TEST(c.look(*node).level_possible ==
+                   (id < 3 ? 2U : with_sessions | with_session_window | 2U));
     }
     auto& leader = *fresh[fresh[0]->status().leader.value - 1];
-    auto wanted = c.look(leader).wanted();
-    wanted.level = c.look(leader).level_possible;
-    outcome_of_call<quorate::change_report> raised;
-    leader.async_change_membership(wanted, raised.handler());
-    BOOST_REQUIRE(c.until([&] { return raised.calls != 0; }));
-    BOOST_TEST(!raised.ec, raised.value.text);
+    auto const raise = [&](std::uint32_t level) {
+        auto wanted = c.look(leader).wanted();
+        wanted.level = level;
+        outcome_of_call<quorate::change_report> raised;
+        leader.async_change_membership(wanted, raised.handler());
+        BOOST_REQUIRE(c.until([&] { return raised.calls != 0; }));
+        BOOST_TEST(!raised.ec, raised.value.text);
+    };
+    raise(with_sessions | 2U);
     auto const s = c.write(*fresh[1], quorate::open_session{}).second.session;
     for (auto& node : fresh) BOOST_TEST(c.write(*node, write{s, 1, put{1}}).second.what == 7);
+
+    // The window has a level of its own.
+    quorate::once_in_window<shop::command> const second{s, 2, 1, put{1}};
+    for (auto& node : fresh) {
+        BOOST_TEST((c.write(*node, second).first == errc::level_too_low));
+        BOOST_TEST((c.write(*node, quorate::close_session{s}).first == errc::level_too_low));
+    }
+    raise(c.look(leader).level_known);
+    for (auto& node : fresh) BOOST_TEST(c.write(*node, second).second.what == 8);
+    BOOST_TEST(c.write(leader, write{s, 1, put{1}}).second.what == 7);
 
     fresh[2].reset();
     std::optional<shops<shop>::node_type> old;
@@ -169,6 +184,9 @@ BOOST_AUTO_TEST_CASE(the_machine_in_it_is_asked_for_its_own_level) {
     BOOST_TEST(version(2) == 1U);
     BOOST_TEST(version(with_sessions | 2U) == (wrapped::version_bit | 1U));
     BOOST_TEST(version(with_sessions | 3U) == (wrapped::version_bit | 2U));
+    BOOST_TEST(version(with_session_window | 2U) == 1U);
+    BOOST_TEST(version(with_sessions | with_session_window | 2U) == 0xC000'0001U);
+    BOOST_TEST(version(with_sessions | with_session_window | 3U) == wrapped::snapshot_version);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -9,11 +9,17 @@
 #include <numeric>
 #include <optional>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/fingerprint.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/machines/earlier_answers.hpp>
 #include <quorate/types.hpp>
+#include <string_view>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -27,11 +33,28 @@ struct session_id {
     constexpr explicit operator bool() const { return number != 0; }
 };
 
+/// Who may use a session: a 64-bit hash of a name, or 0 for nobody in particular. The server that
+/// has authenticated a client sets it; the client itself must not choose it.
+struct session_owner {
+    std::uint64_t value = 0;
+
+    /// The same on every platform and in every release. The empty name gives no owner.
+    static constexpr session_owner named(std::string_view name) {
+        codecs::fnv hash;
+        hash.text(name);
+        return {name.empty() ? 0 : hash.value() | 1U};
+    }
+    friend constexpr bool operator==(session_owner, session_owner) = default;
+    constexpr explicit operator bool() const { return value != 0; }
+};
+
 /// What became of a command of a session (machines/sessions.hpp).
 enum class session_outcome : std::uint8_t {
     executed,  ///< now or before: the answer has the result
     opened,    ///< the answer has the session
-    busy,      ///< no session was opened: all that the cluster may have were used within a minute
+    /// Nothing was opened or executed. Either all sessions that the cluster may have were used
+    /// within a minute, or no further answer can be kept (machines::window_limits).
+    busy,
     /// There is no such session, and nothing was executed. If an earlier try of this write had an
     /// unknown outcome, that stays unknown.
     ended,
@@ -39,15 +62,21 @@ enum class session_outcome : std::uint8_t {
     too_early,      ///< nothing was executed: the number before this one is missing
     other_command,  ///< nothing was executed: this number was used with another command
     given_up,       ///< it was not executed, and never will be
+    not_owner,      ///< nothing was executed or closed: the session has another owner
 };
-constexpr bool is_known(session_outcome o) { return o <= session_outcome::given_up; }
+constexpr bool is_known(session_outcome o) { return o <= session_outcome::not_owner; }
 
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::machines {
 
-/// The sessions of a state machine: of each one the number of its last command, a digest of that,
-/// and its answer. Deterministic, and a part of the state (rule: sessions-are-state).
+/// The layout of a saved session_table (doc/formats/sessions.md). `plain` has no room for owners
+/// and earlier answers, so it suits only a table that has none.
+enum class table_form : std::uint8_t { plain, windowed };
+
+/// The sessions of a state machine. Each has the number, digest and answer of its last command, and
+/// the earlier answers that its client may still lack. Deterministic, and a part of the state
+/// (rule: sessions-are-state).
 template <class Answer>
 class session_table {
 public:
@@ -60,13 +89,12 @@ public:
 
     /// Times are those of the nodes that proposed, in milliseconds of Unix time. They decide only
     /// who has to wait while there are too many sessions, so clocks may differ by some seconds.
-    session_outcome open(cluster_id const& cluster, std::int64_t time, session_id& given) {
-        while (most_ <= in_use()) {
-            // (rule: busy-sessions-stay)
-            if (!is_idle(rows_[oldest_], time)) return session_outcome::busy;
-            end(oldest_);
-        }
+    session_outcome open(cluster_id const& cluster, std::int64_t time, session_id& given,
+                         session_owner owner = {}) {
+        while (most_ <= in_use())
+            if (!end_idle_session(time)) return session_outcome::busy;
         if (free_.empty()) {
+            has_grown_ = true;
             free_.push_back(static_cast<std::uint32_t>(rows_.size()));
             rows_.push_back({.id = {{}, rows_.size()}});
         }
@@ -74,33 +102,50 @@ public:
         free_.pop_back();
         auto& r = rows_[slot];
         given = r.id = {cluster, r.id.number + slots_max};
+        r.owner = owner;
         join(slot, time);
         return session_outcome::opened;
     }
 
     /// A command with this number, from 1 on (rule: a-number-counts-once). Digest 0: it is given
-    /// up, unless it was executed (rule: given-up-never-runs).
+    /// up, unless it was executed (rule: given-up-never-runs). The client may still lack the
+    /// answers to the `keep` numbers before this one, and acknowledges all answers before those.
     verdict take(session_id const& id, std::uint64_t number, std::uint64_t digest,
-                 std::int64_t time) {
-        auto const slot = static_cast<std::uint32_t>(id.number % slots_max);
-        if (rows_.size() <= slot || !rows_[slot].is_open() || rows_[slot].id != id)
-            return {session_outcome::ended};
+                 std::int64_t time, std::uint32_t keep = 0, session_owner caller = {}) {
+        auto const slot = slot_of(id);
+        if (slot == none) return {session_outcome::ended};
+        if (!rows_[slot].admits(caller)) return {session_outcome::not_owner};
         leave(slot);
         join(slot, time);
         auto& r = rows_[slot];
-        if (number < r.last || number == 0) return {session_outcome::passed};
+        if (number == 0) return {session_outcome::passed};
+        // (rule: numbers-have-no-gaps)
         if (r.last + 1 < number) return {session_outcome::too_early};
-        if (number == r.last) {
-            if (!r.answer) return {session_outcome::given_up};
-            // (rule: a-number-names-its-command)
-            if (digest != 0 && digest != r.digest) return {session_outcome::other_command};
-            return {session_outcome::executed, &*r.answer};
+        // (rule: answers-stay-until-acknowledged)
+        auto const lowest = number - std::min<std::uint64_t>(keep, number - 1);
+        earlier_.trim(r.earlier, r.last - std::min(lowest, r.last));
+        if (number < r.last) {
+            auto const first = r.last - r.earlier.count;
+            if (number < first) return {session_outcome::passed};
+            return repeat(earlier_.at(r.earlier, number - first), digest);
         }
+        if (number == r.last) return repeat(r, digest);
+        if (lowest < number && !keep_last_answer(r, time)) return {session_outcome::busy};
         r.last = number;
         r.digest = digest;
         r.answer.reset();
         if (digest == 0) return {session_outcome::given_up};
         return {session_outcome::executed, &r.answer.emplace(), true};
+    }
+
+    /// Ends a session and frees its place. Returns `ended`, also if there is no such session, or
+    /// `not_owner`.
+    session_outcome close(session_id const& id, session_owner caller = {}) {
+        auto const slot = slot_of(id);
+        if (slot == none) return session_outcome::ended;
+        if (!rows_[slot].admits(caller)) return session_outcome::not_owner;
+        end(slot);
+        return session_outcome::ended;
     }
 
     /// From now on so many, at least 1. Those that are too many end as others are opened.
@@ -110,37 +155,42 @@ public:
     }
     std::size_t in_use() const { return rows_.size() - free_.size(); }
 
-    void save(writer& out) const {
-        out(most_, static_cast<std::uint32_t>(rows_.size()));
-        for (auto const& r : rows_) r.save(out);
+    void save(writer& out, table_form form = table_form::plain) const {
+        save_head(out, form);
+        for (auto const& r : rows_) save_row(out, r, form);
     }
-    /// The reader fails at bytes that `save` did not write.
+    /// Reads either form. The reader fails at bytes that `save` did not write.
     void load(reader& in) {
         *this = {};
         in(most_);
+        auto const form = (most_ & windowed_mark) != 0 ? table_form::windowed : table_form::plain;
+        most_ &= ~windowed_mark;
         auto const count = in.u32();
         if (most_ == 0 || slots_max < most_ || in.remaining() / row::bytes_min < count) in.fail();
         if (in.ok()) rows_.resize(count);
         for (std::uint32_t i = 0; i != count && in.ok(); ++i)
-            if (!rows_[i].load(in, i)) in.fail();
+            if (!load_row(in, i, form)) in.fail();
         if (in.ok()) return put_in_order();
         *this = {};
     }
 
     /// For a machine that keeps its state in a database: put(place, bytes) gets each part that has
     /// changed since the last call. These parts, in the order of their places, are what `save`
-    /// writes, but for the number of rows behind the first one.
+    /// writes; in the plain form, the first part lacks the number of rows that follow it.
     template <class Put>
-    void save_changes(Put put) {
+    void save_changes(Put put, table_form form = table_form::plain) {
         writer out;
         auto const flush = [&](std::uint32_t place) {
             put(place, out.view());
             out.clear();
         };
-        if (std::exchange(is_limit_changed_, false)) out(most_), flush(0);
+        if (form == table_form::plain) {
+            if (is_limit_changed_) out(most_), flush(0);
+        } else if (is_limit_changed_ || has_grown_) save_head(out, form), flush(0);
+        is_limit_changed_ = has_grown_ = false;
         for (auto const slot : changed_) {
             rows_[slot].is_changed = false;
-            rows_[slot].save(out);
+            save_row(out, rows_[slot], form);
             flush(slot + 1);
         }
         changed_.clear();
@@ -157,6 +207,7 @@ private:
     static constexpr std::uint32_t most_at_first = 10'000;
     static constexpr std::uint64_t idle_after = 60'000;
     static constexpr std::uint32_t none = ~0U;
+    static constexpr std::uint32_t windowed_mark = 1U << 31U;  ///< in the saved limit
 
     struct row {
         static constexpr std::size_t bytes_min = 57;
@@ -167,19 +218,66 @@ private:
         std::int64_t used_at = 0;
         std::uint64_t use = 0;  ///< uses are counted: the larger, the later
         std::optional<Answer> answer{};
-        std::uint32_t newer = none;  ///< in the order of their last use
+        session_owner owner{};
+        typename earlier_answers<Answer>::queue earlier{};  ///< to the numbers just before `last`
+        std::uint32_t newer = none;                         ///< in the order of their last use
         std::uint32_t older = none;
         bool is_changed = false;
 
         bool is_open() const { return static_cast<bool>(id.cluster); }
-        void save(writer& out) const {
-            out(id.cluster, id.number, last, digest, used_at, use, answer);
-        }
-        bool load(reader& in, std::uint32_t slot) {
-            in(id.cluster, id.number, last, digest, used_at, use, answer);
-            return id.number % slots_max == slot;
-        }
+        bool admits(session_owner caller) const { return !owner || owner == caller; }
     };
+
+    /// `none` if there is no such session.
+    std::uint32_t slot_of(session_id const& id) const {
+        auto const slot = static_cast<std::uint32_t>(id.number % slots_max);
+        return slot < rows_.size() && rows_[slot].is_open() && rows_[slot].id == id ? slot : none;
+    }
+    /// Answers a number again. `r` is a row or an earlier answer.
+    template <class Kept>
+    static verdict repeat(Kept& r, std::uint64_t digest) {
+        if (!r.answer) return {session_outcome::given_up};
+        // (rule: a-number-names-its-command)
+        if (digest != 0 && digest != r.digest) return {session_outcome::other_command};
+        return {session_outcome::executed, &*r.answer};
+    }
+    /// Moves the last answer to the earlier ones; false if there is no room. Precondition: the row
+    /// was used at `time`, so it is not idle itself.
+    bool keep_last_answer(row& r, std::int64_t time) {
+        auto const bytes = earlier_.encoded_size(r.answer);
+        if (!earlier_.session_has_room(r.earlier, bytes)) return false;
+        while (!earlier_.pool_has_room(bytes))
+            if (!end_idle_session(time)) return false;
+        earlier_.push(r.earlier, r.digest, std::move(r.answer), bytes);
+        return true;
+    }
+    /// Ends the least recently used session, if it is idle (rule: busy-sessions-stay).
+    bool end_idle_session(std::int64_t time) {
+        if (!is_idle(rows_[oldest_], time)) return false;
+        end(oldest_);
+        return true;
+    }
+
+    void save_head(writer& out, table_form form) const {
+        out.u32(form == table_form::windowed ? most_ | windowed_mark : most_);
+        out.u32(static_cast<std::uint32_t>(rows_.size()));
+    }
+    void save_row(writer& out, row const& r, table_form form) const {
+        out(r.id.cluster, r.id.number, r.last, r.digest, r.used_at, r.use, r.answer);
+        if (form == table_form::plain) return;
+        out(r.owner.value);
+        earlier_.save(out, r.earlier);
+    }
+    bool load_row(reader& in, std::uint32_t slot, table_form form) {
+        auto& r = rows_[slot];
+        in(r.id.cluster, r.id.number, r.last, r.digest, r.used_at, r.use, r.answer);
+        if (form == table_form::windowed) {
+            in(r.owner.value);
+            earlier_.load(in, r.earlier);
+        }
+        bool const fits = r.earlier.count == 0 || (r.is_open() && r.earlier.count < r.last);
+        return fits && r.id.number % slots_max == slot;
+    }
 
     /// A clock that was wrong, and was set right, must not keep a session for years.
     static bool is_idle(row const& r, std::int64_t time) {
@@ -193,6 +291,7 @@ private:
     void end(std::uint32_t slot) {
         leave(slot);
         auto& r = rows_[slot];
+        earlier_.trim(r.earlier, 0);
         bool const is_changed = r.is_changed;
         r = {.id = {{}, r.id.number}, .use = ++uses_, .is_changed = is_changed};
         note(slot);
@@ -228,6 +327,7 @@ private:
     }
 
     std::vector<row> rows_;
+    earlier_answers<Answer> earlier_;
     std::vector<std::uint32_t> free_;  ///< rows of ended sessions; the next one to be used is last
     std::vector<std::uint32_t> changed_;
     std::uint64_t uses_ = 0;
@@ -235,8 +335,11 @@ private:
     std::uint32_t newest_ = none;
     std::uint32_t most_ = most_at_first;
     bool is_limit_changed_ = true;
+    bool has_grown_ = false;  ///< rows were added since `save_changes`
 };
 
 }  // namespace quorate::inline v1::machines
+
+#include <quorate/macros/pop.hpp>
 
 #endif

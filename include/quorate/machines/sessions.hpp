@@ -3,6 +3,8 @@
 #ifndef QUORATE_MACHINES_SESSIONS_HPP
 #define QUORATE_MACHINES_SESSIONS_HPP
 
+#include <algorithm>
+#include <boost/throw_exception.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -12,10 +14,12 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/machines/session_records.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
+#include <stdexcept>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -24,9 +28,10 @@
 /// around yours. doc/applications.md shows it; `quorate::session` (node/session.hpp) is the client
 /// that does all that is said here.
 ///
-/// A client opens a session, and numbers its commands in it: 1, 2, 3, ... It has one under way at a
-/// time. If the outcome of a write is unknown it sends the same number with the same command again,
-/// to any node, and gets the result of the first execution.
+/// A client opens a session, and numbers its commands in it: 1, 2, 3, ... If the outcome of a write
+/// is unknown it sends the same number with the same command again, to any node, and gets the
+/// result of the first execution. With `once` it has one write in flight at a time, and with
+/// `once_in_window` many; `quorate::session_window` (node/session_window.hpp) decides what to send.
 namespace quorate::inline v1 {
 
 /// A command that is executed once. With nothing in `what` it gives its number up: it tells what an
@@ -47,9 +52,47 @@ struct limit_sessions {
     std::uint32_t most = 0;
 };
 
+/// Like `once`, for a client with several writes in flight. The state keeps the answers from
+/// `lowest` on. If that would exceed machines::window_limits, the outcome is `busy` and nothing is
+/// executed. The write with the number `lowest` is never `busy`.
+///
+/// With `lowest == number` and no owner this is a `once`, byte for byte. Otherwise it needs
+/// levels::with_session_window, and fails with level_too_low in a cluster without it.
+template <class Command>
+struct once_in_window {
+    session_id session;
+    std::uint64_t number = 0;
+    /// The lowest number whose answer the client lacks; more than `number` counts as `number`.
+    std::uint64_t lowest = 1;
+    std::optional<Command> what;
+    session_owner owner{};  ///< who sends it
+    std::int64_t time = 0;  ///< as in `once`
+};
+/// Opens a session that refuses the commands of other owners with `not_owner`. With an owner it
+/// needs levels::with_session_window; without one it is `open_session`.
+struct open_owned_session {
+    session_owner owner;
+    std::int64_t time = 0;  ///< as in `once`
+};
+/// Ends a session and frees its place and its answers; its writes in flight are not executed
+/// afterwards. The outcome is `ended` or `not_owner`. Needs levels::with_session_window.
+struct close_session {
+    session_id session;
+    session_owner owner{};
+};
+
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::machines {
+
+/// What `once_in_window`, `open_owned_session` and `close_session` add to a `once` or an
+/// `open_session`. By default: nothing.
+struct window_fields {
+    std::uint32_t keep = 0;  ///< the number minus `lowest`
+    session_owner owner{};
+    bool closes = false;  ///< of a `once` with the number 0 and no command
+    friend bool operator==(window_fields const&, window_fields const&) = default;
+};
 
 /// A command of the machine, or one of those above.
 template <class Command>
@@ -63,9 +106,20 @@ public:
     session_command(once<Command> c) : what{std::in_place_index<1>, std::move(c)} {}
     session_command(open_session c) : what{c} {}
     session_command(limit_sessions c) : what{c} {}
+    session_command(once_in_window<Command> c)
+        : what{std::in_place_index<1>,
+               once<Command>{c.session, c.number, std::move(c.what), c.time}},
+          window_{distance(c.lowest, c.number), c.owner} {}
+    session_command(open_owned_session c) : what{open_session{c.time}}, window_{0, c.owner} {}
+    session_command(close_session c)
+        : what{std::in_place_index<1>, once<Command>{c.session, 0, std::nullopt, 1}},
+          window_{0, c.owner, true} {}
 
     void encode(writer& out) const {
         if (auto const* const own = std::get_if<0>(&what)) return encode_own(out, *own);
+        if (window_ != window_fields{} && what.index() != 3)
+            out(once_number, std::uint8_t{1}, window_number, window_.keep, window_.owner.value,
+                window_.closes);
         if (auto const* const c = std::get_if<1>(&what)) {
             out.u8(once_number);
             out.u8(c->what ? 1 : 0);
@@ -81,6 +135,7 @@ public:
     }
     static std::optional<session_command> decode(reader& in) {
         session_command c;
+        if (has_window_fields(in.rest())) c.decode_window_fields(in);
         auto const number = in.u8();
         if (number == once_number) {
             auto& o = c.what.template emplace<1>();
@@ -95,6 +150,7 @@ public:
     }
 
     std::variant<Command, once<Command>, open_session, limit_sessions> what;
+    window_fields const& window() const { return window_; }
 
     /// Of the bytes of the command in a `once`, as the log has them; 0: there is none.
     std::uint64_t digest() const {
@@ -107,12 +163,14 @@ public:
 
     /// The level that a log needs for these bytes, which begin behind the version of the codec.
     static std::uint32_t level_of(bytes_view bytes) {
-        auto const at = [&](std::size_t i) {
-            return i < bytes.size() ? std::to_integer<std::uint32_t>(bytes[i]) : 0;
-        };
-        if (at(0) < limit_number) return at(0) + 1;
-        bool const has_command = at(0) == once_number && at(1) == 1;
-        return levels::with_sessions | (has_command ? at(2) + 1 : 1);
+        if (byte_at(bytes, 0) < limit_number) return byte_at(bytes, 0) + 1;
+        auto level = levels::with_sessions;
+        if (has_window_fields(bytes)) {
+            level |= levels::with_session_window;
+            bytes = bytes.subspan(bytes.size() < window_bytes ? bytes.size() : window_bytes);
+        }
+        bool const has_command = byte_at(bytes, 0) == once_number && byte_at(bytes, 1) == 1;
+        return level | (has_command ? byte_at(bytes, 2) + 1 : 1);
     }
 
 private:
@@ -120,11 +178,34 @@ private:
     static constexpr std::uint8_t once_number = 253;
     static constexpr std::uint8_t open_number = 252;
     static constexpr std::uint8_t limit_number = 251;
+    /// The window's fields precede a command, and begin like a `once` with this alternative, which
+    /// no machine has. So a leader that knows no windows refuses them with level_too_low.
+    static constexpr std::uint8_t window_number = 254;
+    static constexpr std::size_t window_bytes = 16;
 
     static constexpr bool is_variant = codecs::shape<Command>::is == codecs::kind::variant;
     static_assert(!is_variant || codecs::shape<Command>::parts::size <= limit_number,
                   "sessions: the command may have at most 251 alternatives");
 
+    static std::uint32_t byte_at(bytes_view bytes, std::size_t i) {
+        return i < bytes.size() ? std::to_integer<std::uint32_t>(bytes[i]) : 0;
+    }
+    static bool has_window_fields(bytes_view bytes) {
+        return byte_at(bytes, 0) == once_number && byte_at(bytes, 1) == 1 &&
+               byte_at(bytes, 2) == window_number;
+    }
+    void decode_window_fields(reader& in) {
+        in.bytes(3);
+        in(window_.keep, window_.owner.value, window_.closes);
+        auto const number = byte_at(in.rest(), 0);
+        bool const fits = number == once_number ? !window_.closes || byte_at(in.rest(), 1) == 0
+                                                : number == open_number && !window_.closes;
+        if (!fits || window_ == window_fields{}) in.fail();
+    }
+    static std::uint32_t distance(std::uint64_t lowest, std::uint64_t number) {
+        if (number < lowest) return 0;
+        return static_cast<std::uint32_t>(std::clamp<std::uint64_t>(number - lowest, 0, ~0U));
+    }
     static std::int64_t time_of(std::int64_t given) {
         using namespace std::chrono;
         if (given != 0) return given;
@@ -149,6 +230,7 @@ private:
         return (sum << 32U) | (bytes.size() + 1);
     }
 
+    window_fields window_;
     std::uint64_t digest_ = 0;  // if this was decoded
 };
 
@@ -185,14 +267,16 @@ namespace quorate::inline v1 {
 /// The machine `M`, and the sessions of its clients. A cluster that runs with `M` can get it if the
 /// command of `M` is a variant: node by node, and then by a higher level (doc/upgrading.md).
 ///
-/// What `M` may have besides is passed on; but it gets its commands one by one.
+/// What `M` may have besides is passed on; but it gets its commands one by one. If `M` is durable,
+/// it also stores the sessions (stores_session_records), and the constructor reads them.
 template <class M>
 class sessions {
 public:
     static_assert(check_state_machine<M>());
-    static_assert(!durable_machine<M>,
-                  "sessions: this machine keeps its state itself, so keep a "
-                  "machines::session_table there, too (example/kv shows it)");
+    static_assert(!durable_machine<M> || stores_session_records<M>,
+                  "sessions: a durable machine must store the sessions, too; give it void "
+                  "put_session_record(std::uint32_t, bytes_view) and std::vector<std::byte> "
+                  "session_record(std::uint32_t) const");
 
     using command = machines::session_command<typename M::command>;
     using result = machines::session_result<typename M::result>;
@@ -200,7 +284,11 @@ public:
     using wrapped = M;
     static constexpr std::uint32_t level_bit = levels::with_sessions;
     static constexpr std::uint32_t version_bit = 1U << 31U;
-    static constexpr std::uint32_t snapshot_version = machines::version_of<M>() | version_bit;
+    static constexpr std::uint32_t second_level_bit = levels::with_session_window;
+    /// None if the machine's own version uses this bit; the saved table names its form, too.
+    static constexpr std::uint32_t second_version_bit = (1U << 30U) & ~machines::version_of<M>();
+    static constexpr std::uint32_t snapshot_version =
+        machines::version_of<M>() | version_bit | second_version_bit;
     static std::uint32_t level_of(bytes_view bytes) {
         return command::level_of(bytes.empty() ? bytes : bytes.subspan(1));
     }
@@ -216,12 +304,13 @@ public:
         if (auto* const own = std::get_if<0>(&c.what))
             return {.what = execute(std::move(*own), at)};
         if (auto* const o = std::get_if<1>(&c.what)) {
+            if (c.window().closes) return {.outcome = table_.close(o->session, c.window().owner)};
             auto const digest = c.digest();
-            return take(std::move(*o), digest, at);
+            return take(std::move(*o), digest, c.window(), at);
         }
         result r;
         if (auto const* const o = std::get_if<2>(&c.what))
-            r.outcome = table_.open(at.cluster, o->time, r.session);
+            r.outcome = table_.open(at.cluster, o->time, r.session, c.window().owner);
         else table_.limit(std::get<3>(c.what).most);
         return r;
     }
@@ -235,8 +324,9 @@ public:
     }
     void use_level(std::uint32_t level) {
         has_sessions_ = levels::covers(level, level_bit);
+        form_ = levels::covers(level, second_level_bit) ? form::windowed : form::plain;
         if constexpr (requires { machine_.use_level(level); })
-            machine_.use_level(level & ~level_bit);
+            machine_.use_level(level & ~(level_bit | second_level_bit));
     }
     sessions fresh() const
         requires requires(M const& m) { m.fresh(); }
@@ -244,23 +334,60 @@ public:
         return sessions{machine_.fresh()};
     }
 
-    void save(writer& out) const { save(out, has_sessions_, table_, machine_); }
+    /// The sessions that changed are a part of the machine's transaction
+    /// (rule: sessions-commit-with-the-state).
+    void commit(machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes = 0)
+        requires stores_session_records<M>
+    {
+        auto const put = [this](std::uint32_t key, bytes_view record) {
+            machine_.put_session_record(key, record);
+        };
+        table_.save_changes(put, form::windowed);
+        if constexpr (requires { machine_.commit(to, payload_bytes); })
+            machine_.commit(to, payload_bytes);
+        else machine_.commit(to);
+        position_ = to;
+    }
+    /// Throws std::runtime_error if the stored sessions are damaged, so the node does not start.
+    machine_position position() const
+        requires stores_session_records<M>
+    {
+        if (!position_)
+            boost::throw_exception(std::runtime_error{
+                "its session records are damaged; delete the machine's database, and the node "
+                "rebuilds it from a snapshot and the log"});
+        return *position_;
+    }
+    std::uint64_t payload_bytes() const
+        requires requires(M const& m) {
+            requires durable_machine<M>;
+            m.payload_bytes();
+        }
+    {
+        return machine_.payload_bytes();
+    }
+
+    void save(writer& out) const { save(out, has_sessions_, form_, table_, machine_); }
     auto freeze() const
         requires freezable_machine<M>
     {
         struct frozen {
             bool has_sessions;
+            form layout;
             table table_then;
             decltype(std::declval<M const&>().freeze()) machine;
-            void save(writer& out) const { sessions::save(out, has_sessions, table_then, machine); }
+            void save(writer& out) const {
+                sessions::save(out, has_sessions, layout, table_then, machine);
+            }
         };
-        return frozen{has_sessions_, table_, machine_.freeze()};
+        return frozen{has_sessions_, form_, table_, machine_.freeze()};
     }
     void load(reader& in) { load(in, snapshot_version); }
     void load(reader& in, std::uint32_t version) {
         table_ = {};
         if ((version & version_bit) != 0) table_.load(in);
-        auto const inner = version & ~version_bit;
+        if constexpr (durable_machine<M>) table_.change_all();
+        auto const inner = version & ~(version_bit | second_version_bit);
         if constexpr (requires { machine_.load(in, inner); })
             if (inner != machines::version_of<M>()) return machine_.load(in, inner);
         machine_.load(in);
@@ -269,26 +396,41 @@ public:
 private:
     using value = typename result::value;
     using table = machines::session_table<value>;
+    using form = machines::table_form;
 
+    /// Returns the position of a durable machine, or nothing if its sessions are damaged.
+    std::optional<machine_position> load_stored_sessions() {
+        machine_position found;
+        if constexpr (stores_session_records<M>) {
+            found = machine_.position();
+            if (found != machine_position{} && !machines::load_session_records(table_, machine_))
+                return std::nullopt;
+        }
+        return found;
+    }
     value execute(typename M::command&& c, entry_place const& at) {
         if constexpr (std::is_void_v<typename M::result>)
             return machines::apply(machine_, std::move(c), at), value{};
         else return machines::apply(machine_, std::move(c), at);
     }
-    result take(once<typename M::command>&& o, std::uint64_t digest, entry_place const& at) {
-        auto const v = table_.take(o.session, o.number, digest, o.time);
+    result take(once<typename M::command>&& o, std::uint64_t digest,
+                machines::window_fields const& window, entry_place const& at) {
+        auto const v = table_.take(o.session, o.number, digest, o.time, window.keep, window.owner);
         if (v.runs) *v.answer = execute(std::move(*o.what), at);
         return {v.outcome, v.answer ? *v.answer : value{}, {}};
     }
     template <class Saved>
-    static void save(writer& out, bool has_sessions, table const& sessions, Saved const& machine) {
-        if (has_sessions) sessions.save(out);
+    static void save(writer& out, bool has_sessions, form layout, table const& sessions,
+                     Saved const& machine) {
+        if (has_sessions) sessions.save(out, layout);
         machine.save(out);
     }
 
     M machine_{};
     table table_;
+    std::optional<machine_position> position_ = load_stored_sessions();
     bool has_sessions_ = true;
+    form form_ = form::windowed;
 };
 
 }  // namespace quorate::inline v1

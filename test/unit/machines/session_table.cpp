@@ -22,9 +22,11 @@ namespace {
 using table = machines::session_table<std::string>;
 using bytes = std::vector<std::byte>;
 
-bytes saved(table const& t) {
+using form = machines::table_form;
+
+bytes saved(table const& t, form f = form::plain) {
     writer out;
-    t.save(out);
+    t.save(out, f);
     return {out.view().begin(), out.view().end()};
 }
 
@@ -34,16 +36,25 @@ struct load {
     std::vector<session_id> ids{{}};
     std::uint64_t random = 7;
     std::int64_t time = 0;
+    bool has_window = false;
 
     std::uint64_t draw(std::uint64_t below) { return codecs::splitmix64(random) % below; }
     void step() {
         time += static_cast<std::int64_t>(draw(20'000));
         session_id given;
         if (draw(100) == 0) sessions.limit(static_cast<std::uint32_t>(draw(20)));
-        if (draw(4) == 0 && sessions.open({1, 1}, time, given) == session_outcome::opened)
+        session_owner const owner{has_window ? draw(2) : 0};
+        if (draw(4) == 0 && sessions.open({1, 1}, time, given, owner) == session_outcome::opened)
             ids.push_back(given);
         auto const v = sessions.take(ids[draw(ids.size())], draw(5), draw(3), time);
         if (v.runs) *v.answer = std::string(draw(10), 'x');
+        if (!has_window) return;
+        if (draw(20) == 0) sessions.close(ids.back(), owner);
+        for (std::uint64_t number = 1, count = draw(6); number <= count; ++number) {
+            auto const keep = static_cast<std::uint32_t>(draw(8));
+            auto const w = sessions.take(ids.back(), number, draw(3), time, keep, owner);
+            if (w.runs) *w.answer = std::string(draw(10), 'y');
+        }
     }
 };
 
@@ -77,6 +88,32 @@ BOOST_AUTO_TEST_CASE(a_database_that_gets_the_changes_has_the_table) {
     BOOST_TEST(database.size() > 10U);
 }
 
+// (rule: sessions-are-state)
+BOOST_AUTO_TEST_CASE(a_table_from_its_records_goes_on_like_the_original) {
+    load l{.sessions = {}, .has_window = true};
+    auto restarted = l;
+    std::map<std::uint32_t, bytes> database;
+    auto const put = [&](std::uint32_t key, bytes_view record) {
+        database[key] = {record.begin(), record.end()};
+    };
+    for (int i = 0; i < 3000; ++i) {
+        l.step();
+        restarted.step();
+        if (i % 7 != 0) continue;
+        restarted.sessions.save_changes(put, form::windowed);
+        writer all;
+        for (auto const& record : database) all.bytes(record.second);
+        reader in{all.view()};
+        if (i % 3 == 0) {
+            restarted.sessions.load(in);
+            BOOST_REQUIRE(in.done());
+        }
+        auto const expected = saved(l.sessions, form::windowed);
+        BOOST_REQUIRE(bytes(all.view().begin(), all.view().end()) == expected);
+        BOOST_REQUIRE(saved(restarted.sessions, form::windowed) == expected);
+    }
+}
+
 BOOST_AUTO_TEST_CASE(there_are_never_more_than_the_bound) {
     table t;
     t.limit(100);
@@ -93,11 +130,11 @@ BOOST_AUTO_TEST_CASE(there_are_never_more_than_the_bound) {
 }
 
 BOOST_AUTO_TEST_CASE(damaged_bytes_give_an_empty_table_or_a_sound_one) {
-    load l;
+    load l{.sessions = {}, .has_window = true};
     for (int i = 0; i < 1000; ++i) l.step();
-    auto const whole = saved(l.sessions);
-    for (int i = 0; i < 2000; ++i) {
-        auto altered = whole;
+    bytes const whole[] = {saved(l.sessions), saved(l.sessions, form::windowed)};
+    for (int i = 0; i < 4000; ++i) {
+        auto altered = whole[i % 2];
         for (auto n = 1 + l.draw(3); n != 0; --n)
             altered[l.draw(altered.size())] = static_cast<std::byte>(l.draw(256));
         if (l.draw(3) == 0) altered.resize(l.draw(altered.size()));
@@ -105,6 +142,8 @@ BOOST_AUTO_TEST_CASE(damaged_bytes_give_an_empty_table_or_a_sound_one) {
         reader in{altered};
         t.load(in);
         if (!in.ok()) BOOST_TEST(t.in_use() == 0U);
+        for (std::uint64_t k = 0; k < 40; ++k)
+            t.take(l.ids[l.ids.size() - 1 - k / 8], k % 8, 1, 0, 3, {1});
         session_id given;
         for (std::int64_t k = 0; k < 30; ++k) {
             t.open({1, 1}, k * 100'000, given);

@@ -6,11 +6,13 @@
 #include <optional>
 #include <ostream>
 #include <quorate/codec.hpp>
+#include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/state_machine_suite.hpp>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -46,6 +48,15 @@ struct till {
 using machine = sessions<till>;
 using command = machine::command;
 using write = once<till::command>;
+using windowed = once_in_window<till::command>;
+using limits = machines::window_limits;
+
+std::vector<std::byte> from_hex(std::string_view text) {
+    std::vector<std::byte> bytes;
+    for (; !text.empty(); text.remove_prefix(2))
+        bytes.push_back(static_cast<std::byte>(std::stoi(std::string{text.substr(0, 2)}, {}, 16)));
+    return bytes;
+}
 
 /// A machine in the log of a cluster. Times are in seconds.
 struct node {
@@ -69,6 +80,10 @@ struct node {
     }
     session_outcome outcome(session_id s, std::uint64_t number, std::int64_t by = 5) {
         return add_once(s, number, by).outcome;
+    }
+    machine::result add_from(session_id s, std::uint64_t number, std::uint64_t lowest,
+                             std::int64_t at = 1) {
+        return apply(windowed{s, number, lowest, add{1}, {}, at * 1000});
     }
     std::vector<std::byte> saved() const {
         writer out;
@@ -213,6 +228,10 @@ BOOST_AUTO_TEST_CASE(it_is_a_state_machine) {
         for (std::uint64_t k = 1; k <= 3; ++k)
             all.emplace_back(write{s, k / 2 + 1, add{i}, i * 30'000 + 1});
         all.emplace_back(write{s, 9, std::nullopt, i * 30'000});
+        for (std::uint64_t k = 3; k <= 6; ++k)
+            all.emplace_back(windowed{s, k, k / 2, add{i}, {}, i * 30'000});
+        if (i % 5 == 0) all.emplace_back(close_session{s});
+        if (i % 7 == 0) all.emplace_back(open_owned_session{{7}, i * 30'000});
         all.emplace_back(name{std::to_string(i)});
     }
     for (auto const& finding :
@@ -252,6 +271,230 @@ BOOST_AUTO_TEST_CASE(a_level_without_sessions_saves_what_the_machine_saves) {
     BOOST_TEST(other.sum() == 5);
     n.state.use_level(levels::with_sessions | 2U);
     BOOST_TEST(n.saved().size() > own.size());
+}
+
+// (rule: numbers-have-no-gaps)
+BOOST_AUTO_TEST_CASE(a_write_that_overtakes_another_one_is_not_executed) {
+    node n;
+    auto const s = n.open();
+    BOOST_TEST((n.add_from(s, 2, 1).outcome == session_outcome::too_early));
+    BOOST_TEST(n.add_from(s, 1, 1).what == 101);
+    BOOST_TEST((n.add_from(s, 3, 1).outcome == session_outcome::too_early));
+    // A number without its command fills the gap.
+    windowed const fill{s, 2, 1, std::nullopt, {}, 1};
+    BOOST_TEST((n.apply(fill).outcome == session_outcome::given_up));
+    BOOST_TEST(n.add_from(s, 3, 1).what == 202);
+    BOOST_TEST((n.add_from(s, 2, 1).outcome == session_outcome::given_up));
+    BOOST_TEST(n.sum() == 2);
+}
+
+// (rule: answers-stay-until-acknowledged)
+BOOST_AUTO_TEST_CASE(answers_are_kept_from_the_lowest_number_on) {
+    node n;
+    auto const s = n.open();
+    for (int round = 0; round < 2; ++round)
+        for (std::int64_t k = 1; k <= 5; ++k)
+            BOOST_TEST(n.add_from(s, static_cast<std::uint64_t>(k), 1).what == 101 * k);
+    BOOST_TEST(
+        (n.apply(windowed{s, 2, 1, add{9}, {}, 1}).outcome == session_outcome::other_command));
+    BOOST_TEST(n.apply(windowed{s, 2, 1, std::nullopt, {}, 1}).what == 202);
+    BOOST_TEST(n.add_from(s, 6, 3).what == 606);
+    BOOST_TEST((n.add_from(s, 2, 1).outcome == session_outcome::passed));
+    BOOST_TEST(n.add_from(s, 3, 1).what == 303);
+    // A plain `once` acknowledges all before it, and so does a `lowest` above the number.
+    BOOST_TEST(n.add_once(s, 5, 1).what == 505);
+    BOOST_TEST((n.add_from(s, 4, 4).outcome == session_outcome::passed));
+    BOOST_TEST(n.add_from(s, 7, 99).what == 707);
+    BOOST_TEST((n.add_from(s, 6, 0).outcome == session_outcome::passed));
+}
+
+BOOST_AUTO_TEST_CASE(a_session_keeps_at_most_a_window_of_answers) {
+    node n;
+    auto const s = n.open();
+    for (std::uint64_t k = 1; k <= limits::writes; ++k) n.add_from(s, k, 1);
+    BOOST_TEST((n.add_from(s, 1025, 1, 100).outcome == session_outcome::busy));
+    BOOST_TEST(n.sum() == 1024);
+    BOOST_TEST(n.add_from(s, 1, 1).what == 101);
+    BOOST_TEST((n.add_from(s, 1025, 2).outcome == session_outcome::executed));
+}
+
+namespace {
+/// Answers with a text that is encoded in as many bytes as the command says.
+struct talker {
+    using command = std::uint32_t;
+    using result = std::string;
+    static result apply(command bytes) { return std::string(bytes - 4, 'x'); }
+    static void save(writer&) {}
+    static void load(reader&) {}
+    static constexpr std::uint32_t snapshot_version = 2024010100;
+};
+struct talk {
+    sessions<talker> state;
+    std::int64_t time = 1;
+
+    session_id open() { return state.apply(open_session{time}, {{1, 1}, {}}).session; }
+    /// Sends numbers from `first` on without acknowledging any; returns how many were executed.
+    std::uint64_t burst(session_id s, std::uint32_t bytes, std::uint64_t first = 1) {
+        for (auto number = first;; ++number) {
+            once_in_window<std::uint32_t> const c{s, number, first, bytes, {}, time};
+            auto const outcome = state.apply(c, {}).outcome;
+            if (outcome == session_outcome::executed) continue;
+            BOOST_TEST((outcome == session_outcome::busy));
+            return number - first;
+        }
+    }
+    session_outcome probe(session_id s) {
+        return state.apply(once<std::uint32_t>{s, 0, std::nullopt, time}, {}).outcome;
+    }
+    void reload() {
+        writer out;
+        state.save(out);
+        reader in{out.view()};
+        BOOST_TEST(!driver::load_machine(state, in, sessions<talker>::snapshot_version));
+        BOOST_TEST(in.done());
+    }
+};
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(all_sessions_together_keep_a_bounded_number_of_answers) {
+    talk t;
+    std::vector<session_id> all;
+    for (int i = 0; i < 64; ++i) BOOST_TEST(t.burst(all.emplace_back(t.open()), 4) == 1024U);
+    BOOST_TEST(t.burst(t.open(), 4) == 65U);
+    // One write at a time is always possible.
+    auto const late = t.open();
+    BOOST_TEST(t.burst(late, 4) == 1U);
+    BOOST_TEST(t.burst(late, 4, 2) == 1U);
+    t.state.apply(close_session{all[0]}, {});
+    BOOST_TEST(t.burst(late, 4, 3) == 1024U);
+}
+
+// (rule: busy-sessions-stay)
+BOOST_AUTO_TEST_CASE(kept_answers_are_bounded_in_bytes_and_idle_sessions_end_first) {
+    talk t;
+    std::vector<session_id> all;
+    for (int i = 0; i < 64; ++i) BOOST_TEST(t.burst(all.emplace_back(t.open()), 65'536) == 5U);
+    t.reload();
+    t.time += 59'999;
+    auto const late = t.open();
+    BOOST_TEST(t.burst(late, 4) == 1U);
+    t.probe(all[0]);
+    t.time += 1;
+    BOOST_TEST(t.burst(late, 65'536, 2) == 5U);
+    BOOST_TEST((t.probe(all[0]) == session_outcome::passed));
+    BOOST_TEST((t.probe(all[1]) == session_outcome::ended));
+    BOOST_TEST((t.probe(all[2]) == session_outcome::passed));
+    // An answer above the limit is kept as the last one only, and ends no other session.
+    BOOST_TEST(t.burst(t.open(), limits::session_bytes + 1) == 1U);
+    BOOST_TEST((t.probe(all[3]) == session_outcome::passed));
+}
+
+BOOST_AUTO_TEST_CASE(a_closed_session_executes_nothing_and_frees_its_place) {
+    node n;
+    n.apply(limit_sessions{1});
+    auto const s = n.open();
+    for (int i = 0; i < 2; ++i)
+        BOOST_TEST((n.apply(close_session{s}).outcome == session_outcome::ended));
+    auto const next = n.open();
+    BOOST_TEST((next && next != s));
+    n.apply(close_session{s});
+    BOOST_TEST((n.outcome(s, 1) == session_outcome::ended));
+    BOOST_TEST((n.outcome(next, 1) == session_outcome::executed));
+}
+
+BOOST_AUTO_TEST_CASE(only_its_owner_uses_a_session) {
+    constexpr auto ann = session_owner::named("ann");
+    static_assert(ann && ann != session_owner::named("bob") && !session_owner::named(""));
+    BOOST_TEST(ann.value == 0x866FC2A0E569200DU);  // logs hold it
+    node n;
+    n.apply(limit_sessions{1});
+    auto const s = n.apply(open_owned_session{ann, 1}).session;
+    BOOST_TEST(n.apply(windowed{s, 1, 1, add{1}, ann, 1}).what == 101);
+    auto const before = n.saved();
+    for (auto const other : {session_owner::named("bob"), session_owner{}})
+        for (auto const& c :
+             {command{windowed{s, 1, 1, add{1}, other, 1}},
+              command{windowed{s, 2, 2, add{1}, other, 1}}, command{close_session{s, other}}}) {
+            auto const r = *decode_value<machine::result>(encode_value(n.apply(c)));
+            BOOST_TEST((r.outcome == session_outcome::not_owner && r.what == 0));
+        }
+    BOOST_TEST(n.saved() == before);
+    n.apply(close_session{s, ann});
+    // The next session in this place has no owner, so anybody may use it.
+    BOOST_TEST(n.apply(windowed{n.open(), 1, 1, add{1}, {9}, 1}).what == 202);
+}
+
+BOOST_AUTO_TEST_CASE(only_what_needs_the_window_needs_its_level) {
+    auto const level = [](command const& c) { return machine::level_of(encode_value(c)); };
+    auto const both = levels::with_sessions | levels::with_session_window;
+    BOOST_TEST(level(windowed{{}, 2, 1, name{"x"}, {}, 1}) == (both | 2U));
+    BOOST_TEST(level(windowed{{}, 2, 2, std::nullopt, {7}, 1}) == (both | 1U));
+    BOOST_TEST(level(open_owned_session{{7}, 1}) == (both | 1U));
+    BOOST_TEST(level(close_session{}) == (both | 1U));
+    BOOST_TEST(encode_value(command{windowed{{}, 2, 2, add{1}, {}, 1}}) ==
+               encode_value(command{write{{}, 2, add{1}, 1}}));
+    BOOST_TEST(encode_value(command{open_owned_session{{}, 1}}) ==
+               encode_value(command{open_session{1}}));
+    BOOST_TEST(encode_value(command{open_owned_session{{7}, 1}}) ==
+               from_hex("01fd01fe00000000070000000000000000fc0100000000000000"));
+}
+
+BOOST_AUTO_TEST_CASE(altered_bytes_are_refused_or_encode_the_same_again) {
+    auto const both = levels::with_sessions | levels::with_session_window;
+    for (auto const& c :
+         {command{windowed{{}, 2, 1, add{1}, {}, 257}}, command{open_owned_session{{7}, 257}}}) {
+        auto const whole = encode_value(c);
+        for (std::size_t at = 0; at != whole.size(); ++at) {
+            bytes_view const cut{whole.data(), at};
+            BOOST_TEST(!decode_value<command>(cut));
+            BOOST_TEST(machine::level_of(cut) != 0U);
+            for (int const value : {0, 1, 2, 251, 252, 253, 254}) {
+                auto altered = whole;
+                altered[at] = static_cast<std::byte>(value);
+                auto const decoded = decode_value<command>(altered);
+                if (!decoded) continue;
+                BOOST_TEST(encode_value(*decoded) == altered);
+                BOOST_TEST(levels::covers(machine::level_of(altered), both));
+            }
+        }
+    }
+}
+
+// The release 7067f30f wrote these bytes: four entries of a log, and the state after them.
+BOOST_AUTO_TEST_CASE(below_the_level_of_the_window_all_bytes_are_those_of_the_release) {
+    session_id const s{{1, 1}, 1U << 20U};
+    std::pair<command, char const*> const log[] = {
+        {limit_sessions{3}, "01fb03000000"},
+        {open_session{1000}, "01fce803000000000000"},
+        {windowed{s, 1, 1, std::nullopt, {}, 1000},
+         "01fd000100000000000000010000000000000000001000000000000100000000000000e803000000000000"},
+        {windowed{s, 2, 2, add{5}, {}, 2000},
+         "01fd01000500000000000000010000000000000001000000000000000000100000000000"
+         "0200000000000000d007000000000000"}};
+    auto const state = from_hex(
+        "0300000001000000010000000000000001000000000000000000100000000000020000000000000009000000"
+        "c04d09e4d007000000000000030000000000000001f501000000000000050000000000000001000000000000"
+        "0000000000");
+    std::uint32_t const version = 0x8000'0000;
+
+    node n;
+    n.state.use_level(levels::with_sessions | 2U);
+    for (auto const& [c, bytes] : log) {
+        BOOST_TEST(encode_value(c) == from_hex(bytes));
+        n.apply(c);
+    }
+    BOOST_TEST(n.saved() == state);
+    writer frozen;
+    n.state.freeze().save(frozen);
+    BOOST_TEST(frozen.size() == state.size());
+    BOOST_TEST(driver::snapshot_version_at<machine>(levels::with_sessions | 2U) == version);
+
+    node upgraded;
+    reader in{state};
+    BOOST_TEST(!driver::load_machine(upgraded.state, in, version));
+    BOOST_TEST(in.done());
+    BOOST_TEST(upgraded.add_from(s, 3, 2).what == 602);
+    BOOST_TEST(upgraded.add_once(s, 2, 5).what == 501);
 }
 
 namespace {

@@ -11,7 +11,6 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/known_types.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -76,9 +75,9 @@ void use_level(Machine& machine, std::uint32_t level) {
 template <class Machine>
 std::uint32_t snapshot_version_at(std::uint32_t level) {
     if constexpr (wrapping_machine<Machine>) {
-        auto const inner =
-            snapshot_version_at<typename Machine::wrapped>(level & ~Machine::level_bit);
-        return levels::covers(level, Machine::level_bit) ? inner | Machine::version_bit : inner;
+        auto const inner = level & ~machines::level_bits_of<Machine>();
+        return snapshot_version_at<typename Machine::wrapped>(inner) |
+               machines::version_bits_of<Machine>(level);
     } else if constexpr (requires { Machine::snapshot_version_at(level); })
         return Machine::snapshot_version_at(level);
     else return machines::version_of<Machine>();
@@ -102,7 +101,8 @@ concept loads_older = requires(Machine& fresh, reader& in, std::uint32_t v) { fr
 template <class Machine>
 failure check_state_version(std::uint32_t version) {
     if constexpr (wrapping_machine<Machine>)
-        return check_state_version<typename Machine::wrapped>(version & ~Machine::version_bit);
+        return check_state_version<typename Machine::wrapped>(
+            version & ~machines::version_bits_of<Machine>());
     constexpr auto newest = machines::version_of<Machine>();
     if (version == newest || (version < newest && loads_older<Machine>)) return {};
     return {errc::store_version,

@@ -75,7 +75,7 @@ template <wrapping_machine Machine>
 struct innermost<Machine> {
     using type = typename innermost<typename Machine::wrapped>::type;
     static constexpr std::uint32_t wrappers =
-        Machine::level_bit | innermost<typename Machine::wrapped>::wrappers;
+        machines::level_bits_of<Machine>() | innermost<typename Machine::wrapped>::wrappers;
 };
 
 template <class T>
