@@ -28,7 +28,8 @@ quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores
     unit/membership unit/observers unit/sim unit/snapshot_stores)
 quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/quorum_kind.cpp
     unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node)
-quorate_unit(network unit/example_kv unit/example_quoratectl unit/service unit/transports)
+quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/service
+    unit/transports)
 quorate_unit(quorums unit/analysis unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
@@ -48,8 +49,8 @@ quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
          node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
     LINK ${tls} $<LINK_ONLY:quorate::service>
-    ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/log_stores unit/service
-         unit/snapshot_stores unit/transports
+    ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/json.cpp unit/log_stores
+         unit/service unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
@@ -164,8 +165,12 @@ quorate_fuzz(http LINK $<LINK_ONLY:quorate::service>)
 quorate_fuzz(resp)
 quorate_fuzz(codec LONG)
 quorate_fuzz(core LONG)
+quorate_fuzz(json LONG LINK $<LINK_ONLY:quorate::service>)
 quorate_fuzz(recovery LONG)
 quorate_test_program(fuzz_record EXCLUDE_FROM_ALL fuzz/record.cpp)  # for test/fuzz/record
+target_link_libraries(fuzz_record PRIVATE quorate::service)
+quorate_test_program(json_samples EXCLUDE_FROM_ALL json_schema/samples.cpp)  # for json_schema/run
+target_link_libraries(json_samples PRIVATE quorate::service)
 
 quorate_bench(admin quorate::compiled quorate::service)
 quorate_bench(bench)

@@ -15,6 +15,7 @@
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/admin/routes.hpp>
 #include <quorate/service/http/conversation.hpp>
+#include <quorate/service/json/parser.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -20,6 +20,7 @@
 #include <kv/protocol/resp.hpp>
 #include <map>
 #include <quorate/codec.hpp>
+#include <quorate/json.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/flexible.hpp>
@@ -30,6 +31,7 @@
 #include <quorate/testing/log_facts.hpp>
 #include <string>
 #include <string_view>
+#include <support/json_samples.hpp>
 #include <utility>
 #include <vector>
 
@@ -484,6 +486,20 @@ void record_operators(corpus& to) {
         }
 }
 
+/// Seeded values as JSON: whole ones, and the parts that the target also reads by themselves.
+void record_json(corpus& to) {
+    for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+        auto const value = test::json::sample(seed);
+        auto const integers = seed % 2 == 0 ? json_integers::text : json_integers::numbers;
+        auto const add = [&](std::string const& name, std::string const& text) {
+            to.add("json", name + std::to_string(seed), std::as_bytes(std::span{text}));
+        };
+        add("everything_", to_json(value, integers));
+        add("steps_", to_json(value.steps, integers));
+        add("tags_", to_json(value.order.tags, integers));
+    }
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -497,4 +513,5 @@ int main(int argc, char** argv) {
     record_compacted(to);
     run_clients(to);
     record_operators(to);
+    record_json(to);
 }

@@ -27,6 +27,7 @@ macos         programs for macOS, built only
 arm64         programs for Linux on arm64, under qemu
 b2_units      the unit tests, built by B2 file by file
 b2_nodes      the other tests, built by B2 file by file
+json_schema   the generated schemas agree with from_json and to_json, by Python's jsonschema
 quoracle      strategies and searches agree with those of SciPy and quoracle"
 mapfile -t long_parts < <(cut -d' ' -f1 <<<"$long_table")
 
@@ -97,7 +98,7 @@ start_sanitizers() { # g++ has compiled all its files, and clang most
 }
 run_sanitizers() { built clang-asan-ubsan-all && run_tests clang-asan-ubsan-all; }
 
-start_fuzz() { compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_recovery fuzz_record; }
+start_fuzz() { compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_json fuzz_recovery fuzz_record; }
 run_fuzz() {
     check "fuzz: the corpora are what the recorder gives" test/fuzz/record --check
     built clang-asan-ubsan fuzz &&
@@ -220,6 +221,12 @@ start_b2_units() { with_b2 -n unit >/dev/null && with_b2 one_file; }
 start_b2_nodes() { with_b2 -n "${b2_nodes[@]}" >/dev/null; }
 run_b2_units() { check "b2: unit" with_b2 unit; }
 run_b2_nodes() { check "b2: ${b2_nodes[*]}" with_b2 "${b2_nodes[@]}"; }
+
+start_json_schema() { compiles clang-asan-ubsan json_samples && test/json_schema/run --check; }
+run_json_schema() {
+    built gcc json_samples && check "json_schema: a validator agrees with the mapping" \
+        test/json_schema/run build/gcc/bin/json_samples
+}
 
 start_quoracle() { test/quoracle/run build/gcc/bin/quorum_lab programs 10; }
 run_quoracle() {

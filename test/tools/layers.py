@@ -29,7 +29,7 @@ NODE_VALUES = {"node/announced_address",
                "node/quorum_of", "node/start", "node/until"}
 NODE = {"node", "src"}
 # What a user names of service/. No other layer includes it, and quorate.hpp does not.
-SERVICE = {"admin_server", "with_tls"}
+SERVICE = {"admin_server", "json", "with_tls"}
 
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
@@ -260,6 +260,16 @@ def check_calls(compiler, problems):
             problems.append(f"quorate.hpp: includes {word}, which only the service layer may")
 
 
+def check_json(compiler, problems):
+    """A file that maps its types does not read the parser, if that is compiled elsewhere."""
+    command = [compiler, "-std=c++20", "-DQUORATE_SEPARATE_SERVICE", "-I", str(INCLUDE), "-M",
+               "-x", "c++", str(INCLUDE / "quorate/json.hpp")]
+    run = subprocess.run(command, capture_output=True, text=True, check=True)
+    for word in ("boost/asio", "boost/beast", "boost/json"):
+        if word in run.stdout:
+            problems.append(f"quorate/json.hpp: includes {word}, though the parser is elsewhere")
+
+
 def main():
     arguments = argparse.ArgumentParser(description=__doc__)
     arguments.add_argument("--compiler", default="g++")
@@ -269,6 +279,7 @@ def main():
     compiler = arguments.parse_args().compiler
     check_purity(compiler, problems)
     check_calls(compiler, problems)
+    check_json(compiler, problems)
     for problem in problems:
         print(problem)
     print(f"layers: {len(problems)} problems")

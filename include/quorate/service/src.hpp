@@ -3,17 +3,21 @@
 #ifndef QUORATE_SERVICE_SRC_HPP
 #define QUORATE_SERVICE_SRC_HPP
 
-/// The HTTP ports and the operator's routes, for a program that compiles them once: it includes
-/// this header in one file, and defines QUORATE_SEPARATE_SERVICE in all. The CMake target
-/// `quorate::service` does that (doc/admin.md).
+/// The HTTP ports, the operator's routes and the JSON mapping, for a program that compiles them
+/// once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in all. The
+/// CMake target `quorate::service` does that (doc/admin.md).
 #include <quorate/service/admin/admin_service.hpp>
 #include <quorate/service/admin/metrics_port.hpp>
+#include <quorate/service/json/mapping.hpp>
 
 namespace quorate::inline v1::service {
 
 template failure open_admin_port<void>(node_handle, admin_options, opened_port&);
 template failure open_metrics_port<void>(boost::asio::any_io_executor const&, std::string const&,
                                          std::string const&, monitor_answers, opened_port&);
+template failure read_json<void>(std::string_view, json_type const&, void*, json_limits const&);
+template std::string write_json<void>(json_type const&, void const*, json_integers);
+template std::string write_json_schema<void>(json_type const&, json_schema_for);
 
 }  // namespace quorate::inline v1::service
 

@@ -10,6 +10,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/json/parser.hpp>
 #include <quorate/service/json/tokens.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>

@@ -7,13 +7,13 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/system/error_code.hpp>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/service/http/conversation.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/port/access.hpp>
 #include <quorate/service/port/right.hpp>
+#include <quorate/service/text/base64.hpp>
 #include <quorate/service/text/words.hpp>
 #include <span>
 #include <string>
@@ -48,25 +48,6 @@ inline bool is_own_host(std::string_view host, std::span<std::string const> name
     if (host.ends_with('.')) host.remove_suffix(1);
     return !ec || same_word(host, "localhost") ||
            std::ranges::any_of(names, [&](auto const& name) { return same_word(host, name); });
-}
-
-/// Decodes base64; nothing if the text has any other character.
-inline std::optional<std::string> from_base64(std::string_view text) {
-    constexpr std::string_view digits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string out;
-    std::uint32_t bits = 0;
-    unsigned count = 0;
-    for (char const c : text.substr(0, text.find_last_not_of('=') + 1)) {
-        auto const digit = digits.find(c);
-        if (digit == std::string_view::npos) return std::nullopt;
-        bits = bits << 6U | static_cast<std::uint32_t>(digit);
-        count += 6;
-        if (count < 8) continue;
-        count -= 8;
-        out += static_cast<char>(bits >> count & 0xFFU);
-    }
-    return out;
 }
 
 /// The line of the access file that the request proves, or else why there is none.

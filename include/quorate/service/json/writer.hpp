@@ -56,17 +56,21 @@ public:
         return text.empty() ? field(name, nullptr) : field(name, text);
     }
 
-    /// The text, with a line end.
-    std::string take() { return std::move(out_) + "\n"; }
-
-private:
-    void begin_value() {
-        if (std::exchange(needs_comma_, true)) out_ += ',';
-    }
+    /// A value that is JSON already. It must not come from a user or a peer.
     json_writer& literal(std::string_view text) {
         begin_value();
         out_ += text;
         return *this;
+    }
+
+    /// The text, with a line end.
+    std::string take() { return take_value() + "\n"; }
+    /// The text, without a line end.
+    std::string take_value() { return std::move(out_); }
+
+private:
+    void begin_value() {
+        if (std::exchange(needs_comma_, true)) out_ += ',';
     }
     json_writer& open(char bracket) {
         literal({&bracket, 1});

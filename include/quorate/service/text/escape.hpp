@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_TEXT_ESCAPE_HPP
 #define QUORATE_SERVICE_TEXT_ESCAPE_HPP
 
+#include <cstddef>
 #include <quorate/observers/text.hpp>
 #include <string>
 #include <string_view>
@@ -10,6 +11,17 @@
 /// Text from peers and users must stay text wherever it is shown (rule: text-stays-text). These are
 /// the only writers for HTML and for terminals; json/writer.hpp is the one for JSON.
 namespace quorate::inline v1::service {
+
+/// The number of bytes at the start of the text that are well-formed UTF-8.
+inline std::size_t utf8_prefix_size(std::string_view text) {
+    std::size_t at = 0;
+    while (at < text.size()) {
+        auto const size = observers::utf8_size(text.substr(at));
+        if (size == 0) break;
+        at += size;
+    }
+    return at;
+}
 
 /// Any bytes as text for an element or a quoted attribute of HTML or SVG. Control characters and
 /// bytes that are not UTF-8 become U+FFFD.

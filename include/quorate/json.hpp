@@ -1,0 +1,76 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_JSON_HPP
+#define QUORATE_JSON_HPP
+
+#include <memory>
+#include <quorate/codec.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/service/json/options.hpp>
+#include <quorate/service/json/tokens.hpp>
+#include <quorate/service/json/type.hpp>
+#include <quorate/service/json/type_of.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+// The parser, the writer and the schemas. A program may compile them in one file (service/src.hpp).
+#ifndef QUORATE_SEPARATE_SERVICE
+#include <quorate/service/json/mapping.hpp>
+#endif
+
+/// Maps the types of the codec to and from JSON, without macros (doc/json.md). The functions share
+/// no state, and may be called from any thread. They throw only std::bad_alloc, and what the
+/// functions of T throw.
+///
+/// They need Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
+namespace quorate::inline v1 {
+
+/// Fails to compile, with the reason, unless T can be mapped to JSON. The functions of this header
+/// call it, and you may call it in a `static_assert` under your own type.
+template <class T>
+consteval bool check_json() {
+    if constexpr (codable<T>)
+        static_assert(service::json_type_of<T>.depth <= service::json_depth_max,
+                      "quorate json: the JSON of this type can be nested deeper than 32 levels, "
+                      "which is not read; flatten the type, or give a part of it the hook");
+    return check_codec<T>();
+}
+
+/// Writes a value as JSON, in one line of UTF-8 without a line end.
+template <class T>
+std::string to_json(T const& value, json_integers integers = json_integers::numbers) {
+    static_assert(check_json<T>());
+    if constexpr (codable<T>)
+        return service::write_json(service::json_type_of<T>, std::addressof(value), integers);
+    else return {};
+}
+
+/// Reads a value from a text that is exactly one JSON value in UTF-8. On failure, `value` is
+/// unchanged.
+///
+/// Errors: request_invalid, or request_too_large beyond `limits`. The failure's text is one line
+/// of UTF-8 that names the field and what was expected.
+template <class T>
+[[nodiscard]] failure from_json(std::string_view text, T& value, json_limits const& limits = {}) {
+    static_assert(check_json<T>());
+    failure bad;
+    if constexpr (codable<T>) {
+        auto const fresh = std::make_unique<T>();
+        bad = service::read_json(text, service::json_type_of<T>, fresh.get(), limits);
+        if (!bad) value = std::move(*fresh);
+    }
+    return bad;
+}
+
+/// Returns a JSON Schema (2020-12) of the texts that `from_json` accepts or `to_json` writes.
+template <class T>
+std::string json_schema(json_schema_for use = json_schema_for::input) {
+    static_assert(check_json<T>());
+    if constexpr (codable<T>) return service::write_json_schema(service::json_type_of<T>, use);
+    else return {};
+}
+
+}  // namespace quorate::inline v1
+
+#endif
