@@ -271,4 +271,25 @@ BOOST_AUTO_TEST_CASE(damaged_session_records_stop_the_start) {
     BOOST_TEST(c.add(session, 2) == 2);
 }
 
+BOOST_AUTO_TEST_CASE(the_loss_of_all_session_records_stops_the_node) {
+    with_sessions c{1};
+    BOOST_REQUIRE(c.start());
+    auto const session = c.propose(quorate::open_session{}).session;
+    c.add(session, 1);
+    auto& states = c.databases[0].states;
+    states.rbegin()->second.session_records.clear();
+    auto const commits = states.size();
+    c.reopen(1);
+    outcome_of_call<with_sessions::machine::result> write;
+    c[1].async_propose(1, write.handler());
+    BOOST_REQUIRE(c.until([&] { return write.calls != 0; }));
+    BOOST_TEST(write.ec.failed());
+    BOOST_TEST((c[1].status().failure.code == errc::machine_failed));
+    BOOST_TEST(c.databases[0].applied.empty());
+    BOOST_TEST(states.size() == commits);
+    states.clear();
+    c.reopen(1);
+    BOOST_TEST(c.add(session, 2) == 2);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -6,8 +6,10 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/machines/session_table.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <vector>
@@ -36,12 +38,42 @@ concept stores_session_records =
 
 namespace quorate::inline v1::machines {
 
-/// Loads a session_table from the records that its `save_changes` wrote in the windowed form. A
-/// state without records gives an empty table. Returns false if a record is missing or damaged.
+/// Stores what has changed in a session_table. Each record ends with a checksum that depends on
+/// its key (doc/formats/sessions.md).
+template <class Table, stores_session_records M>
+void save_session_records(Table& table, M& machine) {
+    writer record;
+    auto const put = [&](std::uint32_t key, bytes_view part) {
+        record.clear();
+        record.bytes(part);
+        record.u32(codecs::crc32c(key, part));
+        machine.put_session_record(key, record.view());
+    };
+    table.save_changes(put, table_form::windowed);
+}
+
+/// A record without its checksum, or no bytes if it is missing or damaged.
+template <stores_session_records M>
+std::vector<std::byte> checked_session_record(M const& machine, std::uint32_t key) {
+    auto record = machine.session_record(key);
+    if (record.size() < sizeof(std::uint32_t)) return {};
+    auto const size = record.size() - sizeof(std::uint32_t);
+    bytes_view const all{record};
+    reader sum{all.subspan(size)};
+    record.resize(sum.u32() == codecs::crc32c(key, all.first(size)) ? size : 0);
+    return record;
+}
+
+/// False for a state that `sessions<>` has never committed, or that has lost its records.
+template <stores_session_records M>
+bool has_session_records(M const& machine) {
+    return !machine.session_record(0).empty() || !machine.session_record(1).empty();
+}
+
+/// Loads what `save_session_records` stored. Returns false if a record is missing or damaged.
 template <class Table, stores_session_records M>
 bool load_session_records(Table& table, M const& machine) {
-    auto const head = machine.session_record(0);
-    if (head.empty()) return machine.session_record(1).empty();
+    auto const head = checked_session_record(machine, 0);
     reader fields{head};
     fields.u32();
     auto const rows = fields.u32();
@@ -49,7 +81,7 @@ bool load_session_records(Table& table, M const& machine) {
     writer all;
     all.bytes(head);
     for (std::uint32_t row = 0; row != rows; ++row) {
-        auto const record = machine.session_record(row + 1);
+        auto const record = checked_session_record(machine, row + 1);
         if (record.empty()) return false;
         all.bytes(record);
     }

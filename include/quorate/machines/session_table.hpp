@@ -62,9 +62,13 @@ enum class session_outcome : std::uint8_t {
     too_early,      ///< nothing was executed: the number before this one is missing
     other_command,  ///< nothing was executed: this number was used with another command
     given_up,       ///< it was not executed, and never will be
-    not_owner,      ///< nothing was executed or closed: the session has another owner
 };
-constexpr bool is_known(session_outcome o) { return o <= session_outcome::not_owner; }
+/// A further outcome: nothing was executed or closed, because the session has another owner. Only
+/// sessions that were opened with an owner give it. It is not an enumerator, so that a `switch` in
+/// a program without owners needs no case for it.
+inline constexpr session_outcome session_not_owner{8};
+static_assert(session_outcome::given_up < session_not_owner);
+constexpr bool is_known(session_outcome o) { return o <= session_not_owner; }
 
 }  // namespace quorate::inline v1
 
@@ -92,7 +96,7 @@ public:
     session_outcome open(cluster_id const& cluster, std::int64_t time, session_id& given,
                          session_owner owner = {}) {
         while (most_ <= in_use())
-            if (!end_idle_session(time)) return session_outcome::busy;
+            if (!end_idle_session(open_, time)) return session_outcome::busy;
         if (free_.empty()) {
             has_grown_ = true;
             free_.push_back(static_cast<std::uint32_t>(rows_.size()));
@@ -114,36 +118,20 @@ public:
                  std::int64_t time, std::uint32_t keep = 0, session_owner caller = {}) {
         auto const slot = slot_of(id);
         if (slot == none) return {session_outcome::ended};
-        if (!rows_[slot].admits(caller)) return {session_outcome::not_owner};
+        if (!rows_[slot].admits(caller)) return {session_not_owner};
         leave(slot);
         join(slot, time);
-        auto& r = rows_[slot];
-        if (number == 0) return {session_outcome::passed};
-        // (rule: numbers-have-no-gaps)
-        if (r.last + 1 < number) return {session_outcome::too_early};
-        // (rule: answers-stay-until-acknowledged)
-        auto const lowest = number - std::min<std::uint64_t>(keep, number - 1);
-        earlier_.trim(r.earlier, r.last - std::min(lowest, r.last));
-        if (number < r.last) {
-            auto const first = r.last - r.earlier.count;
-            if (number < first) return {session_outcome::passed};
-            return repeat(earlier_.at(r.earlier, number - first), digest);
-        }
-        if (number == r.last) return repeat(r, digest);
-        if (lowest < number && !keep_last_answer(r, time)) return {session_outcome::busy};
-        r.last = number;
-        r.digest = digest;
-        r.answer.reset();
-        if (digest == 0) return {session_outcome::given_up};
-        return {session_outcome::executed, &r.answer.emplace(), true};
+        auto const v = take_number(rows_[slot], number, digest, time, keep);
+        if (rows_[slot].earlier.count != 0) append(keeping_, slot);
+        return v;
     }
 
     /// Ends a session and frees its place. Returns `ended`, also if there is no such session, or
-    /// `not_owner`.
+    /// `session_not_owner`.
     session_outcome close(session_id const& id, session_owner caller = {}) {
         auto const slot = slot_of(id);
         if (slot == none) return session_outcome::ended;
-        if (!rows_[slot].admits(caller)) return session_outcome::not_owner;
+        if (!rows_[slot].admits(caller)) return session_not_owner;
         end(slot);
         return session_outcome::ended;
     }
@@ -154,6 +142,11 @@ public:
         is_limit_changed_ = true;
     }
     std::size_t in_use() const { return rows_.size() - free_.size(); }
+    /// The plain form, unless a session has an owner or earlier answers. Takes linear time.
+    table_form smallest_form() const {
+        auto const is_plain = [](row const& r) { return !r.owner && r.earlier.count == 0; };
+        return std::ranges::all_of(rows_, is_plain) ? table_form::plain : table_form::windowed;
+    }
 
     void save(writer& out, table_form form = table_form::plain) const {
         save_head(out, form);
@@ -209,6 +202,10 @@ private:
     static constexpr std::uint32_t none = ~0U;
     static constexpr std::uint32_t windowed_mark = 1U << 31U;  ///< in the saved limit
 
+    struct neighbors {
+        std::uint32_t newer = none;
+        std::uint32_t older = none;
+    };
     struct row {
         static constexpr std::size_t bytes_min = 57;
 
@@ -220,18 +217,48 @@ private:
         std::optional<Answer> answer{};
         session_owner owner{};
         typename earlier_answers<Answer>::queue earlier{};  ///< to the numbers just before `last`
-        std::uint32_t newer = none;                         ///< in the order of their last use
-        std::uint32_t older = none;
+        neighbors among_open{};
+        neighbors among_keeping{};
         bool is_changed = false;
 
         bool is_open() const { return static_cast<bool>(id.cluster); }
         bool admits(session_owner caller) const { return !owner || owner == caller; }
     };
 
+    /// A list of rows in the order of their last use, which `row::use` records for `load`.
+    struct use_order {
+        neighbors row::*links;
+        std::uint32_t oldest = none;
+        std::uint32_t newest = none;
+    };
+
     /// `none` if there is no such session.
     std::uint32_t slot_of(session_id const& id) const {
         auto const slot = static_cast<std::uint32_t>(id.number % slots_max);
         return slot < rows_.size() && rows_[slot].is_open() && rows_[slot].id == id ? slot : none;
+    }
+    /// The part of `take` that may change the earlier answers. Precondition: `r` is not in
+    /// `keeping_`.
+    verdict take_number(row& r, std::uint64_t number, std::uint64_t digest, std::int64_t time,
+                        std::uint32_t keep) {
+        if (number == 0) return {session_outcome::passed};
+        // (rule: numbers-have-no-gaps)
+        if (r.last + 1 < number) return {session_outcome::too_early};
+        // (rule: answers-stay-until-acknowledged)
+        auto const lowest = number - std::min<std::uint64_t>(keep, number - 1);
+        earlier_.trim(r.earlier, r.last - std::min(lowest, r.last));
+        if (number < r.last) {
+            auto const first = r.last - r.earlier.count;
+            if (number < first) return {session_outcome::passed};
+            return repeat(earlier_.at(r.earlier, number - first), digest);
+        }
+        if (number == r.last) return repeat(r, digest);
+        if (lowest < number && !keep_last_answer(r, time)) return {session_outcome::busy};
+        r.last = number;
+        r.digest = digest;
+        r.answer.reset();
+        if (digest == 0) return {session_outcome::given_up};
+        return {session_outcome::executed, &r.answer.emplace(), true};
     }
     /// Answers a number again. `r` is a row or an earlier answer.
     template <class Kept>
@@ -241,20 +268,20 @@ private:
         if (digest != 0 && digest != r.digest) return {session_outcome::other_command};
         return {session_outcome::executed, &*r.answer};
     }
-    /// Moves the last answer to the earlier ones; false if there is no room. Precondition: the row
-    /// was used at `time`, so it is not idle itself.
+    /// Moves the last answer to the earlier ones; false if there is no room. To make room, it
+    /// ends only idle sessions that keep earlier answers.
     bool keep_last_answer(row& r, std::int64_t time) {
         auto const bytes = earlier_.encoded_size(r.answer);
         if (!earlier_.session_has_room(r.earlier, bytes)) return false;
         while (!earlier_.pool_has_room(bytes))
-            if (!end_idle_session(time)) return false;
+            if (!end_idle_session(keeping_, time)) return false;
         earlier_.push(r.earlier, r.digest, std::move(r.answer), bytes);
         return true;
     }
-    /// Ends the least recently used session, if it is idle (rule: busy-sessions-stay).
-    bool end_idle_session(std::int64_t time) {
-        if (!is_idle(rows_[oldest_], time)) return false;
-        end(oldest_);
+    /// Ends the least recently used session of a list, if it is idle (rule: busy-sessions-stay).
+    bool end_idle_session(use_order const& list, std::int64_t time) {
+        if (list.oldest == none || !is_idle(rows_[list.oldest], time)) return false;
+        end(list.oldest);
         return true;
     }
 
@@ -298,30 +325,34 @@ private:
         free_.push_back(slot);
     }
     void leave(std::uint32_t slot) {
-        auto const& r = rows_[slot];
-        (r.older == none ? oldest_ : rows_[r.older].newer) = r.newer;
-        (r.newer == none ? newest_ : rows_[r.newer].older) = r.older;
+        detach(open_, slot);
+        if (rows_[slot].earlier.count != 0) detach(keeping_, slot);
     }
     /// As the newest one.
     void join(std::uint32_t slot, std::int64_t time) {
         rows_[slot].used_at = time;
         rows_[slot].use = ++uses_;
-        link(slot);
+        append(open_, slot);
         note(slot);
     }
-    void link(std::uint32_t slot) {
-        auto& r = rows_[slot];
-        r.older = std::exchange(newest_, slot);
-        r.newer = none;
-        (r.older == none ? oldest_ : rows_[r.older].newer) = slot;
+    void append(use_order& list, std::uint32_t slot) {
+        auto const older = std::exchange(list.newest, slot);
+        rows_[slot].*list.links = {none, older};
+        (older == none ? list.oldest : (rows_[older].*list.links).newer) = slot;
+    }
+    void detach(use_order& list, std::uint32_t slot) {
+        auto const [newer, older] = rows_[slot].*list.links;
+        (older == none ? list.oldest : (rows_[older].*list.links).newer) = newer;
+        (newer == none ? list.newest : (rows_[newer].*list.links).older) = older;
     }
     void put_in_order() {
         std::vector<std::uint32_t> all(rows_.size());
         std::iota(all.begin(), all.end(), 0U);
         std::ranges::sort(all, {}, [this](auto slot) { return std::pair{rows_[slot].use, slot}; });
         for (auto const slot : all) {
-            if (rows_[slot].is_open()) link(slot);
+            if (rows_[slot].is_open()) append(open_, slot);
             else free_.push_back(slot);
+            if (rows_[slot].earlier.count != 0) append(keeping_, slot);
         }
         uses_ = all.empty() ? 0 : rows_[all.back()].use;
     }
@@ -331,8 +362,8 @@ private:
     std::vector<std::uint32_t> free_;  ///< rows of ended sessions; the next one to be used is last
     std::vector<std::uint32_t> changed_;
     std::uint64_t uses_ = 0;
-    std::uint32_t oldest_ = none;  ///< the one whose last use is longest ago
-    std::uint32_t newest_ = none;
+    use_order open_{&row::among_open};
+    use_order keeping_{&row::among_keeping};  ///< the sessions that have earlier answers
     std::uint32_t most_ = most_at_first;
     bool is_limit_changed_ = true;
     bool has_grown_ = false;  ///< rows were added since `save_changes`

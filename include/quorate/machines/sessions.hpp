@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <boost/throw_exception.hpp>
 #include <chrono>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -68,14 +69,14 @@ struct once_in_window {
     session_owner owner{};  ///< who sends it
     std::int64_t time = 0;  ///< as in `once`
 };
-/// Opens a session that refuses the commands of other owners with `not_owner`. With an owner it
-/// needs levels::with_session_window; without one it is `open_session`.
+/// Opens a session that refuses the commands of other owners with `session_not_owner`. With an
+/// owner it needs levels::with_session_window; without one it is `open_session`.
 struct open_owned_session {
     session_owner owner;
     std::int64_t time = 0;  ///< as in `once`
 };
 /// Ends a session and frees its place and its answers; its writes in flight are not executed
-/// afterwards. The outcome is `ended` or `not_owner`. Needs levels::with_session_window.
+/// afterwards. The outcome is `ended` or `session_not_owner`. Needs levels::with_session_window.
 struct close_session {
     session_id session;
     session_owner owner{};
@@ -106,12 +107,16 @@ public:
     session_command(once<Command> c) : what{std::in_place_index<1>, std::move(c)} {}
     session_command(open_session c) : what{c} {}
     session_command(limit_sessions c) : what{c} {}
-    session_command(once_in_window<Command> c)
+    // These are templates, so that a braced list selects only one of the constructors above.
+    template <std::same_as<once_in_window<Command>> T>
+    session_command(T c)
         : what{std::in_place_index<1>,
                once<Command>{c.session, c.number, std::move(c.what), c.time}},
           window_{distance(c.lowest, c.number), c.owner} {}
-    session_command(open_owned_session c) : what{open_session{c.time}}, window_{0, c.owner} {}
-    session_command(close_session c)
+    template <std::same_as<open_owned_session> T>
+    session_command(T c) : what{open_session{c.time}}, window_{0, c.owner} {}
+    template <std::same_as<close_session> T>
+    session_command(T c)
         : what{std::in_place_index<1>, once<Command>{c.session, 0, std::nullopt, 1}},
           window_{0, c.owner, true} {}
 
@@ -260,6 +265,16 @@ public:
     }
 };
 
+/// Whether `M`, or a machine inside it, is a wrapper that uses one of these bits.
+template <class M>
+constexpr bool wrapper_uses(std::uint32_t level_bits, std::uint32_t version_bits) {
+    if constexpr (wrapping_machine<M>)
+        return (level_bits_of<M>() & level_bits) != 0 ||
+               (version_bits_of<M>() & version_bits) != 0 ||
+               wrapper_uses<typename M::wrapped>(level_bits, version_bits);
+    else return false;
+}
+
 }  // namespace quorate::inline v1::machines
 
 namespace quorate::inline v1 {
@@ -289,6 +304,10 @@ public:
     static constexpr std::uint32_t second_version_bit = (1U << 30U) & ~machines::version_of<M>();
     static constexpr std::uint32_t snapshot_version =
         machines::version_of<M>() | version_bit | second_version_bit;
+    static_assert(!machines::wrapper_uses<M>(level_bit | second_level_bit,
+                                             version_bit | second_version_bit),
+                  "sessions: a wrapper inside it must not use bits 8 and 9 of the level or bits 30 "
+                  "and 31 of the snapshot's version");
     static std::uint32_t level_of(bytes_view bytes) {
         return command::level_of(bytes.empty() ? bytes : bytes.subspan(1));
     }
@@ -301,6 +320,7 @@ public:
     M const& machine() const { return machine_; }
 
     result apply(command c, entry_place const& at) {
+        check_records();
         if (auto* const own = std::get_if<0>(&c.what))
             return {.what = execute(std::move(*own), at)};
         if (auto* const o = std::get_if<1>(&c.what)) {
@@ -325,6 +345,9 @@ public:
     void use_level(std::uint32_t level) {
         has_sessions_ = levels::covers(level, level_bit);
         form_ = levels::covers(level, second_level_bit) ? form::windowed : form::plain;
+        // The first call names the level of the state that was found. Only `sessions<>` commits at
+        // a level with sessions, and its first commit writes a record.
+        if (std::exchange(lacks_records_, false) && has_sessions_) position_.reset();
         if constexpr (requires { machine_.use_level(level); })
             machine_.use_level(level & ~(level_bit | second_level_bit));
     }
@@ -339,10 +362,9 @@ public:
     void commit(machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes = 0)
         requires stores_session_records<M>
     {
-        auto const put = [this](std::uint32_t key, bytes_view record) {
-            machine_.put_session_record(key, record);
-        };
-        table_.save_changes(put, form::windowed);
+        check_records();
+        machines::save_session_records(table_, machine_);
+        lacks_records_ = false;
         if constexpr (requires { machine_.commit(to, payload_bytes); })
             machine_.commit(to, payload_bytes);
         else machine_.commit(to);
@@ -352,10 +374,7 @@ public:
     machine_position position() const
         requires stores_session_records<M>
     {
-        if (!position_)
-            boost::throw_exception(std::runtime_error{
-                "its session records are damaged; delete the machine's database, and the node "
-                "rebuilds it from a snapshot and the log"});
+        check_records();
         return *position_;
     }
     std::uint64_t payload_bytes() const
@@ -367,7 +386,10 @@ public:
         return machine_.payload_bytes();
     }
 
-    void save(writer& out) const { save(out, has_sessions_, form_, table_, machine_); }
+    void save(writer& out) const {
+        check_records();
+        save(out, has_sessions_, saved_form(), table_, machine_);
+    }
     auto freeze() const
         requires freezable_machine<M>
     {
@@ -380,11 +402,13 @@ public:
                 sessions::save(out, has_sessions, layout, table_then, machine);
             }
         };
-        return frozen{has_sessions_, form_, table_, machine_.freeze()};
+        check_records();
+        return frozen{has_sessions_, saved_form(), table_, machine_.freeze()};
     }
     void load(reader& in) { load(in, snapshot_version); }
     void load(reader& in, std::uint32_t version) {
         table_ = {};
+        lacks_records_ = false;
         if ((version & version_bit) != 0) table_.load(in);
         if constexpr (durable_machine<M>) table_.change_all();
         auto const inner = version & ~(version_bit | second_version_bit);
@@ -403,11 +427,25 @@ private:
         machine_position found;
         if constexpr (stores_session_records<M>) {
             found = machine_.position();
-            if (found != machine_position{} && !machines::load_session_records(table_, machine_))
+            if (found == machine_position{}) return found;
+            lacks_records_ = !machines::has_session_records(machine_);
+            if (!lacks_records_ && !machines::load_session_records(table_, machine_))
                 return std::nullopt;
         }
         return found;
     }
+    /// Throws if the stored sessions are damaged or lost. `use_level` finds a loss, but must not
+    /// throw, so every function that uses the sessions calls this.
+    void check_records() const {
+        if constexpr (stores_session_records<M>)
+            if (!position_)
+                boost::throw_exception(std::runtime_error{
+                    "its session records are damaged or lost; delete the machine's database, and "
+                    "the node rebuilds it from a snapshot and the log"});
+    }
+    /// Without a level, as in a member of another machine, earlier releases read the bytes unless
+    /// the program has used owners or windows.
+    form saved_form() const { return form_ ? *form_ : table_.smallest_form(); }
     value execute(typename M::command&& c, entry_place const& at) {
         if constexpr (std::is_void_v<typename M::result>)
             return machines::apply(machine_, std::move(c), at), value{};
@@ -428,9 +466,10 @@ private:
 
     M machine_{};
     table table_;
+    bool lacks_records_ = false;  ///< a state was found without them, at a level not yet known
     std::optional<machine_position> position_ = load_stored_sessions();
     bool has_sessions_ = true;
-    form form_ = form::windowed;
+    std::optional<form> form_;  ///< empty until `use_level`
 };
 
 }  // namespace quorate::inline v1

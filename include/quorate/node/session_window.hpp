@@ -35,8 +35,9 @@ namespace quorate::inline v1 {
 /// Every attempt must be reported in the end, so the user needs a timeout for lost ones. Further
 /// reports of an attempt are ignored. Writes are retried until they are abandoned.
 ///
-/// The window opens a session when it needs one. If the session ends, the writes that were
-/// certainly not executed continue in a new one.
+/// The window opens a session when it needs one. If the session ends, the writes that may have
+/// reached the log and have no answer fail with outcome_unknown, even if their only attempt got
+/// `ended`. The others continue in a new session.
 class session_window {
 public:
     enum class action : std::uint8_t {
@@ -193,9 +194,9 @@ private:
         return true;
     }
     void take_other_outcome(attempt const& a, session_outcome outcome, instant now) {
-        // Even after too_early or busy, a copy of the attempt that a proxy repeats may be executed.
-        if (outcome != session_outcome::ended && outcome != session_outcome::not_owner)
-            at(a.write).may_run = true;
+        // The outcome describes one copy of the attempt. If a proxy has repeated it, another copy
+        // may have run before the session ended, or may run after too_early or busy.
+        at(a.write).may_run = true;
         bool const must_wait =
             outcome == session_outcome::too_early || outcome == session_outcome::busy;
         if (must_wait && a.lowest < a.number) allowed_ = 1;

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/known_types.hpp>
 #include <quorate/machines/session_records.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/state_machine.hpp>
@@ -62,7 +63,43 @@ BOOST_AUTO_TEST_CASE(a_database_from_before_sessions_has_none) {
     plain.commit(at);
     auto m = p.open();
     BOOST_TEST((m.position() == at));
+    m.use_level(1);
     BOOST_TEST(m.apply(1, {}).what == 8);
+    // The level may rise before the wrapper's first commit.
+    m.use_level(levels::with_sessions | 1U);
+    BOOST_TEST(m.apply(1, {}).what == 9);
+}
+
+BOOST_AUTO_TEST_CASE(the_loss_of_all_records_is_noticed_at_a_level_with_sessions) {
+    place p;
+    machine_position const at{{1, 2}, {{1}, {5}}};
+    p.open().commit(at);
+    auto whole = p.open();
+    whole.use_level(levels::with_sessions | 1U);
+    BOOST_TEST(whole.apply(1, {}).what == 1);
+
+    p.disk.states.rbegin()->second.session_records.clear();
+    auto m = p.open();
+    m.use_level(levels::with_sessions | 1U);
+    writer out;
+    BOOST_CHECK_THROW(m.apply(1, {}), std::runtime_error);
+    BOOST_CHECK_THROW(m.save(out), std::runtime_error);
+    BOOST_CHECK_THROW(m.commit(at), std::runtime_error);
+    BOOST_TEST(p.disk.states.rbegin()->second.session_records.empty());
+}
+
+BOOST_AUTO_TEST_CASE(an_altered_bit_in_a_record_is_noticed) {
+    place p;
+    auto m = p.open();
+    m.apply(open_session{1}, {{1, 1}, {}});
+    m.commit({{1, 2}, {{1}, {5}}});
+    for (auto& record : p.disk.states.rbegin()->second.session_records)
+        for (auto& byte : record.second) {
+            byte ^= std::byte{1};
+            BOOST_CHECK_THROW(p.open().position(), std::runtime_error);
+            byte ^= std::byte{1};
+        }
+    BOOST_CHECK_NO_THROW(p.open().position());
 }
 
 BOOST_AUTO_TEST_CASE(a_missing_or_cut_record_is_noticed) {

@@ -389,6 +389,85 @@ BOOST_AUTO_TEST_CASE(kept_answers_are_bounded_in_bytes_and_idle_sessions_end_fir
     BOOST_TEST((t.probe(all[3]) == session_outcome::passed));
 }
 
+BOOST_AUTO_TEST_CASE(a_full_pool_ends_only_idle_sessions_that_keep_answers) {
+    for (bool const reloads : {false, true}) {
+        talk t;
+        auto const plain = t.open();
+        auto const acknowledged = t.open();
+        t.burst(acknowledged, 65'536);
+        t.state.apply(once<std::uint32_t>{acknowledged, 6, 4U, t.time}, {});
+        t.time += 60'000;
+        std::vector<session_id> all;
+        for (int i = 0; i < 64; ++i) t.burst(all.emplace_back(t.open()), 65'536);
+        t.probe(all[0]);
+        if (reloads) t.reload();
+        BOOST_TEST(t.burst(t.open(), 4) == 1U);
+        t.time += 60'000;
+        BOOST_TEST(t.burst(t.open(), 65'536) == 5U);
+        for (auto const s : {plain, acknowledged, all[0], all[2]})
+            BOOST_TEST((t.probe(s) == session_outcome::passed));
+        BOOST_TEST((t.probe(all[1]) == session_outcome::ended));
+    }
+}
+
+// The build fails if the enum gains an enumerator (-Wswitch).
+BOOST_AUTO_TEST_CASE(a_switch_over_the_eight_outcomes_is_complete) {
+    auto const is_listed = [](session_outcome o) {
+        switch (o) {
+            case session_outcome::executed:
+            case session_outcome::opened:
+            case session_outcome::busy:
+            case session_outcome::ended:
+            case session_outcome::passed:
+            case session_outcome::too_early:
+            case session_outcome::other_command:
+            case session_outcome::given_up: return true;
+        }
+        return false;
+    };
+    BOOST_TEST((!is_listed(session_not_owner) && is_known(session_not_owner)));
+    BOOST_TEST(!is_known(session_outcome{9}));
+}
+
+BOOST_AUTO_TEST_CASE(a_braced_list_is_a_once) {
+    talk t;
+    BOOST_TEST(t.state.apply({{t.open(), 1, 5}}, {}).what == "x");
+}
+
+BOOST_AUTO_TEST_CASE(without_a_level_the_table_is_plain_unless_it_needs_more) {
+    auto const is_saved_as_at = [](node n, std::uint32_t level) {
+        auto const bytes = n.saved();
+        writer frozen;
+        n.state.freeze().save(frozen);
+        n.state.use_level(level);
+        return bytes == n.saved() && frozen.size() == bytes.size();
+    };
+    auto const plain = levels::with_sessions | 2U;
+    node n;
+    auto const s = n.open();
+    n.add_from(s, 1, 1);
+    BOOST_TEST(is_saved_as_at(n, plain));
+    n.add_from(s, 2, 1);
+    BOOST_TEST(is_saved_as_at(n, plain | levels::with_session_window));
+    n.add_from(s, 3, 3);
+    BOOST_TEST(is_saved_as_at(n, plain));
+    n.apply(open_owned_session{{7}, 1});
+    BOOST_TEST(is_saved_as_at(n, plain | levels::with_session_window));
+}
+
+namespace {
+template <class M, unsigned LevelBit, unsigned VersionBit>
+struct wrapper : M {
+    using wrapped = M;
+    static constexpr std::uint32_t level_bit = 1U << LevelBit;
+    static constexpr std::uint32_t version_bit = 1U << VersionBit;
+    static std::uint32_t level_of(bytes_view) { return 1; }
+};
+static_assert(sizeof(sessions<wrapper<till, 10, 29>>) != 0);
+static_assert(machines::wrapper_uses<wrapper<till, 10, 30>>(0, 1U << 30U));
+static_assert(machines::wrapper_uses<wrapper<wrapper<till, 9, 28>, 10, 29>>(1U << 9U, 0));
+}  // namespace
+
 BOOST_AUTO_TEST_CASE(a_closed_session_executes_nothing_and_frees_its_place) {
     node n;
     n.apply(limit_sessions{1});
@@ -416,7 +495,7 @@ BOOST_AUTO_TEST_CASE(only_its_owner_uses_a_session) {
              {command{windowed{s, 1, 1, add{1}, other, 1}},
               command{windowed{s, 2, 2, add{1}, other, 1}}, command{close_session{s, other}}}) {
             auto const r = *decode_value<machine::result>(encode_value(n.apply(c)));
-            BOOST_TEST((r.outcome == session_outcome::not_owner && r.what == 0));
+            BOOST_TEST((r.outcome == session_not_owner && r.what == 0));
         }
     BOOST_TEST(n.saved() == before);
     n.apply(close_session{s, ann});

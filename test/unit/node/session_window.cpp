@@ -170,8 +170,7 @@ private:
         if (draw(10) == 0) return;
         auto const r = execute(a);
         if (draw(10) != 0) reports_.push_back(r);
-        // `ended` proves nothing if a copy ran before; but a session ends only a minute later.
-        if (!r.why && !ends_sessions_ && draw(8) == 0) travelling_.push_back(a);
+        if (!r.why && draw(8) == 0) travelling_.push_back(a);
     }
     void rare_event() {
         if (draw(6) == 0) level = new_level;
@@ -298,16 +297,30 @@ BOOST_AUTO_TEST_CASE(after_a_lost_attempt_the_fill_decides_a_refused_write) {
 BOOST_AUTO_TEST_CASE(only_writes_that_have_not_run_move_to_a_new_session) {
     client c;
     auto const sent = c.begin(3);
+    c.window.add();
     c.execute(sent[0]);
     c.state.apply(close_session{c.window.session()}, {});
     c.take(c.execute(sent[1]));
-    c.take(c.execute(sent[2]));
+    c.take({sent[2], errc::no_leader});
     c.now += 1s;
     BOOST_TEST(c.due().empty());  // the first attempt is not reported yet
     c.take({sent[0], errc::outcome_unknown});
     c.finish();
     BOOST_TEST((c.ended.at(1).why == errc::outcome_unknown));
-    BOOST_TEST(c.executed() == (ids{1, 2, 3}));
+    BOOST_TEST((c.ended.at(2).why == errc::outcome_unknown));
+    BOOST_TEST(c.executed() == (ids{1, 3, 4}));
+}
+
+// (rule: unknown-stays-unknown)
+BOOST_AUTO_TEST_CASE(a_write_whose_second_copy_finds_the_session_ended_is_not_repeated) {
+    client c;
+    auto const first = c.begin(1)[0];
+    c.execute(first);
+    c.state.apply(close_session{c.window.session()}, {});
+    c.take(c.execute(first));
+    c.finish();
+    BOOST_TEST((c.ended.at(1).why == errc::outcome_unknown));
+    BOOST_TEST(c.executed() == ids{1});
 }
 
 BOOST_AUTO_TEST_SUITE_END()
