@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/backups/take.hpp>
 #include <quorate/node.hpp>
+#include <quorate/service/admin/make_handle.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>
 #include <string_view>
@@ -185,6 +186,8 @@ BOOST_AUTO_TEST_CASE(the_least_policies_and_the_least_handler_are_enough) {
         node.async_take_snapshot(least_handler{calls});
         node.async_changes({}, least_handler{calls});
         quorate::backups::async_take(node, least_handler{calls});
+        auto const of_operators = quorate::service::handle_of(node);  // all that admin_server needs
+        of_operators.run({}, [&](quorate::service::cluster_answer const&) { ++calls; });
         node.async_wait(quorate::until::stopped, least_handler{calls});
         node.async_stop(least_handler{calls});
         BOOST_TEST(calls == 0);
@@ -193,7 +196,7 @@ BOOST_AUTO_TEST_CASE(the_least_policies_and_the_least_handler_are_enough) {
     }
     context.restart();
     context.run();
-    BOOST_TEST(calls == 14);
+    BOOST_TEST(calls == 15);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
