@@ -44,8 +44,7 @@ public:
     QUORATE_OF_ENGINE node_status status() const;
     QUORATE_OF_ENGINE log_position seen() const;
     /// `node_options::disk`, for blocking work that is done on behalf of this node.
-    [[maybe_unused]] QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> disk()
-        const;
+    QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> disk() const;
 
     /// Takes a write. Its encoded command is copied.
     QUORATE_OF_ENGINE void submit(bytes_view command, write_operation op, std::uint64_t id);
