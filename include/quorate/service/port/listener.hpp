@@ -127,12 +127,22 @@ private:
     template <class Take>
     void accept(acceptor& a, Take const& take) {
         if (!a.port.is_open()) return;
+#ifdef _WIN32  // a completion port cannot wait for an acceptor to become readable
+        a.port.async_accept([this, &a, take](error_code ec, socket accepted) {
+            if (!a.port.is_open()) return;
+            if (ec) return accept_later(a, take);
+            transports::set_close_on_exec(accepted);
+            take(std::move(accepted));
+            accept(a, take);
+        });
+#else
         a.port.async_wait(socket_base::wait_read, [this, &a, take](error_code ec) {
             if (!a.port.is_open()) return;
             if (!ec) ec = take_waiting(a, take);
             if (ec && ec != boost::asio::error::would_block) return accept_later(a, take);
             accept(a, take);
         });
+#endif
     }
     /// Accepts several connections at once. With one for each round of the executor, a client that
     /// connects often would fill the system's queue, and delay all others.
