@@ -10,6 +10,7 @@ macro, because it takes long to read or needs another library:
   QUORATE_WITH_TESTING  the simulator and the conformance kits
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
+  QUORATE_WITH_SERVICE  admin_server and the JSON mapping, which need Boost.JSON
 
 If QUORATE_SEPARATE_COMPILATION is defined, the header declares nodes only. The one file that has
 them defines QUORATE_WITH_ENGINE, too (doc/compile_time.md)."""
@@ -23,6 +24,7 @@ INCLUDE = pathlib.Path(__file__).resolve().parents[2] / "include"
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
+LEFT_OUT.add("quorate/service/src.hpp")  # with one header, each file compiles the service layer
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
@@ -31,6 +33,7 @@ PARTS = {
     "QUORATE_WITH_TESTING": re.compile(r"quorate/(sim|testing)/"),
     "QUORATE_WITH_ROCKSDB": re.compile(r"rocksdb/"),
     "QUORATE_WITH_TLS": re.compile(r"openssl/|boost/asio/ssl"),
+    "QUORATE_WITH_SERVICE": re.compile(r"quorate/service/"),
 }
 # A header for some systems only. All that it includes stays in it.
 SYSTEMS = {
@@ -96,15 +99,14 @@ def in_order(headers):
 
 
 def part_of(name, headers, parts):
-    """The macro that a header stands behind, or ''. `parts` has those that are known already."""
+    """The macros that a header needs, separated by blanks. `parts` has the known ones."""
     for macro, pattern in PARTS.items():
         if pattern.match(name):
             return macro
     includes = headers[name].includes if name in headers else []
-    found = sorted({parts.get(other) or part_of(other, {}, {}) for other in includes} - {""})
-    if len(found) > 1:
-        sys.exit(f"amalgamate: {name} needs {' and '.join(found)}; a part may need no other one")
-    return found[0] if found else ""
+    found = {macro for other in includes
+             for macro in (parts.get(other) or part_of(other, {}, {})).split()}
+    return " ".join(sorted(found))
 
 
 def without_engine(names, headers):
@@ -138,17 +140,19 @@ def amalgamate():
     names = parts.pop("")
     calls = without_engine(names, headers)
     behind = [name for name in names if name not in calls and name != ENGINE]
-    wanted = " || ".join(f"defined({macro})" for macro in ["QUORATE_WITH_ENGINE", *sorted(parts)])
+    wanted = " || ".join(f"defined({macro})" for macro in ["QUORATE_WITH_ENGINE", *sorted(PARTS)])
     umbrella = headers[UMBRELLA]
     out = (f"{umbrella.license}#ifndef QUORATE_HPP\n#define QUORATE_HPP\n\n"
            "// Written by test/tools/amalgamate.py. To get a part that few programs need, define\n"
-           f"// its macro before this is included: {', '.join(sorted(parts))}.\n\n"
+           f"// its macro before this is included:\n// {', '.join(sorted(PARTS))}.\n\n"
            f"{umbrella.text}\n{section([name for name in names if name in calls], headers, always)}"
            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
            f"{section(behind, headers, set(always))}\n#endif\n"
            f"\n#ifdef QUORATE_WITH_ENGINE\n{headers[ENGINE].text}#endif\n")
-    for macro, names in sorted(parts.items()):
-        out += f"\n#ifdef {macro}\n{section(names, headers, set(always))}\n#endif  // {macro}\n"
+    for macros in sorted(parts, key=lambda macros: (len(macros.split()), macros)):
+        condition = " && ".join(f"defined({macro})" for macro in macros.split())
+        text = section(parts[macros], headers, set(always))
+        out += f"\n#if {condition}\n{text}\n#endif  // {macros}\n"
     return out + "\n#endif\n"
 
 

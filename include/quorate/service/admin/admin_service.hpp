@@ -185,13 +185,13 @@ private:
 
     /// Asks the node, and calls `f(*this, answer)` with the addresses that this client can use.
     template <class F>
-    void ask_cluster(cluster_request request, http_client const& client, F f) {
+    void ask_cluster(cluster_request const& request, http_client const& client, F f) {
         auto answered = [is_local = is_loopback(client.from), f = std::move(f)](admin_service& s,
                                                                                 cluster_answer& a) {
             if (a.view) hide_unreachable_addresses(*a.view, is_local);
             f(s, a);
         };
-        node_.run(std::move(request), on_strand<cluster_answer>(std::move(answered)));
+        node_.run(request, on_strand<cluster_answer>(std::move(answered)));
     }
     void show_members(bool as_page, http_client const& client, http_responder const& respond) {
         ask_cluster({}, client, [as_page, respond](admin_service& s, cluster_answer const& a) {
@@ -209,12 +209,10 @@ private:
         if (auto bad = read_cluster_request(verb, r.body, request))
             return respond(rejection(400, bad));
         auto const subject = request.plan ? "" : log_request(r, client, to_text(request));
-        ask_cluster(std::move(request), client,
-                    [subject, respond](admin_service& s, cluster_answer const& a) {
-                        if (!subject.empty())
-                            s.log(subject + ": " + outcome_name(a.kind) + ": " + a.text);
-                        respond(answer_response(a));
-                    });
+        ask_cluster(request, client, [subject, respond](admin_service& s, cluster_answer const& a) {
+            if (!subject.empty()) s.log(subject + ": " + outcome_name(a.kind) + ": " + a.text);
+            respond(answer_response(a));
+        });
     }
     void run_snapshot(http_request const& r, http_client const& client,
                       http_responder const& respond) {

@@ -196,15 +196,14 @@ private:
         is_.reading = is_.queued = false;
         constexpr char tls_handshake = '\x16';
         bool const is_first = !std::exchange(is_.heard, true);
-        if (ec) {
-            is_.input_ended = true;
-        } else if (is_first && stream_.tls() &&
-                   !stream_.received(size).starts_with(tls_handshake)) {
+        if (!ec && is_first && stream_.tls() &&
+            !stream_.received(size).starts_with(tls_handshake)) {
             stream_.drop_tls();
             conversation_.refuse(
                 rejection(400, {errc::request_invalid,
                                 "this port needs TLS: use https://, or give quoratectl --cacert"}));
-        } else if (!stream_.open(size, [this](std::string_view s) { conversation_.receive(s); })) {
+        } else if (ec ||
+                   !stream_.open(size, [this](std::string_view s) { conversation_.receive(s); })) {
             is_.input_ended = true;
         }
         advance();

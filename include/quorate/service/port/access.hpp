@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/port/right.hpp>
@@ -118,7 +119,7 @@ inline failure parse_access(std::string const& name, std::string_view text, acce
     for (auto const& line : lines_of(text))
         if (auto const bad = list.add(line.words); !bad.empty())
             return {errc::option_invalid,
-                    name + ", line " + std::to_string(line.number) + ": " + bad};
+                    codecs::concat({name, ", line ", line.number, ": ", bad})};
     if (list.entries().empty())
         return {errc::option_invalid,
                 name + " gives nobody a right: add a line that quoratectl token prints"};
