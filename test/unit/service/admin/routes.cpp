@@ -128,7 +128,7 @@ BOOST_AUTO_TEST_CASE(without_an_access_file_a_foreign_host_is_refused) {
     BOOST_TEST(p.ask("OPTIONS", "/") == 0U);  // as HAProxy probes
 
     auto given = bearer(reader_token);
-    given.emplace_back("Host", "behind-a-proxy.example");
+    given.emplace_back("Host", "proxy.example");
     BOOST_TEST(port{true}.ask("GET", "/", given) == 0U);
 }
 
