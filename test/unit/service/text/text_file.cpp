@@ -56,11 +56,13 @@ BOOST_AUTO_TEST_CASE(what_is_no_text_is_refused) {
     std::string text;
     BOOST_TEST(service::read_text(path, text) ==
                "cannot read " + path + ": No such file or directory");
+#ifndef _WIN32  // which reports a lack of permission
     BOOST_TEST(service::read_text(directory.path(), text) ==
                "cannot read " + directory.path() + ": Is a directory");
+#endif
     std::ofstream{path} << std::string((1U << 20U) + 1, 'x');
     BOOST_TEST(service::read_text(path, text) == path + " has more than 1 MiB");
-    std::ofstream{path} << "a\r\n";
+    std::ofstream{path, std::ios::binary} << "a\r\n";
     BOOST_TEST(service::read_text(path, text) == "");
     BOOST_TEST(text == "a\n");
 }
