@@ -66,6 +66,10 @@ def tidy(files: list[str]) -> list[str]:
     for name in files:
         kind = "headers" if name.endswith(".hpp") else "units" if "/unit/" in name else "others"
         kind = REPLACE_SYSCALL.get(name, kind)
+        if kind == "others" and name.startswith("test/fuzz/"):  # all define the same entry point
+            kind = name.replace("/", "_")
+        if kind == "others" and name.startswith("test/net/"):  # its `tcp` conflicts with others
+            kind = "net"
         lines = kinds.setdefault(kind, [])
         lines.append(f'#define main main_{len(lines)}\n#include "{ROOT / name}"\n#undef main\n')
     with tempfile.TemporaryDirectory() as folder:
