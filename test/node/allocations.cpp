@@ -56,7 +56,7 @@ struct writer_of {
     }
 };
 
-/// What one write allocates, on all three nodes together.
+/// What one write allocates, on all nodes together.
 double allocations_of_one(three_nodes& t, int width, int count) {
     writer_of w{*t.leader()};
     auto const run = [&](int writes) {
@@ -90,7 +90,14 @@ BOOST_AUTO_TEST_CASE(an_entry_in_steady_state_allocates_nothing) {
     auto const before = by_asio.load();
     BOOST_TEST(allocations_of_one(t, 256, 20000) < 0.1);
     BOOST_TEST(by_asio - before < 20000U);  // of twice as many writes; handlers are posted together
-    BOOST_TEST(allocations_of_one(t, 1, 300) < 3.1);
+}
+
+// Of two nodes, each write waits for both. Of three, one may fall behind, and its queues then grow
+// as often as the delays of its disk reach a new maximum.
+BOOST_AUTO_TEST_CASE(a_single_write_allocates_one_buffer_on_each_node) {
+    three_nodes t;
+    t.start(2);
+    BOOST_TEST(allocations_of_one(t, 1, 300) < 2.1);
 }
 
 BOOST_AUTO_TEST_CASE(a_write_in_a_window_allocates_nothing) {

@@ -61,12 +61,12 @@ struct three_nodes {
         nodes.push_back(std::make_unique<node_type>(context.get_executor(), std::move(o),
                                                     counter{.takes = a_command_takes}));
     }
-    void start() {
-        // Nodes 2 and 3 join first, so that their real ports are known to the bootstrapping node's
+    void start(std::uint64_t count = 3) {
+        // The others join first, so that their real ports are known to the bootstrapping node's
         // list.
         std::vector<quorate::first_member> list{{{1}, "127.0.0.1:0"}};
         make(1);
-        for (std::uint64_t id = 2; id <= 3; ++id) {
+        for (std::uint64_t id = 2; id <= count; ++id) {
             make(id);
             bool up = false;
             nodes.back()->async_join([&](error_code ec, quorate::start_report r) {
@@ -77,8 +77,7 @@ struct three_nodes {
             list.push_back({{id}, nodes.back()->local_address()});
         }
         nodes[0]->async_bootstrap(
-            list, quorate::majority::of(1, 2, 3),
-            [](error_code ec, quorate::start_report r) { BOOST_TEST(!ec, r.text); });
+            list, [](error_code ec, quorate::start_report r) { BOOST_TEST(!ec, r.text); });
         BOOST_REQUIRE(run_until([&] { return all_know_leader(); }));
     }
     template <class Condition>
