@@ -29,7 +29,8 @@ NODE_VALUES = {"node/announced_address",
                "node/quorum_of", "node/start", "node/until"}
 NODE = {"node", "src"}
 # What a user names of service/. No other layer includes it, and quorate.hpp does not.
-SERVICE = {"admin_server", "json", "with_tls"}
+SERVICE = {"admin_server", "client", "client_tls", "json", "right", "serve", "serve_tls", "server",
+           "with_tls"}
 
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
@@ -83,7 +84,7 @@ ALLOWED = {
                        "sim"},
     "service": BASE | {"quorums", "membership", "analysis", "log_stores", "snapshot_stores",
                        "transports", "observers", "status", "calls", "node values", "node",
-                       "driver", "backups", "service"},
+                       "driver", "backups", "machines", "service"},
 }
 
 # The protocol and the quorum systems know no I/O and no Boost.System.
