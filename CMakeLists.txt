@@ -192,7 +192,7 @@ endif()
 # The tests start real servers. Those of a release build are what users run, and need not be
 # compiled twice.
 set(QUORATE_SERVERS_FROM "" CACHE PATH
-    "The bin/ of another build, from which kv, kv_client, kv_ctl and quoratectl are taken")
+    "The bin/ of another build, from which the servers and their tools are taken")
 
 set(QUORATE_WITHOUT "" CACHE STRING "The programs that are not built, by name")
 
@@ -214,10 +214,10 @@ function(quorate_calls_only target)
 endfunction()
 quorate_compile(quorate_compiled)
 quorate_calls_only(quorate_compiled)
-quorate_compile(quorate_service)
-set_target_properties(quorate_service PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-# No write goes through it, and optimized in full it takes half as long again to compile.
-target_compile_options(quorate_service PRIVATE "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
+foreach(part service serve serve_tls)
+    quorate_compile(quorate_${part})
+    set_target_properties(quorate_${part} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
+endforeach()
 
 # quorate_optimized(target): seeds or states per second decide how much it finds. -O2 would make it
 # 3 % faster and a third longer to compile. For whole nodes with a sanitizer, even -O1 costs more
@@ -242,7 +242,7 @@ function(quorate_program name)
         RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endfunction()
 
-set(quorate_servers kv kv_client kv_ctl quoratectl)
+set(quorate_servers kv kv_client kv_ctl quoratectl stock)
 find_library(QUORATE_ROCKSDB rocksdb)  # optional
 if(QUORATE_ROCKSDB)
     add_library(quorate_rocksdb INTERFACE)

@@ -33,6 +33,12 @@ foreach(name backup billing counter grow live_counter three_nodes)
     endif()
 endforeach()
 
+# This folder has a server and its clients.
+if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM AND NOT "stock" IN_LIST QUORATE_WITHOUT)
+    quorate_program(stock stock/stock.cpp)
+    quorate_calls_only(stock quorate::serve)
+endif()
+
 if(TARGET live_counter)
     target_link_libraries(live_counter PRIVATE quorate::service)
 endif()

@@ -14,18 +14,19 @@
 
 namespace quorate::inline v1 {
 
-/// TLS for the port of an `admin_server`. It needs OpenSSL 3:
+/// TLS for the port of a `server` or an `admin_server`. It needs OpenSSL 3:
 ///
 ///     .tls = quorate::with_tls{"server.crt", "server.key"}
 struct with_tls : service::any_tls {
     /// The files are in PEM, and are read when the server is constructed or reloaded. With
     /// `authorities`, every client must show a certificate that one of them has signed.
-    with_tls(std::string certificate, std::string key, std::string authorities = {}) {
+    with_tls(std::string certificate_file, std::string key, std::string authorities = {}) {
         verifies_clients = !authorities.empty();
         transports::tls_credentials credentials{
-            {std::move(certificate), std::move(key), std::move(authorities), false}};
+            {std::move(certificate_file), std::move(key), std::move(authorities), false}};
         load = [credentials]() mutable { return credentials.load(); };
         begin_session = [credentials] { return make_session(credentials); };
+        certificate = [credentials] { return service::expiry_of(credentials); };
     }
 
 private:

@@ -81,8 +81,8 @@ if(NOT TARGET quorate::compiled)
     add_library(quorate::compiled ALIAS quorate_compiled)
 endif()
 
-# quorate::service: a library with the HTTP port of admin_server, for any policies. Boost.JSON is an
-# archive member of its own, so the linker leaves it out if the program brings its own.
+# quorate::service: a library with the port of server and admin_server, for any policies. Boost.JSON
+# is an archive member of its own, so the linker leaves it out if the program brings its own.
 # A program that names with_tls links OpenSSL::SSL beside it.
 if(NOT TARGET quorate::service)
     file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-service.cpp"
@@ -102,3 +102,26 @@ if(NOT TARGET quorate::service)
     endif()
     add_library(quorate::service ALIAS quorate_service)
 endif()
+
+# quorate::serve: all of serve<M> that does not depend on M, with its engine. quorate::serve_tls is
+# the same for serve<M, with_tls>; a program that links it calls find_package(OpenSSL) too.
+foreach(quorate_part serve serve_tls)
+    if(TARGET quorate::${quorate_part})
+        continue()
+    endif()
+    set(quorate_source "${CMAKE_CURRENT_BINARY_DIR}/quorate-${quorate_part}.cpp")
+    file(CONFIGURE OUTPUT "${quorate_source}" @ONLY
+        CONTENT "#include <quorate/service/@quorate_part@_src.hpp>\n")
+    add_library(quorate_${quorate_part} STATIC EXCLUDE_FROM_ALL "${quorate_source}")
+    target_link_libraries(quorate_${quorate_part} PUBLIC quorate::service)
+    target_compile_definitions(quorate_${quorate_part} PUBLIC
+        QUORATE_SEPARATE_SERVE QUORATE_SEPARATE_COMPILATION)
+    if(quorate_part STREQUAL "serve_tls")
+        target_link_libraries(quorate_serve_tls PUBLIC $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
+    endif()
+    if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
+        set_target_properties(quorate_${quorate_part} PROPERTIES POSITION_INDEPENDENT_CODE ON)
+    endif()
+    add_library(quorate::${quorate_part} ALIAS quorate_${quorate_part})
+endforeach()
+unset(quorate_source)

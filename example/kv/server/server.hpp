@@ -125,7 +125,7 @@ private:
     void watch_certificate() {
         if (!client_tls_) return;
         backend_.numbers.certificate_needs_renewal =
-            renewal_.update("--client-tls", reloader::expiry_of(client_tls_), process_.log());
+            renewal_.update("--client-tls", expiry_of(client_tls_), process_.log());
     }
     void tick() {
         watch_certificate();

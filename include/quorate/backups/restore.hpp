@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <quorate/backups/file.hpp>
+#include <quorate/backups/state_versions.hpp>
 #include <quorate/backups/stream.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/utf8_path.hpp>
@@ -52,17 +53,6 @@ inline std::string to_text(restored const& r) {
                            r.from.at.index.value, " of cluster ", to_text(r.old_cluster),
                            "\nnew cluster: ", to_text(r.new_cluster), "\n"});
 }
-
-/// The versions of saved state that a state machine can load: all that a restore needs of it.
-struct state_versions {
-    /// Returns store_version for a version that the machine cannot load.
-    failure (*accept)(std::uint32_t version);
-
-    template <class Machine>
-    static constexpr state_versions of() {
-        return {&driver::check_state_version<Machine>};
-    }
-};
 
 /// What the stores of the restored node are told.
 struct restored_node {

@@ -3,16 +3,19 @@
 #ifndef QUORATE_SERVICE_SRC_HPP
 #define QUORATE_SERVICE_SRC_HPP
 
-/// The HTTP ports, the operator's routes and the JSON mapping, for a program that compiles them
-/// once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in all. The
+/// The HTTP ports, their routes and the JSON mapping, for a program that compiles them once:
+/// it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in all. The
 /// CMake target `quorate::service` does that (doc/admin.md).
 #include <quorate/service/admin/admin_service.hpp>
 #include <quorate/service/admin/metrics_port.hpp>
 #include <quorate/service/json/mapping.hpp>
+#include <quorate/service/machine/machine_service.hpp>
 
 namespace quorate::inline v1::service {
 
 template failure open_admin_port<void>(node_handle, admin_options, opened_port&);
+template failure open_server_port<void>(node_handle, node_calls, machine_table const&,
+                                        server_options, opened_port&);
 template failure open_metrics_port<void>(boost::asio::any_io_executor const&, std::string const&,
                                          std::string const&, monitor_answers, opened_port&);
 template failure read_json<void>(std::string_view, json_type const&, void*, json_limits const&);

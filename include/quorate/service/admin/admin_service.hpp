@@ -26,13 +26,30 @@
 #include <quorate/service/admin/visible_addresses.hpp>
 #include <quorate/service/http/port.hpp>
 #include <quorate/service/port/access.hpp>
+#include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/text/escape.hpp>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::service {
+
+/// Routes that share a port with the operator's. The functions run on the port's strand.
+struct more_routes {
+    std::string_view list;  ///< see `no_such_route`
+    /// Nothing if the path is not one of these routes.
+    std::function<std::optional<http_verdict>(http_head const&, http_client const&,
+                                              http_policy const&)>
+        judge;
+    /// False if the path is not one of these routes.
+    std::function<bool(http_request const&, http_client const&, http_responder const&)> run;
+    std::function<void()> start;
+    std::function<void()> finish;  ///< answers the requests that would wait without a limit
+    std::function<void()> close;
+    std::shared_ptr<client_memory> memory;
+};
 
 /// Executes the operator's routes: it asks the node, and responds with what the pure functions of
 /// this folder make of its answers. It runs on the port's strand, except where noted.
@@ -45,7 +62,8 @@ public:
           backups_{node_, strand_} {}
 
     /// Reads the files and listens. Called once, before anything runs on the strand.
-    failure open() {
+    failure open(std::optional<more_routes> more = {}) {
+        more_ = std::move(more);
         auto& listen = options_.listen;
         if (parse_integer(listen)) listen.insert(0, "127.0.0.1:");
         endpoints found;
@@ -63,15 +81,26 @@ public:
             http_service{
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
                 [this](auto&&... all) { run(std::forward<decltype(all)>(all)...); },
-                options_.limits, http_style::persistent, options_.tls});
-        if (auto bad = port->listen(found, listen, "operators")) return bad;
+                options_.limits, http_style::persistent, options_.tls,
+                more_ ? more_->memory : nullptr});
+        if (auto bad = port->listen(found, listen, more_ ? "clients" : "operators")) return bad;
         port_ = port;
         address_ = port->address();
         boost::asio::post(strand_, [self = shared_from_this(), port] { self->start(*port); });
         return {};
     }
-    std::string const& address() const { return address_; }
+    port_executor const& strand() const { return strand_; }
+    /// Precondition: `open` has succeeded.
+    opened_port controls() {
+        auto const self = shared_from_this();
+        return {address_, [self] { self->close(); }, [self] { return self->reload(); },
+                [self](callback<> done) {
+                    boost::asio::post(self->strand_,
+                                      [self, done = std::move(done)] { self->finish(done); });
+                }};
+    }
 
+private:
     /// From any thread. The program's functions and numbers are not used after this returns.
     void close() {
         {
@@ -95,7 +124,6 @@ public:
         return bad;
     }
 
-private:
     /// Reads the access file and the files of TLS, each whatever is wrong with the other.
     failure read_files(std::optional<access_list>& access) const {
         auto bad = options_.access.empty() ? failure{} : read_access_file(access);
@@ -116,11 +144,27 @@ private:
     }
     void start(http_port& port) {
         port.start();
+        if (more_) more_->start();
         if (options_.outlive_node) return;
-        stop_waiting_ = node_.when_stopped(on_strand<>([](admin_service& s) { s.close_port(); }));
+        stop_waiting_ = node_.when_stopped(on_strand<>([](admin_service& s) {
+            if (s.more_) s.finish([] {});
+            else s.close_port();
+        }));
+    }
+    void finish(callback<> const& done) {
+        auto const port = port_.lock();
+        if (!port) return done();
+        finished_.push_back(done);
+        if (finished_.size() > 1) return;
+        if (more_) more_->finish();
+        port->finish([self = shared_from_this()] {
+            self->close_port();
+            for (auto const& each : std::exchange(self->finished_, {})) each();
+        });
     }
     void close_port() {
-        if (auto const port = port_.lock()) port->close();
+        if (auto const port = std::exchange(port_, {}).lock()) port->close();
+        if (more_) more_->close();
         backups_.close();
         if (stop_waiting_) stop_waiting_();  // the wait counts as work of the context
     }
@@ -137,7 +181,10 @@ private:
     }
 
     http_verdict judge(http_head const& head, http_client const& client) const {
-        if (access_) return judge_admin_request(head, client, {&*access_});
+        if (access_) return judge_by({&*access_}, head, client);
+        // Most requests name an IP address, and need no copy of the node's status.
+        if (head.authority.empty() && is_own_host(head.field("Host"), options_.hosts))
+            return judge_by({nullptr, options_.hosts}, head, client);
         auto const status = node_.status();
         auto hosts = options_.hosts;
         auto const add = [&](std::string const& address) {
@@ -146,11 +193,18 @@ private:
         for (auto const& own : {options_.listen, options_.advertise, status.address}) add(own);
         for (auto const& m : status.members)
             if (m.who.id == status.id) add(m.address);
-        return judge_admin_request(head, client, {nullptr, hosts});
+        return judge_by({nullptr, hosts}, head, client);
+    }
+    http_verdict judge_by(http_policy const& policy, http_head const& head,
+                          http_client const& client) const {
+        if (!more_) return judge_admin_request(head, client, policy);
+        if (auto verdict = more_->judge(head, client, policy)) return std::move(*verdict);
+        return judge_admin_request(head, client, policy, more_->list);
     }
 
     void run(http_request const& r, http_client const& client, http_responder const& respond) {
         using enum admin_route::kind;
+        if (more_ && more_->run(r, client, respond)) return;
         auto const route = route_of(r.head);
         switch (route.is) {
             case unknown: return respond(no_such_route(r.head));
@@ -291,6 +345,8 @@ private:
     admin_options options_;
     port_executor strand_;
     backup_desk backups_;
+    std::optional<more_routes> more_;
+    std::vector<callback<>> finished_;   ///< who waits for the last answers to be sent
     std::optional<access_list> access_;  ///< empty if there is no access file
     std::weak_ptr<http_port> port_;      ///< it owns this object
     std::string address_;
@@ -304,8 +360,7 @@ template <class>
 failure open_admin_port(node_handle node, admin_options options, opened_port& out) {
     auto const service = std::make_shared<admin_service>(std::move(node), std::move(options));
     if (auto bad = service->open()) return bad;
-    out = {service->address(), [service] { service->close(); },
-           [service] { return service->reload(); }};
+    out = service->controls();
     return {};
 }
 

@@ -20,6 +20,8 @@ struct opened_port {
     std::string address;  ///< where it listens, with the port that the system chose for port 0
     std::function<void()> close;      ///< takes effect on the port's strand
     std::function<failure()> reload;  ///< reads its files again; blocks
+    /// Closes after the answers that are owed, and then calls its argument on the port's strand.
+    std::function<void(callback<>)> finish{};
 };
 
 /// See `admin_server`. Defined in admin_service.hpp.

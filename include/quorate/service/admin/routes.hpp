@@ -56,10 +56,11 @@ inline admin_route route_of(http_head const& head) {
     return {};
 }
 
-inline http_response no_such_route(http_head const& head) {
-    std::string known =
-        "/, /ready, /metrics, /v1/status, /v1/members, /v1/leader, /v1/snapshots, "
-        "/v1/backups, and below /v1/members/:";
+/// `others` lists the routes that the port has in addition, each followed by ", ".
+inline http_response no_such_route(http_head const& head, std::string_view others = {}) {
+    auto known = std::string{others} +
+                 "/, /ready, /metrics, /v1/status, /v1/members, /v1/leader, /v1/snapshots, "
+                 "/v1/backups, and below /v1/members/:";
     for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));
     return rejection(404, {errc::request_invalid,
                            in_quotes(head.path) + " is no route; the routes are " + known});
@@ -67,12 +68,12 @@ inline http_response no_such_route(http_head const& head) {
 
 /// The verdict on a request to an admin port.
 inline http_verdict judge_admin_request(http_head const& head, http_client const& client,
-                                        http_policy const& policy) {
+                                        http_policy const& policy, std::string_view others = {}) {
     auto const route = route_of(head);
     auto verdict = check_request(head, route.needs, client, policy);
     if (verdict.answer) return verdict;
     if (route.is == admin_route::kind::unknown) {
-        verdict.answer = no_such_route(head);
+        verdict.answer = no_such_route(head, others);
     } else if (route.is_post ? head.method != "POST"
                              : !head.is_get() && !is_readiness_probe(head)) {
         // A GET must change nothing, since any web page can cause one (rule: browsers-only-read).

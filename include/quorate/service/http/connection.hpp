@@ -20,7 +20,9 @@
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/port/any_tls.hpp>
+#include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/client_stream.hpp>
 #include <quorate/service/port/turns.hpp>
 #include <string>
@@ -37,8 +39,27 @@ namespace quorate::inline v1::service {
 using port_executor = boost::asio::strand<boost::asio::any_io_executor>;
 using port_socket = boost::asio::basic_stream_socket<boost::asio::ip::tcp, port_executor>;
 
-/// Sends the response. Call it once, on the port's strand. It does not keep the connection alive.
-using http_responder = std::function<void(http_response)>;
+class http_connection;
+
+/// Refers to the connection of a request, and does not keep it alive. For the port's strand.
+class http_responder {
+public:
+    explicit http_responder(std::weak_ptr<http_connection> to) : to_{std::move(to)} {}
+
+    /// Sends the response. Call either this or `upgrade`, once.
+    void operator()(http_response r) const;
+    /// Continues with another protocol, whose functions may be called inside this call.
+    void upgrade(std::string_view name, upgraded_protocol protocol) const;
+    /// The state or the output of that protocol has changed.
+    void wake() const;
+    /// Whether the client may still receive a response. It costs a system call.
+    bool has_client() const;
+    /// Whether the memory for all clients suffices for a response of this size.
+    bool has_room(std::size_t bytes) const;
+
+private:
+    std::weak_ptr<http_connection> to_;
+};
 
 /// What a port serves. The functions run on its strand, and not after the port is closed.
 struct http_service {
@@ -49,10 +70,13 @@ struct http_service {
     http_limits limits{};
     http_style style = http_style::persistent;
     any_tls tls{};
+    /// The budget for bodies and responses. Null if the limits keep those small.
+    std::shared_ptr<client_memory> memory{};
 };
 
-/// Moves bytes between a socket and an `http_conversation`. It reads nothing while it owes an
-/// answer, so a client that does not read is slowed down by TCP.
+/// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
+/// reads nothing while it owes an answer of HTTP, so a client that does not read is slowed down by
+/// TCP.
 class http_connection : public std::enable_shared_from_this<http_connection> {
     using error_code = boost::system::error_code;
     using phase = http_conversation::phase;
@@ -66,13 +90,24 @@ public:
           stream_{std::move(socket), service.tls ? service.tls.begin_session() : nullptr},
           client_{stream_.from()},
           conversation_{service.limits, service.style},
-          deadline_{clock::now() + service.limits.head_time} {}
+          deadline_{clock::now() + service.limits.head_time} {
+        if (service.memory) memory_.emplace(service.memory);
+    }
 
     void start() { advance(); }
     /// Whether its descriptor has been returned.
     bool is_gone() { return !stream_.socket().is_open(); }
+    /// Whether it is open, and none of its requests has been admitted with a right.
+    bool is_stranger() const { return !is_.known && !is_.closed; }
+    /// Takes no further request, and closes after the answers that it owes.
+    void finish_soon() {
+        if (is_.closed) return;
+        conversation_.finish();
+        if (upgrade_) upgrade_->finish();
+        advance();
+    }
     void close_now() {
-        is_.closed = true;
+        mark_closed();
         source_ = {};
         stream_.close_now();
         // Otherwise a flood of connections would stay in memory until each had its turn.
@@ -84,7 +119,7 @@ public:
         bool const waits = conversation_.now() == phase::answer;
         if (is_.closed || (waits && stream_.other_end() != client_end::open))
             return {leaving, client_.from};
-        if (waits || source_) return {busy, client_.from};
+        if (waits || source_ || upgrade_) return {busy, client_.from};
         return {conversation_.now() == phase::idle && !is_sending() ? idle : slow, client_.from};
     }
     /// Closes at once, for lack of room. A client whose request was not admitted is told why, if
@@ -106,30 +141,37 @@ public:
     /// Ends the connection if the client has exceeded its time.
     void check_time(clock::time_point now) {
         if (is_.closed || now < deadline_) return;
-        if (is_.writing || !stream_.is_open()) return close_now();
+        if (is_.writing || !stream_.is_open() || upgrade_) return close_now();
         conversation_.time_out();
         advance();
     }
-    /// Ends the connection if its certificate, or the right to its download, is gone.
+    /// Ends the connection if its certificate, or the right to what it is doing, is gone
+    /// (rule: streams-lose-their-rights).
     void check_rights() {
         if (is_.closed) return;
         bool const is_trusted =
             !stream_.tls() || !stream_.is_open() || stream_.tls()->is_still_trusted();
-        bool const is_admitted = source_ || conversation_.now() == phase::body;
-        if (!is_trusted || (is_admitted && service_.judge(conversation_.head(), client_).answer))
-            close_now();
+        bool const is_admitted = source_ || upgrade_ || conversation_.now() == phase::body ||
+                                 conversation_.now() == phase::answer;
+        if (!is_trusted || (is_admitted && !is_still_admitted())) close_now();
     }
 
 private:
+    friend http_responder;
     static constexpr std::size_t write_bytes_max = 256U << 10U;
+    static constexpr std::size_t kept_bytes_max = 16U << 10U;  ///< of an idle output buffer
 
+    bool is_still_admitted() const {
+        return conversation_.is_confirmed_by(service_.judge(conversation_.head(), client_));
+    }
     bool is_sending() const { return is_.writing || source_ || conversation_.has_output(); }
 
     /// Starts the next step that is possible.
     void advance() {
+        if (upgrade_) return advance_upgraded();
         if (is_.closed || is_.writing) return;
         if (!is_sending()) take_request();
-        if (is_.closed || is_.writing) return;  // the service may have answered at once
+        if (is_.closed || is_.writing || upgrade_) return;  // the service may have answered at once
         if (stream_.take(conversation_, write_bytes_max)) return write();
         deadline_ = clock::time_point::max();
         if (source_) return fetch_body();
@@ -138,23 +180,57 @@ private:
         deadline_ = input_deadline();
         read();
     }
+    /// Unlike HTTP, the other protocol reads and writes at the same time.
+    void advance_upgraded() {
+        if (is_.closed) return;
+        if (!is_.writing && (stream_.take(conversation_, write_bytes_max) ||
+                             stream_.take(*upgrade_, write_bytes_max)))
+            write();
+        auto const now = upgrade_->state();
+        if (now.wants_input && !is_.input_ended) read();
+        if (is_.writing) return;
+        if (now.has_ended || is_.input_ended) return finish();
+        deadline_ =
+            now.is_busy ? clock::time_point::max() : clock::now() + service_.limits.idle_time;
+    }
     void take_request() {
-        auto request = conversation_.advance([this](http_head const& head) {
-            if (stream_.tls()) client_.certificate_names = stream_.tls()->client_names();
-            return service_.judge(head, client_);
-        });
-        if (!request) return;
-        service_.run(std::move(*request), client_, [weak = weak_from_this()](http_response r) {
-            if (auto const self = weak.lock()) self->respond(std::move(r));
-        });
+        auto request = conversation_.advance([this](http_head const& head) { return admit(head); });
+        if (request) service_.run(std::move(*request), client_, http_responder{weak_from_this()});
+    }
+    http_verdict admit(http_head const& head) {
+        if (stream_.tls()) client_.certificate_names = stream_.tls()->client_names();
+        auto verdict = service_.judge(head, client_);
+        is_.known = is_.known || verdict.may != right::none;
+        // The conversation refuses a body above the limit.
+        if (verdict.answer || head.content_length > verdict.body_bytes_max.value_or(0))
+            return verdict;
+        auto const bytes = static_cast<std::size_t>(head.content_length);
+        if (has_room(bytes)) hold(bytes);
+        else verdict.answer = rejection(503, lack_of_memory());
+        return verdict;
+    }
+    bool has_room(std::size_t bytes) { return !memory_ || memory_->may_add(bytes); }
+    void hold(std::size_t bytes) {
+        if (memory_) memory_->hold(bytes);
     }
     void respond(http_response r) {
         if (is_.closed) return;
+        hold(r.body.size());
         if (conversation_.respond(r)) {
             source_ = std::move(r.source);
             source_left_ = r.source_size;
         }
         advance();
+    }
+    void upgrade(std::string_view name, upgraded_protocol protocol) {
+        upgrade_ = std::make_unique<upgraded_protocol>(std::move(protocol));
+        stream_.probe_other_end();  // a client that only waits sends nothing
+        upgrade_->receive(conversation_.upgrade(name));
+        advance();
+    }
+    void receive(std::string_view bytes) {
+        if (upgrade_) upgrade_->receive(bytes);
+        else conversation_.receive(bytes);
     }
     void fetch_body() {
         if (std::exchange(is_.fetching, true)) return;
@@ -202,8 +278,7 @@ private:
             conversation_.refuse(
                 rejection(400, {errc::request_invalid,
                                 "this port needs TLS: use https://, or give quoratectl --cacert"}));
-        } else if (ec ||
-                   !stream_.open(size, [this](std::string_view s) { conversation_.receive(s); })) {
+        } else if (ec || !stream_.open(size, [this](std::string_view s) { receive(s); })) {
             is_.input_ended = true;
         }
         advance();
@@ -215,15 +290,25 @@ private:
             self->is_.writing = false;
             if (ec || self->is_.closed) return self->close_now();
             if (!self->stream_.wrote(size)) return self->write();
-            if (!self->is_sending()) self->stream_.free_memory();
+            if (!self->is_sending()) self->free_memory();
             self->advance();
         });
+    }
+    void free_memory() {
+        if (stream_.bytes() > kept_bytes_max) stream_.free_memory();
+        if (conversation_.now() == phase::idle) hold(0);
     }
     void finish() {
         if (stream_.must_say_goodbye() && stream_.take(conversation_, 0)) return write();
         if (is_.queued) return close_now();
-        is_.closed = true;
+        mark_closed();
         stream_.close(shared_from_this());
+    }
+    void mark_closed() {
+        if (std::exchange(is_.closed, true)) return;
+        conversation_.discard();
+        memory_.reset();
+        if (upgrade_) upgrade_->close();
     }
 
     http_service const& service_;
@@ -231,6 +316,8 @@ private:
     basic_client_stream<port_socket, any_tls_session> stream_;
     http_client client_;
     http_conversation conversation_;
+    std::unique_ptr<upgraded_protocol> upgrade_;  ///< null while the connection speaks HTTP
+    std::optional<memory_share> memory_;
     body_source source_;  ///< of the body that is being sent
     std::uint64_t source_left_ = 0;
     clock::time_point deadline_;  ///< for what the connection waits for now
@@ -244,10 +331,29 @@ private:
         bool writing = false;
         bool fetching = false;
         bool heard = false;
+        bool known = false;
         bool input_ended = false;
         bool closed = false;
     } is_;
 };
+
+inline void http_responder::operator()(http_response r) const {
+    if (auto const c = to_.lock()) c->respond(std::move(r));
+}
+inline void http_responder::upgrade(std::string_view name, upgraded_protocol protocol) const {
+    if (auto const c = to_.lock(); c && !c->is_.closed) c->upgrade(name, std::move(protocol));
+}
+inline void http_responder::wake() const {
+    if (auto const c = to_.lock()) c->advance();
+}
+inline bool http_responder::has_client() const {
+    auto const c = to_.lock();
+    return c && !c->is_.closed && c->stream_.other_end() == client_end::open;
+}
+inline bool http_responder::has_room(std::size_t bytes) const {
+    auto const c = to_.lock();
+    return !c || c->has_room(bytes);
+}
 
 }  // namespace quorate::inline v1::service
 

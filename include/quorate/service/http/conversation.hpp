@@ -12,6 +12,7 @@
 #include <quorate/service/http/head_parser.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/port/right.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -26,6 +27,8 @@ struct http_verdict {
     /// If set, this is the whole answer, and the body is not read.
     std::optional<http_response> answer{};
     std::string caller{};  ///< see `http_request`
+    right may = right::none;
+    std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
 };
 
 enum class http_style : std::uint8_t {
@@ -38,19 +41,25 @@ enum class http_style : std::uint8_t {
 class http_conversation {
 public:
     enum class phase : std::uint8_t {
-        idle,    ///< between two requests
-        head,    ///< waits for the rest of a head, or for the first request
-        body,    ///< waits for the rest of a body
-        answer,  ///< waits for `respond`
-        ended,   ///< the connection is closed once the output is written
+        idle,      ///< between two requests
+        head,      ///< waits for the rest of a head, or for the first request
+        body,      ///< waits for the rest of a body
+        answer,    ///< waits for `respond`
+        ended,     ///< the connection is closed once the output is written
+        upgraded,  ///< another protocol continues after the output
     };
 
     explicit http_conversation(http_limits const& limits, http_style style = http_style::persistent)
         : limits_{limits}, style_{style} {}
 
     phase now() const { return phase_; }
-    /// The head of the request in progress. Precondition: the phase is `body` or `answer`.
+    /// The head of the request in progress. Precondition: the phase is `body`, `answer` or
+    /// `upgraded`.
     http_head const& head() const { return request_.head; }
+    /// Whether a later verdict on that request gives its caller as much as the first one did.
+    bool is_confirmed_by(http_verdict const& v) const {
+        return !v.answer && v.caller == request_.caller && request_.may <= v.may;
+    }
     /// How many responses it has written.
     std::uint64_t responses() const { return responses_; }
 
@@ -67,8 +76,9 @@ public:
         if (phase_ != phase::body || input_.size() < request_.head.content_length)
             return std::nullopt;
         auto const size = static_cast<std::size_t>(request_.head.content_length);
-        http_request whole{request_.head, request_.caller, input_.substr(0, size)};
+        http_request whole{request_.head, request_.caller, input_.substr(0, size), request_.may};
         input_.erase(0, size);
+        if (size > limits_.head_bytes_max) input_.shrink_to_fit();
         phase_ = phase::answer;
         return whole;
     }
@@ -80,6 +90,20 @@ public:
         return write(r, true);
     }
     void append_body(std::string_view bytes) { output_ += bytes; }
+    /// Accepts the request for another protocol, and returns the input that followed the request.
+    /// Precondition: the phase is `answer`.
+    std::string upgrade(std::string_view protocol) {
+        assert(phase_ == phase::answer);
+        output_.append("HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ");
+        output_.append(protocol).append("\r\n\r\n");
+        phase_ = phase::upgraded;
+        return std::exchange(input_, {});
+    }
+    /// Takes no further request. One that waits for `respond` still gets its answer.
+    void finish() {
+        request_.head.keep_alive = false;
+        if (phase_ != phase::answer && phase_ != phase::upgraded) phase_ = phase::ended;
+    }
 
     /// The client has exceeded the time for this phase.
     void time_out() {
@@ -97,6 +121,11 @@ public:
         if (is_http || style_ == http_style::persistent) write(r, false);
         phase_ = phase::ended;
     }
+    /// Frees the input and the output of a connection that is closed.
+    void discard() {
+        std::string{}.swap(input_);
+        std::string{}.swap(output_);
+    }
 
     bool has_output() const { return !output_.empty(); }
     /// Moves output to `out`, until that has `bytes_max` bytes.
@@ -104,7 +133,7 @@ public:
         auto const size = std::min(output_.size(), bytes_max - std::min(bytes_max, out.size()));
         out.append(output_, 0, size);
         output_.erase(0, size);
-        if (output_.empty()) output_.shrink_to_fit();
+        if (output_.empty() && output_.capacity() > limits_.head_bytes_max) output_.shrink_to_fit();
     }
 
 private:
@@ -136,11 +165,12 @@ private:
 
     void admit(http_verdict verdict) {
         auto const& head = request_.head;
-        if (!verdict.answer && head.content_length > limits_.body_bytes_max)
+        auto const bytes_max = verdict.body_bytes_max.value_or(limits_.body_bytes_max);
+        if (!verdict.answer && head.content_length > bytes_max)
             verdict.answer = rejection(
-                413, {errc::request_too_large,
-                      "the body has " + std::to_string(head.content_length) +
-                          " bytes; the limit is " + std::to_string(limits_.body_bytes_max)});
+                413,
+                {errc::request_too_large, "the body has " + std::to_string(head.content_length) +
+                                              " bytes; the limit is " + std::to_string(bytes_max)});
         if (verdict.answer) {
             // Otherwise the body of a refused request would be read as the next request, and a web
             // page can choose that body (rule: unread-body-ends-the-connection).
@@ -148,6 +178,7 @@ private:
             return;
         }
         request_.caller = std::move(verdict.caller);
+        request_.may = verdict.may;
         phase_ = phase::body;
         if (input_.size() < head.content_length && !head.is_http_1_0 &&
             same_word(head.field("Expect"), "100-continue"))

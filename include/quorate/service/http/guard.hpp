@@ -108,7 +108,7 @@ inline http_verdict check_request(http_head const& head, right needed, http_clie
     if (!head.is_get() && head.count("Origin") != 0)
         return {rejection(403, {errc::access_denied,
                                 "a web page may not change anything here: send no Origin field"})};
-    http_verdict verdict;
+    http_verdict verdict{.may = right::admin};
     if (policy.access) {
         std::string why_not;
         auto const* const caller = identify(head, client, *policy.access, why_not);
@@ -121,6 +121,7 @@ inline http_verdict check_request(http_head const& head, right needed, http_clie
                                     caller->name + " has the right " + to_string(caller->may) +
                                         ", and this request needs " + to_string(needed)})};
         verdict.caller = caller->name;
+        verdict.may = caller->may;
     }
     if (head.method == "POST" && !has_json_body(head))
         return {rejection(415, {errc::request_invalid,

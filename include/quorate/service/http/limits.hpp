@@ -19,6 +19,8 @@ struct http_limits {
     /// For a whole body, for the next request to begin, and for the client to read any more of an
     /// answer. The time that the server takes to answer is not limited.
     std::chrono::milliseconds idle_time{30'000};
+    /// Connections that have had no request admitted yet. Beyond that, a new one replaces one.
+    std::size_t strangers_max = 1000;
 };
 
 }  // namespace quorate::inline v1::service

@@ -11,6 +11,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/service/json/error_names.hpp>
 #include <quorate/service/json/writer.hpp>
+#include <quorate/service/port/right.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
@@ -50,6 +51,7 @@ struct http_request {
     http_head head;
     std::string caller;  ///< its name in the access file; empty if there is no such file
     std::string body;
+    right may = right::none;  ///< of the caller
 };
 
 /// Calls its argument, at once or later, with the next piece of a body; with nothing on an error.

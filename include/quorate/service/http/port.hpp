@@ -9,6 +9,7 @@
 #include <boost/system/error_code.hpp>
 #include <chrono>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <quorate/failure.hpp>
 #include <quorate/service/http/connection.hpp>
@@ -30,7 +31,11 @@ namespace quorate::inline v1::service {
 class http_port : public std::enable_shared_from_this<http_port> {
 public:
     http_port(port_executor const& strand, http_service service)
-        : service_{std::move(service)}, listener_{strand}, handshakes_{strand}, timer_{strand} {}
+        : service_{std::move(service)},
+          listener_{strand},
+          handshakes_{strand},
+          timer_{strand},
+          last_answers_{strand} {}
 
     /// See `basic_listener::listen`.
     failure listen(endpoints const& found, std::string const& address, std::string const& guests) {
@@ -44,6 +49,14 @@ public:
     /// Ends the connections whose rights are gone, after the credentials were read again.
     void check_rights() {
         for (auto const& c : connections_) c->check_rights();
+    }
+    /// Closes the port, lets the connections send the answers that they owe, and calls `done` when
+    /// they are gone, or after two seconds. Call `close` then. Call this only once.
+    void finish(std::function<void()> done) {
+        listener_.close();
+        for (auto const& c : connections_) c->finish_soon();
+        await_last_answers(std::chrono::steady_clock::now() + std::chrono::seconds{2},
+                           std::move(done));
     }
     /// Closes the port and all connections. The service is not called afterwards.
     void close() {
@@ -65,10 +78,19 @@ private:
     /// Connections take descriptors, which the node needs for its log (rule: ports-are-bounded).
     bool make_room() {
         forget_closed();
-        if (connections_.size() < service_.limits.connections_max) return true;
+        auto const& limits = service_.limits;
+        bool const has_many_strangers =
+            connections_.size() >= limits.strangers_max &&
+            std::cmp_greater_equal(
+                std::ranges::count_if(connections_, &http_connection::is_stranger),
+                limits.strangers_max);
+        if (connections_.size() < limits.connections_max && !has_many_strangers) return true;
         std::vector<occupant> all;
         all.reserve(connections_.size());
-        for (auto const& c : connections_) all.push_back(c->occupancy());
+        for (auto const& c : connections_)
+            all.push_back(has_many_strangers && !c->is_stranger()
+                              ? occupant{occupant::kind::busy, {}}
+                              : c->occupancy());
         auto const chosen = choose_eviction(all);
         if (chosen) connections_[*chosen]->evict();
         forget_closed();
@@ -76,6 +98,16 @@ private:
     }
     void forget_closed() {
         std::erase_if(connections_, [](auto const& c) { return c->is_gone(); });
+    }
+    void await_last_answers(std::chrono::steady_clock::time_point until,
+                            std::function<void()> done) {
+        forget_closed();
+        if (connections_.empty() || until <= std::chrono::steady_clock::now()) return done();
+        last_answers_.expires_after(std::chrono::milliseconds{10});
+        last_answers_.async_wait([self = shared_from_this(), until,
+                                  done = std::move(done)](boost::system::error_code) mutable {
+            self->await_last_answers(until, std::move(done));
+        });
     }
     /// One timer serves all connections, and runs only while there are any.
     void check_times_later() {
@@ -94,6 +126,7 @@ private:
     basic_listener<port_executor> listener_;
     turns handshakes_;
     boost::asio::steady_timer timer_;
+    boost::asio::steady_timer last_answers_;
     std::vector<std::shared_ptr<http_connection>> connections_;  ///< oldest first
     bool is_timing_ = false;
 };

@@ -3,9 +3,11 @@
 #ifndef QUORATE_SERVICE_PORT_ANY_TLS_HPP
 #define QUORATE_SERVICE_PORT_ANY_TLS_HPP
 
+#include <chrono>
 #include <cstddef>
 #include <functional>
 #include <memory>
+#include <quorate/certificate_status.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <span>
@@ -36,10 +38,18 @@ struct any_tls {
     /// Reads the files. Blocks. After an error, the previous certificate stays in use.
     std::function<failure()> load{};
     std::function<std::unique_ptr<any_tls_session>()> begin_session{};
-    bool verifies_clients = false;  ///< every client must show a certificate
+    std::function<certificate_status()> certificate{};  ///< whether it needs renewal
+    bool verifies_clients = false;                      ///< every client must show a certificate
 
     explicit operator bool() const { return static_cast<bool>(load); }
 };
+
+/// The state of the certificate in `transports::tls_credentials`, by the system's clock.
+template <class Credentials>
+certificate_status expiry_of(Credentials const& own) {
+    using namespace std::chrono;
+    return judge_expiry(own.now(), floor<seconds>(system_clock::now()));
+}
 
 }  // namespace quorate::inline v1::service
 

@@ -7,6 +7,8 @@
 #include <boost/asio/steady_timer.hpp>
 #include <cstddef>
 #include <memory>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
 #include <utility>
 
 // Hides macros of other libraries from this header.
@@ -16,6 +18,11 @@ namespace quorate::inline v1::service {
 
 /// The memory that all clients together may use, in bytes.
 inline constexpr std::size_t client_bytes_max = 128U << 20U;
+
+/// The refusal of a request for which that memory does not suffice now.
+inline failure lack_of_memory() {
+    return {errc::queue_full, "the server's memory for requests and answers is in use: try again"};
+}
 
 /// One budget for the requests and replies of all clients, counted by the memory that they take and
 /// not by their length (Z82). One connection at a time may exceed `bytes_max`, and every other

@@ -15,6 +15,8 @@ enum class right : std::uint8_t {
     read,   ///< read the state, the status and the metrics
     write,  ///< change the state
     admin,  ///< change the cluster, and fetch backups
+    /// No client has this right. A command that needs it is reserved for the server's own program.
+    program,
 };
 
 inline char const* to_string(right r) {
@@ -23,6 +25,7 @@ inline char const* to_string(right r) {
         case right::read: return "read";
         case right::write: return "write";
         case right::admin: return "admin";
+        case right::program: return "program";
     }
     return "none";
 }

@@ -8,6 +8,7 @@
 #include <functional>
 #include <quorate/failure.hpp>
 #include <quorate/node.hpp>
+#include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/peer_place.hpp>
@@ -62,19 +63,38 @@ struct node_controls {
 };
 
 /// The node must outlive the calls of the table.
+template <class Policies>
+node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine) {
+    using quorum = quorum_of<Policies>;
+    namespace requests = driver::requests;
+    auto const start = [engine](process_options const& o, callback<error_code, start_report> done) {
+        using enum driver::start_call;
+        auto const how = o.mode == start_mode::join   ? join
+                         : o.mode == start_mode::open ? open
+                                                      : bootstrap;
+        auto first = how == bootstrap ? driver::majority_of<quorum>(o.members) : quorum{};
+        ask_engine<requests::start<quorum>>(engine, std::move(done), how, o.members,
+                                            std::move(first));
+    };
+    return {
+        start,
+        [engine](callback<error_code, node_status> done) {
+            ask_engine<requests::wait>(engine, std::move(done), condition{until::stopped});
+        },
+        [engine](callback<error_code> done) {
+            ask_engine<requests::stop>(engine, std::move(done));
+        },
+        [engine] { return engine->status().address; },
+        [engine](std::string address) {
+            auto bad = announcements::validate("client_address", address);
+            if (!bad)
+                engine->ask(requests::announce{&announced_addresses::client, std::move(address)});
+            return bad;
+        }};
+}
 template <class Machine, class Policies>
-node_controls controls_of(node<Machine, Policies>& n) {
-    return {[&n](process_options const& o, callback<error_code, start_report> done) {
-                if (o.mode == start_mode::join) n.async_join(std::move(done));
-                else if (o.mode == start_mode::open) n.async_open(std::move(done));
-                else n.async_bootstrap(o.members, std::move(done));
-            },
-            [&n](callback<error_code, node_status> done) {
-                n.async_wait(until::stopped, std::move(done));
-            },
-            [&n](callback<error_code> done) { n.async_stop(std::move(done)); },
-            [&n] { return n.local_address(); },
-            [&n](std::string address) { return n.announce_client_address(std::move(address)); }};
+node_controls controls_of(node<Machine, Policies> const& n) {
+    return service::controls_of(driver::engine_access::of(n));
 }
 
 }  // namespace quorate::inline v1::service

@@ -56,7 +56,9 @@ public:
     /// `more_metrics` appear on both ports. Blocks. Errors: those of `admin_server`.
     template <class Node>
     failure open(server_process& process, Node& n, admin_options admin) {
-        if (auto bad = open_for_monitors(process, n, admin.more_metrics)) return bad;
+        auto const status = [&n] { return n.status(); };
+        if (auto bad = open_for_monitors(process, n.get_executor(), status, admin.more_metrics))
+            return bad;
         if (process.options().admin.empty()) return {};
         bool const has_tls{admin.tls};
         bool const has_files = has_tls || !admin.access.empty();
@@ -71,25 +73,27 @@ public:
         return {};
     }
 
-private:
-    /// This port has no other routes, whatever `--admin` has: it is often open to other hosts.
-    template <class Node>
-    failure open_for_monitors(server_process& process, Node& n, std::function<std::string()> more) {
+    /// Opens only the port of `--metrics`, if that was given. It has no other routes, whatever
+    /// `--admin` has: it is often open to other hosts.
+    failure open_for_monitors(server_process& process, boost::asio::any_io_executor const& executor,
+                              std::function<node_status()> const& status,
+                              std::function<std::string()> more) {
         auto const& address = process.options().metrics;
         if (address.empty()) return {};
-        auto const metrics = [&process, &n, more = std::move(more)] {
-            return to_prometheus(process.records.numbers, n.status()) + (more ? more() : "");
+        auto const metrics = [&process, status, more = std::move(more)] {
+            return to_prometheus(process.records.numbers, status()) + (more ? more() : "");
         };
-        auto const why_unfit = [&process, &n] {
+        auto const why_unfit = [&process, status] {
             auto const& stopped = process.why_stopped();
-            return stopped.empty() ? why_not_ready(n.status()) : stopped;
+            return stopped.empty() ? why_not_ready(status()) : stopped;
         };
-        auto bad = open_metrics_port(n.get_executor(), "--metrics", address, {metrics, why_unfit},
-                                     monitors_);
+        auto bad =
+            open_metrics_port(executor, "--metrics", address, {metrics, why_unfit}, monitors_);
         if (!bad) process.log().info("metrics at http://" + monitors_.address + "/metrics");
         return bad;
     }
 
+private:
     opened_port monitors_;
     std::optional<admin_server> admin_;
 };

@@ -10,6 +10,7 @@
 #include <csignal>
 #include <functional>
 #include <quorate/certificate_status.hpp>
+#include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <string>
 #include <utility>
@@ -46,12 +47,7 @@ public:
     void add_certificate(std::string option, Credentials own) {
         if (!own) return;
         add({std::move(option), [own]() mutable { return own.load().text; },
-             [own] { return expiry_of(own); }});
-    }
-    template <class Credentials>
-    static certificate_status expiry_of(Credentials const& own) {
-        using namespace std::chrono;
-        return judge_expiry(own.now(), floor<seconds>(system_clock::now()));
+             [own] { return service::expiry_of(own); }});
     }
 
     /// Reads every source, even if another one fails. Returns one line with all errors, or an empty

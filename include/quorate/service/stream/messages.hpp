@@ -24,7 +24,8 @@
 /// answers are payloads in the form of `encode_value`.
 namespace quorate::inline v1::service {
 
-/// The server takes no further frames from a connection while this many requests are unanswered.
+/// A connection may have this many unanswered reads and writes, and a few pings. Beyond that, the
+/// server reads no further frame until it has answered some.
 inline constexpr std::size_t stream_requests_max = 1024;
 
 /// The first frame of a client: the fingerprints of its types, as `interface_of` has them. The

@@ -1,0 +1,25 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_BACKUPS_STATE_VERSIONS_HPP
+#define QUORATE_BACKUPS_STATE_VERSIONS_HPP
+
+#include <cstdint>
+#include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/failure.hpp>
+
+namespace quorate::inline v1::backups {
+
+/// The versions of saved state that a state machine can load: all that a restore needs of it.
+struct state_versions {
+    /// Returns store_version for a version that the machine cannot load.
+    failure (*accept)(std::uint32_t version);
+
+    template <class Machine>
+    static constexpr state_versions of() {
+        return {&driver::check_state_version<Machine>};
+    }
+};
+
+}  // namespace quorate::inline v1::backups
+
+#endif

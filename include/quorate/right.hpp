@@ -1,0 +1,17 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_RIGHT_HPP
+#define QUORATE_RIGHT_HPP
+
+#include <quorate/service/port/right.hpp>
+
+namespace quorate::inline v1 {
+
+/// What a client of a service may do: `read`, `write` or `admin`. A state machine can reserve
+/// commands by `static quorate::right needs(command const&)`; the default is `write`, and no client
+/// has `program` (doc/serve.md).
+using right = service::right;
+
+}  // namespace quorate::inline v1
+
+#endif

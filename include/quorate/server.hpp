@@ -1,0 +1,113 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVER_HPP
+#define QUORATE_SERVER_HPP
+
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/asio/async_result.hpp>
+#include <boost/system/system_error.hpp>
+#include <boost/throw_exception.hpp>
+#include <memory>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/node.hpp>
+#include <quorate/right.hpp>
+#include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/machine/options.hpp>
+#include <quorate/service/machine/table_of.hpp>
+#include <string>
+#include <utility>
+
+// The port itself. A program may compile it in one file (service/src.hpp).
+#ifndef QUORATE_SEPARATE_SERVICE
+#include <quorate/service/machine/machine_service.hpp>
+#endif
+
+namespace quorate::inline v1 {
+
+/// Serves a node's state machine to clients, and its cluster to operators, on one port: commands,
+/// queries and watches as HTTP and JSON and for `quorate::client`, and all routes of an
+/// `admin_server` (doc/serve.md).
+///
+///     quorate::node<quorate::sessions<stock>> node{executor, options};
+///     quorate::server server{node, {.listen = "127.0.0.1:7379"}};
+///
+/// The machine may declare `query`, `answer` and `needs`. Without `sessions<>` around it, clients
+/// cannot safely repeat a write whose outcome is unknown. Whoever reaches the node's peer port can
+/// propose any command, so protect that port too.
+///
+/// It runs on its own strand of the node's executor, starts no thread and touches no signal.
+/// Construct it before the node starts, because peers learn its address when they connect. Destroy
+/// it before the execution context; the node may be destroyed first. It counts as work of that
+/// context until the node stops, or it is stopped, closed or destroyed. Every function may be
+/// called from any thread, but not from the functions in `server_options`.
+///
+/// It needs Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
+class server {
+public:
+    /// Reads the files that the options name, and listens. Blocks for that.
+    ///
+    /// Throws boost::system::system_error, whose text names what is wrong: address_invalid,
+    /// address_in_use, certificate_invalid, or option_invalid (a limit or the access file cannot be
+    /// used, or other hosts could reach an unprotected port).
+    template <class Machine, class Policies>
+    explicit server(node<Machine, Policies>& n, server_options options = {})
+        : executor_{n.get_executor()} {
+        if (auto const bad = open(n, std::move(options)))
+            boost::throw_exception(boost::system::system_error{bad.code, bad.text});
+    }
+    /// The same without an exception. After an error in `why_not`, the server is closed.
+    template <class Machine, class Policies>
+    server(node<Machine, Policies>& n, server_options options, failure& why_not)
+        : executor_{n.get_executor()} {
+        why_not = open(n, std::move(options));
+    }
+    server(server const&) = delete;
+    server& operator=(server const&) = delete;
+    ~server() { close(); }
+
+    /// Where it listens, with the port that the system chose for port 0.
+    std::string const& local_address() const { return port_.address; }
+
+    /// Reads the access file and the files of TLS again, and blocks for that. Streams and waiting
+    /// requests whose right is gone are closed. The outcome is logged. What cannot be read stays
+    /// valid as it was, and the result names the file: option_invalid, certificate_invalid.
+    failure reload() { return port_.reload ? port_.reload() : failure{}; }
+
+    /// Stops taking connections and requests, ends watches with not_running, and sends the answers
+    /// to the other requests that it has taken. It does not stop the node.
+    ///
+    /// Completes when all connections are closed, which is after two seconds at the latest.
+    /// Signature: void(error_code). Errors: none. Cancellation: none.
+    template <class Token>
+    auto async_stop(Token&& token) {
+        auto begin = [finish = port_.finish, executor = executor_](auto handler) {
+            auto const op = std::make_shared<driver::operation_ptr<error_code>>(
+                driver::make_operation<error_code>(std::move(handler), executor));
+            auto const done = [op] { driver::complete(*op, error_code{}); };
+            if (finish) finish(done);
+            else done();
+        };
+        return boost::asio::async_initiate<Token, void(error_code)>(std::move(begin), token);
+    }
+
+    /// Closes the port and its connections without further answers, in the background.
+    void close() {
+        if (port_.close) port_.close();
+    }
+
+private:
+    template <class Machine, class Policies>
+    failure open(node<Machine, Policies>& n, server_options options) {
+        return service::open_server(driver::engine_access::of(n), service::table_of<Machine>(),
+                                    std::move(options), port_);
+    }
+
+    boost::asio::any_io_executor executor_;
+    service::opened_port port_;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,309 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_CALL_DESK_HPP
+#define QUORATE_SERVICE_MACHINE_CALL_DESK_HPP
+
+#include <atomic>
+#include <boost/asio/post.hpp>
+#include <boost/core/no_exceptions_support.hpp>
+#include <boost/intrusive/list.hpp>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/machine/machine.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/service/http/connection.hpp>
+#include <quorate/service/machine/limits.hpp>
+#include <quorate/service/machine/node_calls.hpp>
+#include <quorate/service/machine/refusals.hpp>
+#include <quorate/service/machine/table.hpp>
+#include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+template <class Tag>
+using list_hook =
+    boost::intrusive::list_base_hook<boost::intrusive::tag<Tag>,
+                                     boost::intrusive::link_mode<boost::intrusive::auto_unlink>>;
+template <class T, class Tag>
+using hooked_list = boost::intrusive::list<T, boost::intrusive::base_hook<list_hook<Tag>>,
+                                           boost::intrusive::constant_time_size<false>>;
+
+/// Precondition: an exception is being handled.
+inline failure machine_threw(std::string const& when) {
+    return {errc::machine_failed,
+            "the program threw an exception while " + when + ": " + driver::what_was_thrown()};
+}
+
+enum class request_kind : std::uint8_t { write, read, watch };
+
+/// A request that the node has not answered yet.
+struct pending_request : list_hook<struct of_receiver> {
+    std::uint64_t number = 0;  ///< as its receiver knows it
+    request_kind kind = request_kind::write;
+    std::uint64_t id = 0;                        ///< as the node knows it
+    std::chrono::steady_clock::duration took{};  ///< by the machine, to answer a watch
+};
+
+/// Gets the replies to the requests of one connection, on the port's strand.
+struct reply_receiver {
+    /// Called exactly once for each request, and never inside the call that took the request. The
+    /// reply's bytes are valid during the call.
+    std::function<void(pending_request const&, reply_message const&)> deliver;
+    std::function<void()> flush{};       ///< optional; called after the replies of one batch
+    std::function<bool()> is_waiting{};  ///< optional; false once the client has gone
+    hooked_list<pending_request, of_receiver> reads{};  ///< kept by the desk
+};
+using receiver_pointer = std::shared_ptr<reply_receiver>;
+
+/// Passes reads and writes from the port's strand to the node, and their replies back. The node
+/// completes them in place, and one handler takes all replies of a batch to the strand. Records and
+/// their buffers are reused, so a request allocates only what decoding its own type does.
+///
+/// All public functions are for the strand. Requests in flight keep the desk alive.
+class call_desk : public std::enable_shared_from_this<call_desk> {
+    using clock = std::chrono::steady_clock;
+
+public:
+    call_desk(port_executor strand, node_calls node, machine_table const& machine,
+              server_limits const& limits)
+        : strand_{std::move(strand)}, node_{std::move(node)}, machine_{machine}, limits_{limits} {}
+
+    node_calls const& node() const { return node_; }
+
+    void write(client_write w, receiver_pointer to, std::uint64_t number) {
+        auto& c = begin(std::move(to), number, request_kind::write);
+        // Only the refusal of a write tells whether the cluster's level allows owners.
+        bool const has_owner = w.owner && (w.session || w.is != client_write::kind::command);
+        if (has_owner && !allows_owners_) {
+            c.bytes.assign(chars_of(w.command));
+            c.without_owner = w;
+            c.without_owner->owner = {};
+        }
+        propose(c, w);
+    }
+    void read(read_message const& r, receiver_pointer to, std::uint64_t number,
+              request_kind kind = request_kind::read) {
+        auto& c = begin(std::move(to), number, kind);
+        if (!reserve(c, r.query.size())) return fail(c, lack_of_memory());
+        c.bytes.assign(chars_of(r.query));
+        c.to->reads.push_back(c);
+        c.id = node_.read(driver::read_operation{&c}, condition_of(r.mode));
+    }
+    /// Ends the reads of this receiver that have this number, or else all of them.
+    void cancel_reads(reply_receiver const& of, std::optional<std::uint64_t> number = {}) const {
+        for (auto const& r : of.reads)
+            if (!number || r.number == *number) node_.cancel(r.id);
+    }
+    /// Ends the requests that have exceeded their time. Call it periodically.
+    void expire(clock::time_point now) {
+        while (!by_age_.empty() && by_age_.front().deadline <= now) {
+            auto& c = by_age_.front();
+            by_age_.pop_front();
+            c.is_late = true;
+            if (c.id != 0) node_.cancel(c.id);
+        }
+    }
+
+private:
+    using write_operation = driver::operation<error_code, driver::write_result>;
+    using read_operation = driver::operation<error_code, void const*>;
+    static constexpr std::size_t kept_bytes_max = 1024;  ///< of each buffer of an unused record
+
+    /// The node's threads use `bytes` and the fields from `desk` on, until it is `completed`.
+    struct call final : pending_request, list_hook<call>, write_operation, read_operation {
+        call() : write_operation{&wrote}, read_operation{&was_asked} {}
+
+        receiver_pointer to;
+        clock::time_point deadline;
+        bool is_late = false;
+        std::optional<client_write> without_owner;  ///< its command is in `bytes`
+        std::string bytes;                          ///< of the query
+
+        std::shared_ptr<call_desk> desk;
+        std::size_t reserved = 0;  ///< its part of `bytes_in_flight_`
+        failure error;
+        machine_result result;
+        log_position position;
+    };
+
+    call& begin(receiver_pointer to, std::uint64_t number, request_kind kind) {
+        if (unused_.empty()) unused_.push_back(&calls_.emplace_back());
+        auto& c = *unused_.back();
+        unused_.pop_back();
+        c.number = number;
+        c.kind = kind;
+        c.to = std::move(to);
+        c.deadline = clock::now() + limits_.request_time;
+        c.desk = shared_from_this();
+        by_age_.push_back(c);
+        return c;
+    }
+    void propose(call& c, client_write const& w) {
+        failure bad = refuse_write(w, machine_.operations.has_sessions);
+        entry_.clear();
+        if (!bad) {
+            BOOST_TRY { bad = refusal_of(machine_.prepare(w, entry_), w.may); }
+            BOOST_CATCH(...) { bad = machine_threw("checking the command"); }
+            BOOST_CATCH_END
+        }
+        if (bad) return fail(c, std::move(bad));
+        c.id = node_.write(entry_.view(), driver::write_operation{&c});
+        if (entry_.size() > memory_share::free_bytes) entry_ = {};
+    }
+    static std::unique_ptr<driver::read_condition> condition_of(read_mode const& mode) {
+        if (mode.is == read_mode::kind::linearizable) return nullptr;
+        auto state = std::make_unique<driver::read_condition>();
+        if (mode.is == read_mode::kind::at_least) state->seen = mode.seen;
+        else state->age = std::chrono::milliseconds{mode.age_ms};
+        return state;
+    }
+    static void fail(call& c, failure why) {
+        c.error = std::move(why);
+        completed(c);
+    }
+
+    // ---- on any thread
+
+    /// Queries and answers between the port and the node may take half as much memory as the
+    /// connections. Otherwise one batch of small queries could ask for any amount.
+    bool reserve(call& c, std::size_t bytes) {
+        if (bytes <= kept_bytes_max) return true;
+        c.reserved += bytes;
+        auto const before = bytes_in_flight_.fetch_add(bytes, std::memory_order_relaxed);
+        return before <= limits_.memory_bytes_max / 2;
+    }
+    static void wrote(write_operation* op, std::tuple<error_code&&, driver::write_result&&>* given,
+                      driver::due_handlers*) {
+        auto& c = *static_cast<call*>(op);
+        if (!given) return abandoned(c);
+        auto const& [ec, result] = *given;
+        if (ec) return fail(c, {code_of(ec), message_of(ec)});
+        bool is_known = false;
+        BOOST_TRY { is_known = c.desk->machine_.read_result(result, c.result); }
+        BOOST_CATCH(...) {}
+        BOOST_CATCH_END
+        if (!is_known) return fail(c, unreadable_result());
+        completed(c);
+    }
+    static void was_asked(read_operation* op, std::tuple<error_code&&, void const*&&>* given,
+                          driver::due_handlers*) {
+        auto& c = *static_cast<call*>(op);
+        if (!given) return abandoned(c);
+        auto const& [ec, machine] = *given;
+        if (ec) return fail(c, {code_of(ec), message_of(ec)});
+        auto const begun = c.kind == request_kind::watch ? clock::now() : clock::time_point{};
+        c.error = c.desk->ask(c, *static_cast<driver::asked_machine const*>(machine));
+        if (c.kind == request_kind::watch) c.took = clock::now() - begun;
+        if (c.error) c.result.value = {};
+        completed(c);
+    }
+    failure ask(call& c, driver::asked_machine const& asked) {
+        c.position = asked.applied;
+        BOOST_TRY {
+            if (!machine_.answer(asked.machine, bytes_of(c.bytes), c.result.value))
+                return unknown_query();
+        }
+        BOOST_CATCH(...) { return machine_threw("answering the query"); }
+        BOOST_CATCH_END
+        return reserve(c, c.result.value.size()) ? failure{} : lack_of_memory();
+    }
+    /// The execution context is being destroyed. This may destroy the desk, and the record with it.
+    static void abandoned(call& c) { auto const last_share = std::move(c.desk); }
+    static void completed(call& c) {
+        auto const desk = std::move(c.desk);
+        std::unique_lock lock{desk->completed_guard_};
+        desk->completed_.push_back(&c);
+        if (desk->completed_.size() > 1) return;
+        lock.unlock();
+        boost::asio::post(desk->strand_, [desk] { desk->deliver_completed(); });
+    }
+
+    // ---- on the strand again
+
+    void deliver_completed() {
+        {
+            std::lock_guard const lock{completed_guard_};
+            batch_.swap(completed_);
+        }
+        auto const seen = node_.seen();  // it covers every write of the batch
+        for (auto* const c : batch_)
+            if (!retry_without_owner(*c)) deliver(*c, seen);
+        batch_.clear();
+        for (auto const& receiver : to_flush_) receiver->flush();
+        to_flush_.clear();
+    }
+    bool retry_without_owner(call& c) {
+        auto w = std::exchange(c.without_owner, std::nullopt);
+        if (!w) return false;
+        allows_owners_ = allows_owners_ || !c.error;
+        if (c.error.code != errc::level_too_low || c.is_late) return false;
+        w->command = bytes_of(c.bytes);
+        c.error = {};
+        c.desk = shared_from_this();
+        propose(c, *w);
+        return true;
+    }
+    void deliver(call& c, log_position const& seen) {
+        c.list_hook<of_receiver>::unlink();
+        c.list_hook<call>::unlink();
+        if (c.is_late && c.error) c.error = too_late(c.error.code, limits_.request_time);
+        auto to = std::move(c.to);
+        to->deliver(c, c.error ? error_reply(c.error.code, c.error.text)
+                               : reply_message{errc::ok, c.result.outcome, c.result.session,
+                                               c.kind == request_kind::write ? seen : c.position,
+                                               c.result.value.view()});
+        if (to->flush && (to_flush_.empty() || to_flush_.back() != to))
+            to_flush_.push_back(std::move(to));
+        recycle(c);
+    }
+    void recycle(call& c) {
+        if (c.reserved != 0)
+            bytes_in_flight_.fetch_sub(std::exchange(c.reserved, 0), std::memory_order_relaxed);
+        if (c.bytes.capacity() > kept_bytes_max) std::string{}.swap(c.bytes);
+        if (c.result.value.size() > kept_bytes_max) c.result.value = {};
+        if (c.error) c.error = {};
+        c.result.value.clear();
+        c.result.outcome = session_outcome::executed;
+        c.id = 0;
+        c.took = {};
+        c.is_late = false;
+        unused_.push_back(&c);
+    }
+
+    port_executor strand_;
+    node_calls node_;
+    machine_table const& machine_;
+    server_limits limits_;
+    writer entry_;
+    bool allows_owners_ = false;  ///< a level never falls
+    std::deque<call> calls_;
+    std::vector<call*> unused_;
+    hooked_list<call, call> by_age_;  ///< in flight, and not late
+    std::vector<call*> batch_;
+    std::vector<receiver_pointer> to_flush_;
+    std::atomic<std::size_t> bytes_in_flight_{0};
+    std::mutex completed_guard_;
+    std::vector<call*> completed_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,34 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_LIMITS_HPP
+#define QUORATE_SERVICE_MACHINE_LIMITS_HPP
+
+#include <chrono>
+#include <cstddef>
+#include <quorate/service/port/client_memory.hpp>
+
+namespace quorate::inline v1 {
+
+/// The bounds of a `server`. A request that exceeds one is rejected with a text that names it.
+struct server_limits {
+    /// Open connections. At the limit, a new connection replaces an idle or slow one. 0: as many as
+    /// the limit of open files (ulimit -n) leaves beside what a node needs.
+    std::size_t connections_max = 0;
+    /// Of a JSON body, and of an encoded query on the stream.
+    std::size_t body_bytes_max = 1U << 20U;
+    /// Of an encoded command on the stream. `node_options::entry_bytes_max` applies too.
+    std::size_t command_bytes_max = 16U << 20U;
+    /// For the requests and answers of all connections. Each may hold 64 KiB in any case.
+    std::size_t memory_bytes_max = service::client_bytes_max;
+    std::size_t watches_max = 10'000;
+    /// A read or write that takes longer is rejected, or ends with an unknown outcome if it may
+    /// have been appended. Watches have no such limit.
+    std::chrono::milliseconds request_time{30'000};
+    /// A connection is closed if it waits for no answer and sends nothing for this long, or if it
+    /// reads nothing of an answer.
+    std::chrono::milliseconds idle_time{30'000};
+};
+
+}  // namespace quorate::inline v1
+
+#endif

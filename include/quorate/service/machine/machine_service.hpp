@@ -1,0 +1,230 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_MACHINE_SERVICE_HPP
+#define QUORATE_SERVICE_MACHINE_MACHINE_SERVICE_HPP
+
+#include <algorithm>
+#include <boost/asio/post.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <boost/core/no_exceptions_support.hpp>
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <quorate/service/admin/admin_service.hpp>
+#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/admin/request_json.hpp>
+#include <quorate/service/admin/visible_addresses.hpp>
+#include <quorate/service/machine/call_desk.hpp>
+#include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/machine/openapi.hpp>
+#include <quorate/service/machine/options.hpp>
+#include <quorate/service/machine/responses.hpp>
+#include <quorate/service/machine/routes.hpp>
+#include <quorate/service/machine/watch_desk.hpp>
+#include <quorate/service/process/client_limit.hpp>
+#include <quorate/service/stream/server_stream.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+/// What a client on this host, or on another one, is told of the cluster. Pure.
+inline view_message client_view(node_status const& status, std::optional<cluster_view> cluster,
+                                bool is_local_client, bool has_sessions) {
+    view_message view{status.id, status.cluster, status.leader, why_not_ready(status).empty(),
+                      has_sessions};
+    if (!cluster) return view;
+    hide_unreachable_addresses(*cluster, is_local_client);
+    for (auto const& m : cluster->members) view.members.push_back({m.id, m.client_address});
+    return view;
+}
+
+/// Executes the routes of a state machine, on the strand of the port that has them.
+class machine_service : public std::enable_shared_from_this<machine_service> {
+public:
+    machine_service(port_executor const& strand, node_handle node, machine_desks desks,
+                    bool needs_credentials)
+        : strand_{strand},
+          timer_{strand},
+          node_{std::move(node)},
+          desks_{std::move(desks)},
+          needs_credentials_{needs_credentials} {}
+
+    more_routes routes() {
+        // The port keeps all these functions as long as the first one.
+        return {machine_route_list,
+                [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
+                [this](auto const&... all) { return run(all...); },
+                [this] { tick_later(); },
+                [this] { desks_.watches->close(); },
+                [this] { close(); },
+                desks_.memory};
+    }
+
+private:
+    machine_operations const& machine() const { return desks_.machine.operations; }
+
+    void tick_later() {
+        timer_.expires_after(std::clamp<std::chrono::milliseconds>(
+            desks_.limits.request_time / 4, std::chrono::milliseconds{1}, std::chrono::seconds{1}));
+        timer_.async_wait([self = shared_from_this()](error_code) {
+            if (self->is_closed_) return;
+            self->desks_.calls->expire(std::chrono::steady_clock::now());
+            self->desks_.watches->sweep();
+            self->tick_later();
+        });
+    }
+    void close() {
+        is_closed_ = true;
+        timer_.cancel();
+        desks_.watches->close();
+        desks_.calls->expire(std::chrono::steady_clock::time_point::max());
+    }
+
+    std::optional<http_verdict> judge(http_head const& head, http_client const& client,
+                                      http_policy const& policy) const {
+        auto const route = machine_route_of(head.path, machine());
+        if (!route) return std::nullopt;
+        auto verdict = judge_machine_request(head, *route, machine(), client, policy);
+        if (route->operation) verdict.body_bytes_max = desks_.limits.body_bytes_max;
+        return verdict;
+    }
+    bool run(http_request const& r, http_client const& client, http_responder const& respond) {
+        auto const route = machine_route_of(r.head.path, machine());
+        if (!route) return false;
+        bool const is_local = is_loopback(client.from);
+        if (route->is == machine_route::kind::stream) {
+            std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
+        } else if (route->is == machine_route::kind::openapi) {
+            if (openapi_.empty()) openapi_ = openapi_text(machine(), needs_credentials_);
+            respond({200, "application/json", openapi_});
+        } else if (auto const bad = submit(*route, r, is_local, respond)) {
+            respond(refusal_response(bad.code, bad.text));
+        }
+        if (body_.size() > memory_share::free_bytes) body_ = {};
+        return true;
+    }
+
+    /// Nothing reaches the node unless the whole request is well-formed.
+    failure submit(machine_route const& route, http_request const& r, bool is_local,
+                   http_responder const& respond) {
+        using enum machine_route::kind;
+        request_parameters p;
+        if (auto bad = read_parameters(r.head, route, p)) return bad;
+        if (auto bad = read_body(route, r.body)) return bad;
+        auto to = std::make_shared<reply_receiver>();
+        to->deliver = [self = shared_from_this(), route, respond, is_local, integers = p.integers](
+                          pending_request const&, reply_message const& reply) {
+            respond(route.is == query && !respond.has_room(reply.value.size())
+                        ? rejection(503, lack_of_memory())
+                        : self->response_to(route, reply, integers, is_local));
+        };
+        if (p.unlike) {
+            to->is_waiting = [respond] { return respond.has_client(); };
+            return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), 0);
+        }
+        if (route.is == query) desks_.calls->read({p.mode, body_.view()}, std::move(to), 0);
+        else desks_.calls->write(write_of(route, r, p), std::move(to), 0);
+        return {};
+    }
+    failure read_body(machine_route const& route, std::string_view json) {
+        body_.clear();
+        if (!route.operation) return read_empty_request(json);
+        if (trimmed(json).empty() && route.operation->input->form == json_form::object) json = "{}";
+        BOOST_TRY {
+            return route.operation->encode(json, {.text_bytes_max = desks_.limits.body_bytes_max},
+                                           body_);
+        }
+        BOOST_CATCH(...) { return machine_threw("reading the body"); }
+        BOOST_CATCH_END
+    }
+    client_write write_of(machine_route const& route, http_request const& r,
+                          request_parameters const& p) const {
+        client_write w{.session = p.session,
+                       .number = p.number,
+                       .lowest = p.number,
+                       .owner = session_owner::named(r.caller),
+                       .command = body_.view(),
+                       .may = r.may};
+        if (route.is == machine_route::kind::open_session) w.is = client_write::kind::open_session;
+        if (route.is == machine_route::kind::close_session)
+            w.is = client_write::kind::close_session;
+        return w;
+    }
+    http_response response_to(machine_route const& route, reply_message const& reply,
+                              json_integers integers, bool is_local) const {
+        if (reply.error != errc::ok)
+            return refusal_response(reply.error, chars_of(reply.value),
+                                    reply.error == errc::not_leader ? leader_for(is_local) : "");
+        BOOST_TRY { return reply_response(route, reply, integers); }
+        BOOST_CATCH(...) {
+            auto const bad = machine_threw("writing the result");
+            return refusal_response(
+                route.is == machine_route::kind::query ? bad.code : errc::outcome_unknown,
+                bad.text);
+        }
+        BOOST_CATCH_END
+    }
+    std::string leader_for(bool is_local_client) const {
+        auto const address = node_.status().leader_client_address;
+        return is_dialable(address) && (is_local_client || !is_loopback(address)) ? address : "";
+    }
+
+    view_source views_for(bool is_local) {
+        return [self = shared_from_this(), is_local](callback<view_message> done) {
+            self->node_.run({}, [self, is_local, done = std::move(done)](cluster_answer answer) {
+                auto view = client_view(self->node_.status(), std::move(answer.view), is_local,
+                                        self->machine().has_sessions);
+                boost::asio::post(self->strand_, [done, view = std::move(view)] { done(view); });
+            });
+        };
+    }
+
+    port_executor strand_;
+    boost::asio::steady_timer timer_;
+    node_handle node_;
+    machine_desks desks_;
+    bool needs_credentials_;
+    bool is_closed_ = false;
+    writer body_;          ///< the command or query of the present request
+    std::string openapi_;  ///< made when it is first asked for
+};
+
+template <class>
+failure open_server_port(node_handle node, node_calls calls, machine_table const& machine,
+                         server_options o, opened_port& out) {
+    http_limits http{.idle_time = o.limits.idle_time};
+    if (o.limits.idle_time.count() <= 0 || o.limits.request_time.count() <= 0)
+        return {errc::option_invalid, "server_limits: idle_time and request_time must be positive"};
+    if (auto bad =
+            limit_clients(o.limits.connections_max, open_files_limit(), reserved_descriptors({}, 0),
+                          http.connections_max, "server_limits::connections_max");
+        !bad.empty())
+        return {errc::option_invalid, std::move(bad)};
+    bool const needs_credentials = !o.access.empty();
+    auto const admin = std::make_shared<admin_service>(
+        node, admin_options{std::move(o.listen), std::move(o.advertise), std::move(o.access),
+                            std::move(o.tls), o.trust_network, std::move(o.hosts), o.metrics,
+                            std::move(o.more_metrics), std::move(o.log), o.outlive_node, http,
+                            std::move(o.hints)});
+    auto const& strand = admin->strand();
+    auto const desk = std::make_shared<call_desk>(strand, std::move(calls), machine, o.limits);
+    machine_desks desks{machine, o.limits,
+                        std::make_shared<client_memory>(strand, o.limits.memory_bytes_max), desk,
+                        std::make_shared<watch_desk>(strand, desk, o.limits)};
+    auto const service = std::make_shared<machine_service>(strand, std::move(node),
+                                                           std::move(desks), needs_credentials);
+    if (auto bad = admin->open(service->routes())) return bad;
+    out = admin->controls();
+    return {};
+}
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,40 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_OPTIONS_HPP
+#define QUORATE_SERVICE_MACHINE_OPTIONS_HPP
+
+#include <functional>
+#include <quorate/observers/metrics.hpp>
+#include <quorate/service/admin/hints.hpp>
+#include <quorate/service/machine/limits.hpp>
+#include <quorate/service/port/any_tls.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace quorate::inline v1 {
+
+/// The options of a `server`. Each field but `limits` means what it does in `admin_options`.
+struct server_options {
+    std::string listen = "127.0.0.1:7379";
+    std::string advertise{};
+    std::string access{};
+    service::any_tls tls{};
+    bool trust_network = false;
+    std::vector<std::string> hosts{};
+    observers::metrics::numbers const* metrics = nullptr;
+    std::function<std::string()> more_metrics{};
+    std::function<void(std::string_view)> log{};
+    bool outlive_node = false;
+    server_limits limits{};
+    service::admin_hints hints{
+        .client_port = "client port",
+        .listen_option = "server_options::listen",
+        .open_port_remedy =
+            "set `tls` and `access` of server_options, or `trust_network` if every host that can "
+            "reach it may change the state and administer the cluster"};
+};
+
+}  // namespace quorate::inline v1
+
+#endif

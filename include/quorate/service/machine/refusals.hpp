@@ -1,0 +1,77 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_REFUSALS_HPP
+#define QUORATE_SERVICE_MACHINE_REFUSALS_HPP
+
+#include <chrono>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/service/machine/table.hpp>
+#include <quorate/service/port/right.hpp>
+#include <string>
+
+/// Why a server refuses a client's request, for HTTP and the stream alike. Pure.
+namespace quorate::inline v1::service {
+
+inline failure lack_of_right(right has, right needs) {
+    if (needs == right::program)
+        return {errc::access_denied, "only the server's own program may propose this command"};
+    return {errc::access_denied, std::string{"the caller has the right "} + to_string(has) +
+                                     ", and this request needs " + to_string(needs)};
+}
+
+inline failure lack_of_sessions() {
+    return {errc::request_invalid,
+            "this service has no sessions: its state machine is no "
+            "quorate::sessions<>, so send writes without one"};
+}
+
+/// What is wrong with a write, whatever its command is.
+inline failure refuse_write(client_write const& w, bool has_sessions) {
+    bool const is_command = w.is == client_write::kind::command;
+    if (!has_sessions && (!is_command || w.session)) return lack_of_sessions();
+    if (is_command && w.session && w.number == 0)
+        return {errc::request_invalid, "the writes of a session are numbered from 1"};
+    if (w.is == client_write::kind::close_session && !w.session)
+        return {errc::request_invalid, "name the session that is to be closed"};
+    return {};
+}
+
+inline failure refusal_of(write_check const& check, right has) {
+    switch (check.error) {
+        case errc::ok: return {};
+        case errc::access_denied: return lack_of_right(has, check.needs);
+        case errc::command_refused:
+            return {check.error, "the state machine does not admit this command: check its values"};
+        default:
+            return {check.error,
+                    "this server knows no such command: upgrade the servers before their clients"};
+    }
+}
+
+inline failure unknown_query() {
+    return {errc::request_invalid,
+            "this server knows no such query: upgrade the servers before their clients"};
+}
+
+inline failure unreadable_result() {
+    return {errc::outcome_unknown,
+            "the write was committed, but this server cannot read its result"};
+}
+
+/// The error of a request that has failed with `code` after its time was over.
+inline failure too_late(errc code, std::chrono::milliseconds limit) {
+    auto const text =
+        "the request was not complete within " + std::to_string(limit.count()) + " ms";
+    return {code,
+            text + (code == errc::outcome_unknown ? ", and may still take effect"
+                                                  : ": try again, perhaps at another server")};
+}
+
+inline failure shutting_down() {
+    return {errc::not_running, "this server is shutting down: use another one"};
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,220 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_ROUTES_HPP
+#define QUORATE_SERVICE_MACHINE_ROUTES_HPP
+
+#include <algorithm>
+#include <charconv>
+#include <cstdint>
+#include <optional>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/machines/session_table.hpp>
+#include <quorate/node/position.hpp>
+#include <quorate/service/http/guard.hpp>
+#include <quorate/service/http/message.hpp>
+#include <quorate/service/json/options.hpp>
+#include <quorate/service/machine/operation.hpp>
+#include <quorate/service/machine/refusals.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <quorate/service/text/words.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+
+/// The routes of a state machine's commands, queries and sessions (doc/http.md). Pure.
+namespace quorate::inline v1::service {
+
+struct machine_route {
+    enum class kind : std::uint8_t { command, query, open_session, close_session, stream, openapi };
+    kind is = kind::command;
+    /// Of a command or a query; null if the machine has none with this name.
+    machine_operation const* operation = nullptr;
+
+    bool is_post() const { return is != kind::stream && is != kind::openapi; }
+    right needs() const { return is_post() && is != kind::query ? right::write : right::read; }
+};
+
+inline constexpr std::string_view machine_route_list =
+    "/v1/commands/NAME, /v1/queries/NAME, /v1/sessions, /v1/openapi.json, ";
+
+/// Nothing if the path is none of these routes.
+inline std::optional<machine_route> machine_route_of(std::string_view path,
+                                                     machine_operations const& machine) {
+    using enum machine_route::kind;
+    auto const below = [path](std::string_view base, machine_route::kind is,
+                              std::span<machine_operation const> all) {
+        if (!path.starts_with(base)) return std::optional<machine_route>{};
+        auto name = path.substr(base.size());
+        if (!name.empty() && !name.starts_with('/')) return std::optional<machine_route>{};
+        name.remove_prefix(name.empty() ? 0 : 1);
+        auto const found = std::ranges::find(all, name, &machine_operation::name);
+        return std::optional{machine_route{is, found == all.end() ? nullptr : &*found}};
+    };
+    if (auto const route = below("/v1/commands", command, machine.commands)) return route;
+    if (auto const route = below("/v1/queries", query, machine.queries)) return route;
+    if (path == "/v1/sessions") return machine_route{open_session};
+    if (path == "/v1/sessions/close") return machine_route{close_session};
+    if (path == stream_path) return machine_route{stream};
+    if (path == "/v1/openapi.json") return machine_route{openapi};
+    return std::nullopt;
+}
+
+/// What the header fields and the query string of a request say.
+struct request_parameters {
+    session_id session{};
+    std::uint64_t number = 0;
+    json_integers integers = json_integers::numbers;
+    read_mode mode{};
+    std::optional<std::uint64_t> unlike{};  ///< makes a query a watch
+};
+
+template <class Integer>
+std::optional<Integer> parse_digits(std::string_view text, int base = 10) {
+    Integer value = 0;
+    auto const* const end = text.data() + text.size();
+    auto const [at, bad] = std::from_chars(text.data(), end, value, base);
+    return bad == std::errc{} && at == end ? std::optional{value} : std::nullopt;
+}
+
+/// A session has the text form of a position.
+inline std::string session_text(session_id const& s) {
+    return to_text(log_position{s.cluster, {s.number}});
+}
+inline std::string tag_text(std::uint64_t tag) { return to_text(cluster_id{0, tag}).substr(16); }
+
+inline failure invalid_parameter(std::string_view name, std::string_view problem) {
+    return {errc::request_invalid, std::string{name}.append(": ").append(problem)};
+}
+
+inline failure read_query_string(std::string_view text, request_parameters& out) {
+    if (text.find('&') != std::string_view::npos)
+        return invalid_parameter("the query string",
+                                 "give only one of at_least, within and unlike");
+    auto const name = text.substr(0, text.find('='));
+    auto const value = text.substr(std::min(name.size() + 1, text.size()));
+    if (name == "at_least") {
+        auto const seen = parse_position(value);
+        if (!seen) return invalid_parameter(name, "must be the `position` of an earlier answer");
+        out.mode = {read_mode::kind::at_least, *seen};
+    } else if (name == "within") {
+        auto const age = parse_digits<std::uint32_t>(value);
+        if (!age) return invalid_parameter(name, "must be milliseconds, from 0 to 4294967295");
+        out.mode = {read_mode::kind::within, {}, *age};
+    } else if (name == "unlike") {
+        out.unlike = value.size() == 16 ? parse_digits<std::uint64_t>(value, 16) : std::nullopt;
+        if (!out.unlike) return invalid_parameter(name, "must be the `tag` of an earlier answer");
+    } else if (!text.empty()) {
+        return invalid_parameter("parameter " + in_quotes(name),
+                                 "is unknown; a query takes at_least, within or unlike");
+    }
+    return {};
+}
+
+inline failure read_session_fields(http_head const& head, machine_route::kind route,
+                                   request_parameters& out) {
+    constexpr std::string_view session = "Quorate-Session";
+    constexpr std::string_view number = "Quorate-Number";
+    bool const closes = route == machine_route::kind::close_session;
+    if (!closes && head.count(session) == 0 && head.count(number) == 0) return {};
+    auto const id = parse_position(head.field(session));
+    if (!id || !id->at)
+        return invalid_parameter(session, "must be a `session` that POST /v1/sessions has given");
+    out.session = {id->cluster, id->at.value};
+    out.number = parse_digits<std::uint64_t>(head.field(number)).value_or(0);
+    if (closes || out.number != 0) return {};
+    return invalid_parameter(number, "must count the writes of the session: 1, 2, 3, ...");
+}
+
+/// Errors: request_invalid, with a text that names the field or the parameter.
+inline failure read_parameters(http_head const& head, machine_route const& route,
+                               request_parameters& out) {
+    using enum machine_route::kind;
+    for (auto const& [name, value] : head.fields) {
+        constexpr std::string_view ours = "Quorate-";
+        if (!same_word(std::string_view{name}.substr(0, ours.size()), ours)) continue;
+        // A mistyped name must not take a write out of its session.
+        if (!same_word(name, "Quorate-Session") && !same_word(name, "Quorate-Number") &&
+            !same_word(name, "Quorate-Integers"))
+            return invalid_parameter("header field " + in_quotes(name),
+                                     "is unknown; there are Quorate-Session, Quorate-Number and "
+                                     "Quorate-Integers");
+        if (head.count(name) > 1) return invalid_parameter(name, "is given twice");
+        if (!same_word(name, "Quorate-Integers") || value == "numbers") continue;
+        if (value != "text") return invalid_parameter(name, "must be text or numbers");
+        out.integers = json_integers::text;
+    }
+    if (route.is == query) return read_query_string(head.query, out);
+    if (!head.query.empty())
+        return invalid_parameter("the query string", "this route takes no parameters");
+    if (route.is == command || route.is == close_session)
+        return read_session_fields(head, route.is, out);
+    return {};
+}
+
+inline http_response no_such_operation(http_head const& head, std::string const& base,
+                                       std::span<machine_operation const> all) {
+    std::string known;
+    for (auto const& o : all) {
+        known.append(known.empty() ? "" : ", ").append("/v1/").append(base);
+        if (!o.name.empty()) known.append("/").append(o.name);
+    }
+    return rejection(
+        404, {errc::request_invalid, in_quotes(head.path) + " is no route; " +
+                                         (known.empty() ? "this service has no " + base
+                                                        : "the " + base + " are " + known)});
+}
+
+/// A browser can neither set `Upgrade` to this protocol nor send a token by itself. It does repeat
+/// a password and a certificate, and then names the page in `Origin` (rule: browsers-only-read).
+inline std::optional<http_response> refuse_upgrade(http_head const& head) {
+    if (head.count("Origin") != 0)
+        return rejection(403, {errc::access_denied, "a web page may not open a stream"});
+    if (same_word(head.field("Authorization").substr(0, 5), "Basic"))
+        return rejection(401,
+                         {errc::not_authenticated, "a stream needs Authorization: Bearer TOKEN"},
+                         "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
+    if (head.field("Upgrade") == stream_protocol && head.content_length == 0) return std::nullopt;
+    return rejection(400, {errc::request_invalid,
+                           "this route is for quorate::client: it needs Upgrade: quorate/1, and "
+                           "no body"});
+}
+
+inline std::optional<http_response> refuse_machine_request(http_head const& head,
+                                                           machine_route const& route,
+                                                           machine_operations const& machine) {
+    using enum machine_route::kind;
+    if (route.is == command && !route.operation)
+        return no_such_operation(head, "commands", machine.commands);
+    if (route.is == query && !route.operation)
+        return no_such_operation(head, "queries", machine.queries);
+    if ((route.is == open_session || route.is == close_session) && !machine.has_sessions)
+        return rejection(404, lack_of_sessions());
+    std::string_view const allowed = route.is_post()       ? "POST"
+                                     : route.is == openapi ? "GET, HEAD"
+                                                           : "GET";
+    if (route.is == openapi ? !head.is_get() : head.method != allowed)
+        return rejection(405,
+                         {errc::request_invalid, head.path + " takes only " + std::string{allowed}},
+                         "Allow: " + std::string{allowed} + "\r\n");
+    if (route.is == stream) return refuse_upgrade(head);
+    if (auto const coding = head.field("Content-Encoding");
+        !coding.empty() && !same_word(coding, "identity"))
+        return rejection(415, {errc::request_invalid, "Content-Encoding " + in_quotes(coding) +
+                                                          " is not accepted: send plain JSON"});
+    return std::nullopt;
+}
+
+/// The verdict on a request for one of these routes. A command's own right is checked later, since
+/// it depends on the body.
+inline http_verdict judge_machine_request(http_head const& head, machine_route const& route,
+                                          machine_operations const& machine,
+                                          http_client const& client, http_policy const& policy) {
+    auto verdict = check_request(head, route.needs(), client, policy);
+    if (!verdict.answer) verdict.answer = refuse_machine_request(head, route, machine);
+    return verdict;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

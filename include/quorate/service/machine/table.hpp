@@ -1,0 +1,59 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_TABLE_HPP
+#define QUORATE_SERVICE_MACHINE_TABLE_HPP
+
+#include <cstdint>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/driver/calls/requests.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/machines/session_table.hpp>
+#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/machine/operation.hpp>
+#include <quorate/service/port/right.hpp>
+#include <quorate/shared_bytes.hpp>
+
+namespace quorate::inline v1::service {
+
+/// A write as a client asks for it. The server adds the session's wrapper, so a client can send
+/// only the machine's own commands (rule: clients-send-only-commands).
+struct client_write {
+    enum class kind : std::uint8_t { command, open_session, close_session };
+    kind is = kind::command;
+    session_id session{};  ///< none for a command that is proposed as it is
+    std::uint64_t number = 0;
+    std::uint64_t lowest = 0;
+    session_owner owner{};  ///< set by the server, from the caller's name
+    bytes_view command{};   ///< as `encode_value` writes it; empty to give up a number
+    right may = right::none;
+};
+
+struct write_check {
+    errc error = errc::ok;  ///< command_not_decodable, access_denied or command_refused
+    right needs = right::write;
+};
+
+struct machine_result {
+    session_outcome outcome = session_outcome::executed;
+    session_id session;
+    writer value;  ///< as `encode_value` writes it; empty if there is none
+};
+
+/// What a server knows of a state machine's type; table_of.hpp fills it. The ports use the machine
+/// only through this table, so they are compiled once. The functions may throw what the machine's
+/// functions throw.
+struct machine_table {
+    machine_operations operations;
+    interface_types types;
+    /// Decodes and checks the command, and writes the entry to propose. Precondition: the machine
+    /// has sessions if the write needs them.
+    write_check (*prepare)(client_write const&, writer& entry) = nullptr;
+    /// False if the leader has sent a result that does not decode.
+    bool (*read_result)(driver::write_result const&, machine_result&) = nullptr;
+    /// Asks the node's machine. False if the bytes are no query.
+    bool (*answer)(void const* machine, bytes_view query, writer& answer) = nullptr;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

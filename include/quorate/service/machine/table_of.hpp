@@ -1,0 +1,197 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_TABLE_OF_HPP
+#define QUORATE_SERVICE_MACHINE_TABLE_OF_HPP
+
+#include <algorithm>
+#include <array>
+#include <concepts>
+#include <cstddef>
+#include <memory>
+#include <optional>
+#include <quorate/codec.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/json.hpp>
+#include <quorate/machines/sessions.hpp>
+#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/machine/table.hpp>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// Fills a `machine_table`. This is all that a server compiles for a program's own types.
+namespace quorate::inline v1::service {
+
+/// The user's machine in a node's machine.
+template <class Machine>
+struct served {
+    using type = Machine;
+    static constexpr bool has_sessions = false;
+    static type const& in(Machine const& m) { return m; }
+};
+template <class M>
+struct served<sessions<M>> {
+    using type = M;
+    static constexpr bool has_sessions = true;
+    static type const& in(sessions<M> const& m) { return m.machine(); }
+};
+
+template <class M>
+right right_for(typename M::command const& c) {
+    constexpr bool is_usable = requires {
+        { M::needs(c) } -> std::same_as<right>;
+    };
+    // A mistake in its form must not open a reserved command to every writer.
+    static_assert(is_usable || !(
+                                   requires(M& m, typename M::command& any) { m.needs(any); } ||
+                                   requires { &M::needs; }),
+                  "service: needs must be `static quorate::right needs(command const&)`");
+    if constexpr (is_usable) return std::max(M::needs(c), right::write);
+    else return static_cast<void>(c), right::write;
+}
+
+template <class Command>
+machines::session_command<Command> wrap_in_session(client_write const& w,
+                                                   std::optional<Command> own) {
+    if (w.is == client_write::kind::open_session) return open_owned_session{w.owner};
+    if (w.is == client_write::kind::close_session) return close_session{w.session, w.owner};
+    if (w.session)
+        return once_in_window<Command>{w.session, w.number, w.lowest, std::move(own), w.owner};
+    return std::move(*own);
+}
+
+template <class Machine>
+write_check prepare_write(client_write const& w, writer& entry) {
+    using M = typename served<Machine>::type;
+    std::optional<typename M::command> own;
+    if (w.is == client_write::kind::command && (!w.session || !w.command.empty())) {
+        if (!decode_value(w.command, own.emplace())) return {errc::command_not_decodable};
+        // (rule: commands-need-their-right)
+        if (auto const needs = service::right_for<M>(*own); w.may < needs)
+            return {errc::access_denied, needs};
+        if (!driver::is_admissible<M>(*own)) return {errc::command_refused};
+    }
+    if constexpr (served<Machine>::has_sessions)
+        encode_value(entry, service::wrap_in_session(w, std::move(own)));
+    else entry.bytes(w.command);
+    return {};
+}
+
+template <class Machine>
+bool read_result(driver::write_result const& given, machine_result& out) {
+    using result = typename Machine::result;
+    constexpr bool has_value = !std::is_void_v<typename served<Machine>::type::result>;
+    if constexpr (!std::is_void_v<result>) {
+        // A leader whose program has no sessions yet sends nothing for a result that is void.
+        if (!has_value && !given.value && given.encoded.empty()) return true;
+        std::optional<result> decoded;
+        if (!given.value && !decode_value(given.encoded, decoded.emplace())) return false;
+        auto const& r = given.value ? *static_cast<result const*>(given.value) : *decoded;
+        if constexpr (served<Machine>::has_sessions) {
+            out.outcome = r.outcome;
+            out.session = r.session;
+            if (has_value && r.outcome == session_outcome::executed)
+                encode_value(out.value, r.what);
+        } else encode_value(out.value, r);
+    }
+    return true;
+}
+
+template <class Machine>
+bool answer_query(void const* machine, bytes_view bytes, writer& out) {
+    using M = typename served<Machine>::type;
+    if constexpr (has_queries<M>) {
+        typename M::query query{};
+        if (!decode_value(bytes, query)) return false;
+        auto const ask = [&](auto const& q) {
+            encode_value(out, served<Machine>::in(*static_cast<Machine const*>(machine)).answer(q));
+        };
+        if constexpr (is_variant<typename M::query>) std::visit(ask, std::as_const(query));
+        else ask(query);
+    }
+    return has_queries<M>;
+}
+
+/// `Whole` is a command or a query, and `Part` its alternative with this index, or else `Whole`.
+template <class Whole, class Part, std::size_t Index>
+failure encode_from_json(std::string_view json, json_limits const& limits, writer& out) {
+    auto const value = std::make_unique<Whole>();
+    void* part = value.get();
+    if constexpr (is_variant<Whole>) part = std::addressof(value->template emplace<Index>());
+    auto bad = service::read_json(json, json_type_of<Part>, part, limits);
+    if (!bad) encode_value(out, *value);
+    return bad;
+}
+template <class T>
+std::string json_of_encoded(bytes_view bytes, json_integers integers) {
+    auto const value = decode_value<T>(bytes);
+    return value ? quorate::to_json(*value, integers) : std::string{};
+}
+
+template <class Whole, class Part, std::size_t Index, class Output>
+constexpr machine_operation operation_of() {
+    static_assert(check_json<Part>());
+    machine_operation o{.input = &json_type_of<Part>,
+                        .encode = &encode_from_json<Whole, Part, Index>};
+    if constexpr (is_variant<Whole>) o.name = json_alternative_name<Part>.view();
+    if constexpr (!std::is_void_v<Output>) {
+        o.output = &json_type_of<Output>;
+        o.to_json = &json_of_encoded<Output>;
+    }
+    return o;
+}
+
+template <class... Part>
+consteval bool check_route_names() {
+    if constexpr (sizeof...(Part) > 1)
+        static_assert(are_distinct(json_alternative_names<Part...>),
+                      "service: two commands or two queries have the same name; give one a static "
+                      "json_name, or wrap it in a struct (doc/json.md)");
+    return true;
+}
+template <class M, class... Command, std::size_t... Index>
+constexpr auto command_operations(codecs::type_list<Command...>, std::index_sequence<Index...>) {
+    static_assert(check_route_names<Command...>());
+    return std::array{operation_of<typename M::command, Command, Index, typename M::result>()...};
+}
+template <class M, class... Query, std::size_t... Index>
+constexpr auto query_operations(codecs::type_list<Query...>, std::index_sequence<Index...>) {
+    static_assert(check_route_names<Query...>());
+    return std::array<machine_operation, sizeof...(Query)>{
+        operation_of<typename M::query, Query, Index, answer_of<M, Query>>()...};
+}
+
+template <class M, class List = typename alternatives<typename M::command>::type>
+inline constexpr auto commands_of =
+    command_operations<M>(List{}, std::make_index_sequence<List::size>{});
+template <class M, class List = typename query_list<M>::type>
+inline constexpr auto queries_of = [] {
+    if constexpr (has_queries<M>)
+        return query_operations<M>(List{}, std::make_index_sequence<List::size>{});
+    else return std::array<machine_operation, 0>{};
+}();
+
+/// The table of a node's machine, which is a `sessions<M>` or an `M`. It has static lifetime.
+template <class Machine>
+machine_table const& table_of() {
+    using M = typename served<Machine>::type;
+    static_assert(check_interface<M>());
+    static constexpr machine_table table{
+        {json_name_of<M>("service"), commands_of<M>, queries_of<M>, served<Machine>::has_sessions},
+        interface_of<M>,
+        &prepare_write<Machine>,
+        &read_result<Machine>,
+        &answer_query<Machine>};
+    return table;
+}
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

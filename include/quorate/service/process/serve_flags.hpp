@@ -1,0 +1,86 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_SERVE_FLAGS_HPP
+#define QUORATE_SERVICE_PROCESS_SERVE_FLAGS_HPP
+
+#include <quorate/service/machine/options.hpp>
+#include <quorate/service/port/exposure.hpp>
+#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/standard_flags.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+
+/// The command line of a program that calls `serve`. Pure.
+namespace quorate::inline v1::service {
+
+/// The file name of `argv[0]`.
+inline std::string program_name(std::string_view path) {
+    path.remove_prefix(path.find_last_of("/\\") + 1);
+    return path.empty() ? "server" : std::string{path};
+}
+
+/// The standard flags, and then the program's own, which may replace them.
+inline flag_table serve_flags(process_options& o, program_names const& names, bool has_tls,
+                              std::span<flag const> own) {
+    flag_table t;
+    add_start_flags(t, o, names);
+    add_address_flags(t, o, names);
+    if (has_tls) add_tls_flags(t, o);
+    add_access_flags(t, o, "--client");
+    t.add({"--trust-network", "",
+           "lets other hosts reach --client without TLS or without --access, and --peer without "
+           "TLS. Every such host can then read, change and administer everything",
+           assign_to(o.trust_network, true)});
+    add_tuning_flags(t, o);
+    for (auto const& f : own) t.add(f);
+    return t;
+}
+
+inline std::string serve_help(flag_table const& flags, program_names const& names,
+                              std::string const& summary) {
+    return names.program + ": " + (summary.empty() ? "a replicated service" : summary) + "\n\n" +
+           usage_text(flags, names) +
+           "Try: curl localhost:7379/v1/openapi.json; quoratectl --at localhost:7379 members; the "
+           "status page\nat http://localhost:7379/\n";
+}
+
+/// What to do about an unprotected port. `flags` would protect it.
+inline std::string open_port_remedy(std::string const& flags, bool has_tls) {
+    return (has_tls ? "give " : "build this program with serve<M, quorate::with_tls> and give ") +
+           flags + ", or give --trust-network if every host that can reach it may do everything";
+}
+
+/// A peer may forward any command, whatever the access file says (rule: open-ports-need-consent).
+/// `listen` is numeric. Returns one line that says what is wrong, or an empty string.
+inline std::string refuse_open_peer_port(process_options const& o, std::string const& listen,
+                                         bool has_tls) {
+    bool const is_protected = !o.peer_tls.certificate.empty() && !o.plain_peers;
+    if (is_protected || o.trust_network || is_loopback(listen)) return "";
+    return "other hosts can reach --peer " + listen + " without TLS: " +
+           open_port_remedy(o.plain_peers ? "--peer-tls without --plain-peers" : "--peer-tls",
+                            has_tls);
+}
+
+/// The options of the port of `--client`, without its TLS and its limits.
+inline server_options server_options_of(process_options const& o, program_names const& names,
+                                        bool has_tls) {
+    server_options s;
+    s.listen = o.client;
+    s.advertise = o.advertise_client;
+    s.access = o.access;
+    s.trust_network = o.trust_network;
+    s.hosts = o.hosts;
+    s.outlive_node = true;
+    s.hints.program = names.program;
+    s.hints.join = "--join";
+    s.hints.client_port = s.hints.listen_option = "--client";
+    s.hints.peer_port = "--peer";
+    s.hints.open_port_remedy = open_port_remedy("--client-tls and --access", has_tls);
+    return s;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

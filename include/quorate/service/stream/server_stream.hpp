@@ -1,0 +1,166 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_STREAM_SERVER_STREAM_HPP
+#define QUORATE_SERVICE_STREAM_SERVER_STREAM_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <quorate/machines/session_table.hpp>
+#include <quorate/service/http/connection.hpp>
+#include <quorate/service/http/upgrade.hpp>
+#include <quorate/service/machine/call_desk.hpp>
+#include <quorate/service/machine/watch_desk.hpp>
+#include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/stream/conversation.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// What the connections of a port share.
+struct machine_desks {
+    machine_table const& machine;
+    server_limits limits;
+    std::shared_ptr<client_memory> memory;
+    std::shared_ptr<call_desk> calls;
+    std::shared_ptr<watch_desk> watches;
+};
+
+/// Asks the node for a view, and calls back on the port's strand.
+using view_source = std::function<void(callback<view_message>)>;
+
+/// Executes the requests of one stream. For the port's strand. Its connection and its requests in
+/// flight keep it alive.
+class server_stream : public std::enable_shared_from_this<server_stream> {
+public:
+    server_stream(machine_desks desks, view_source views, http_request const& upgrade,
+                  http_responder connection)
+        : desks_{std::move(desks)},
+          views_{std::move(views)},
+          connection_{std::move(connection)},
+          may_{upgrade.may},
+          owner_{session_owner::named(upgrade.caller)},
+          conversation_{std::in_place, may_, desks_.machine.types, desks_.limits},
+          memory_{desks_.memory},
+          receiver_{[this](auto const& request, auto const& reply) { deliver(request, reply); },
+                    [this] { flush(); }} {}
+
+    void start() {
+        // The connection calls nothing after `close`, whose function owns this object.
+        connection_.upgrade(
+            stream_protocol,
+            {.receive = [this](std::string_view bytes) { conversation_->receive(bytes), run(); },
+             .take = [this](std::string& out, std::size_t most) { take(out, most); },
+             .state =
+                 [this] {
+                     auto const& c = *conversation_;
+                     return upgrade_state{c.wants_input(), c.is_busy(), c.has_ended()};
+                 },
+             .finish = [this] { conversation_->finish(); },
+             .close = [self = shared_from_this()] { self->close(); }});
+    }
+
+private:
+    receiver_pointer receiver() { return {shared_from_this(), &receiver_}; }
+
+    void run() {
+        auto const has_room = [this](std::size_t bytes) { return may_add(bytes); };
+        while (auto const request = conversation_->next(has_room))
+            std::visit([&](auto const& m) { on(request->number, m); }, request->what);
+        memory_.hold(conversation_->bytes());
+    }
+    void take(std::string& out, std::size_t bytes_max) {
+        conversation_->take(out, bytes_max);
+        auto const is_empty = out.empty();
+        run();  // frames may have waited for the output to shrink
+        if (is_empty) conversation_->take(out, bytes_max);
+    }
+    bool may_add(std::size_t bytes) {
+        memory_.hold(conversation_->bytes());
+        return conversation_->bytes() < desks_.limits.memory_bytes_max && memory_.may_add(bytes);
+    }
+
+    void on(std::uint64_t number, write_message const& m) {
+        write(number,
+              {.session = m.session, .number = m.number, .lowest = m.lowest, .command = m.command});
+    }
+    void on(std::uint64_t number, open_session_message) {
+        write(number, {client_write::kind::open_session});
+    }
+    void on(std::uint64_t number, close_session_message const& m) {
+        write(number, {client_write::kind::close_session, m.session});
+    }
+    void write(std::uint64_t number, client_write w) {
+        w.may = may_;
+        w.owner = owner_;
+        desks_.calls->write(w, receiver(), number);
+    }
+    void on(std::uint64_t number, read_message const& m) {
+        desks_.calls->read(m, receiver(), number);
+    }
+    void on(std::uint64_t number, watch_message const& m) {
+        if (auto const bad = desks_.watches->add(m, receiver(), number))
+            conversation_->answer(number, error_reply(bad.code, bad.text), true);
+    }
+    void on(std::uint64_t number, cancel_message) {
+        desks_.calls->cancel_reads(receiver_, number);
+        desks_.watches->cancel(receiver_, number);
+    }
+    /// One view answers all pings that arrive while the node is asked.
+    void on(std::uint64_t number, ping_message) {
+        pings_.push_back(number);
+        if (pings_.size() > 1) return;
+        views_([self = shared_from_this()](view_message const& view) {
+            if (!self->conversation_) return;
+            for (auto const ping : std::exchange(self->pings_, {}))
+                self->conversation_->answer(ping, view);
+            self->has_news_ = true;
+            self->flush();
+        });
+    }
+
+    void deliver(pending_request const& request, reply_message const& reply) {
+        if (!conversation_) return;
+        has_news_ = true;
+        bool const is_watch = request.kind == request_kind::watch;
+        // The result of a write must not be dropped, since the write has happened.
+        if (request.kind == request_kind::write || reply.value.size() <= 256 ||
+            may_add(reply.value.size()))
+            return conversation_->answer(request.number, reply, is_watch);
+        auto const bad = lack_of_memory();
+        conversation_->answer(request.number, error_reply(bad.code, bad.text), is_watch);
+    }
+    void flush() {
+        if (!conversation_ || !std::exchange(has_news_, false)) return;
+        run();
+        connection_.wake();
+    }
+    /// Writes go on, since they may have been appended.
+    void close() {
+        conversation_.reset();
+        memory_.hold(0);
+        desks_.calls->cancel_reads(receiver_);
+        desks_.watches->cancel(receiver_);
+    }
+
+    machine_desks desks_;
+    view_source views_;
+    http_responder connection_;
+    right may_;
+    session_owner owner_;
+    std::optional<stream_conversation> conversation_;  ///< empty once the connection is closed
+    memory_share memory_;
+    reply_receiver receiver_;
+    std::vector<std::uint64_t> pings_;
+    bool has_news_ = false;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif
