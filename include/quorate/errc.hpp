@@ -107,6 +107,9 @@ enum class errc : std::uint8_t {
     request_too_large,  ///< its head or its body exceeds the limit
     not_authenticated,  ///< it has no credentials, or unknown ones
     access_denied,      ///< the caller lacks the right, or the request comes from a web page
+
+    /// The deadline of a client's call has passed. A write was certainly not executed.
+    timed_out,
 };
 
 }  // namespace quorate::inline v1

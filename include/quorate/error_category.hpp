@@ -82,6 +82,7 @@ inline char const* to_string(errc e) {
         case errc::request_too_large: return "the request exceeds a size limit";
         case errc::not_authenticated: return "the request has no valid credentials";
         case errc::access_denied: return "the caller may not make this request";
+        case errc::timed_out: return "the deadline has passed";
         case errc::session_busy:
             return "another write of this session is under way; take one more session, or wait";
         case errc::position_unknown: return "no leader has the entry that this read waits for";
@@ -118,6 +119,7 @@ BOOST_SYMBOL_VISIBLE inline boost::system::error_category const& error_category(
             namespace generic = boost::system::errc;
             switch (static_cast<errc>(value)) {
                 case errc::cancelled: return make_error_condition(generic::operation_canceled);
+                case errc::timed_out: return make_error_condition(generic::timed_out);
                 case errc::address_in_use: return make_error_condition(generic::address_in_use);
                 case errc::store_full: return make_error_condition(generic::no_space_on_device);
                 default: return {value, *this};

@@ -5,12 +5,12 @@
 
 #include <memory>
 #include <quorate/service/port/any_tls.hpp>
+#include <quorate/service/port/tls_functions.hpp>
 #include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_session.hpp>
 #include <string>
 #include <utility>
-#include <vector>
 
 namespace quorate::inline v1 {
 
@@ -33,16 +33,10 @@ private:
     static std::unique_ptr<service::any_tls_session> make_session(
         transports::tls_credentials const& credentials) {
         auto const s = std::make_shared<transports::tls_session>(credentials.now());
-        return std::make_unique<service::any_tls_session>(service::any_tls_session{
-            .receive = [s](bytes_view bytes) { s->receive(bytes); },
-            .read = [s](std::span<std::byte> room) { return s->read(room); },
-            .seal = [s](bytes_view bytes) { s->seal(bytes); },
-            .output = [s]() -> std::vector<std::byte>& { return s->output(); },
-            .end = [s] { s->end(); },
-            .is_open = [s] { return s->is_open(); },
-            .is_over = [s] { return s->is_over(); },
-            .client_names = [s] { return s->peer_names(); },
-            .is_still_trusted = [s, credentials] { return !s->recheck(credentials.now()); }});
+        auto session = std::make_unique<service::any_tls_session>(service::functions_of(s));
+        session->client_names = [s] { return s->peer_names(); };
+        session->is_still_trusted = [s, credentials] { return !s->recheck(credentials.now()); };
+        return session;
     }
 };
 

@@ -36,7 +36,8 @@ SERVICE = {"admin_server", "client", "client_tls", "json", "right", "serve", "se
 CALLS = ("driver/calls/", "driver/machine/")
 
 # Tools for bits, which include nothing of ours: every layer may use them.
-BITS = {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "macros/push", "macros/pop"}
+BITS = {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "core/ring", "macros/push",
+        "macros/pop"}
 
 # Where released programs find what has another name or place now. They lead there, wherever it is.
 FORMER = {"crc32c", "effects", "former_names", "node/node", "splitmix64", "uuid_text"}
@@ -84,7 +85,7 @@ ALLOWED = {
                        "sim"},
     "service": BASE | {"quorums", "membership", "analysis", "log_stores", "snapshot_stores",
                        "transports", "observers", "status", "calls", "node values", "node",
-                       "driver", "backups", "machines", "service"},
+                       "driver", "backups", "machines", "clocks", "service"},
 }
 
 # The protocol and the quorum systems know no I/O and no Boost.System.
@@ -271,6 +272,17 @@ def check_json(compiler, problems):
             problems.append(f"quorate/json.hpp: includes {word}, though the parser is elsewhere")
 
 
+def check_client(compiler, problems):
+    """A file that only uses a client reads nothing of a node, a server or OpenSSL."""
+    command = [compiler, "-std=c++20", "-I", str(INCLUDE), "-M", "-x", "c++",
+               str(INCLUDE / "quorate/client.hpp")]
+    run = subprocess.run(command, capture_output=True, text=True, check=True)
+    for word in ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
+                 "quorate/service/http/", "boost/beast", "boost/json", "openssl/"):
+        if word in run.stdout:
+            problems.append(f"quorate/client.hpp: includes {word}, which a client does not need")
+
+
 def main():
     arguments = argparse.ArgumentParser(description=__doc__)
     arguments.add_argument("--compiler", default="g++")
@@ -281,6 +293,7 @@ def main():
     check_purity(compiler, problems)
     check_calls(compiler, problems)
     check_json(compiler, problems)
+    check_client(compiler, problems)
     for problem in problems:
         print(problem)
     print(f"layers: {len(problems)} problems")

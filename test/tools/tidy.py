@@ -49,7 +49,9 @@ BANNED = {
 
 # The service layer is compiled once for all policies, and a node does not pay for these.
 ERASED_IN_SERVICE = (r"\bstd::(move_only_)?function\b", r"\bany_io_executor\b", r"\bshared_ptr\b")
-SERVICE = ("include/quorate/service/", "include/quorate/server.hpp", "include/quorate/with_tls.hpp")
+SERVICE = ("include/quorate/service/", "include/quorate/client.hpp",
+           "include/quorate/client_tls.hpp", "include/quorate/server.hpp",
+           "include/quorate/with_tls.hpp")
 
 # Time, threads and chance come from policies. These would escape the simulator.
 SIMULATED_FOLDERS = ("", "node", "driver", "log_stores", "core", "sim", "membership", "quorums",

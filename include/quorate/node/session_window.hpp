@@ -7,8 +7,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <optional>
+#include <quorate/core/ring.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/machines/earlier_answers.hpp>
@@ -78,7 +78,7 @@ public:
 
     /// Queues a write and returns its id: 1, 2, 3, ...
     std::uint64_t add() {
-        writes_.emplace_back();
+        writes_.push_back({});
         return end() - 1;
     }
     /// Fails a write whose caller no longer waits: with `why` if it was certainly not executed,
@@ -156,9 +156,7 @@ public:
     /// Removes and returns the next write that has failed.
     std::optional<failed_write> next_failure() {
         if (failures_.empty()) return std::nullopt;
-        auto const f = failures_.front();
-        failures_.pop_front();
-        return f;
+        return failures_.take_front();
     }
     /// `next` returns nothing before this time.
     instant paused_until() const { return paused_until_; }
@@ -167,6 +165,8 @@ public:
     error_code last_error() const { return last_error_; }
     /// True if no write waits and no number remains to be filled.
     bool is_idle() const { return writes_.empty(); }
+    /// The number of writes from the oldest one that waits, or must be filled, to the newest one.
+    std::size_t size() const { return writes_.size(); }
     /// The open session, if any: for `close_session` once the window is idle.
     session_id session() const { return session_; }
 
@@ -254,8 +254,8 @@ private:
         has_ended_ = false;
     }
 
-    std::deque<write_state> writes_;  ///< from the first one that is not settled
-    std::deque<failed_write> failures_;
+    core::ring<write_state> writes_;  ///< from the first one that is not settled
+    core::ring<failed_write> failures_;
     std::uint64_t first_ = 1;   ///< the id of the first one in writes_
     std::uint64_t cursor_ = 1;  ///< no write before this one waits to be sent
     session_id session_;

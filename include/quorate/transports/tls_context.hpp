@@ -108,6 +108,29 @@ inline failure use_certificate(tls_files const& f, std::vector<certificate_ptr> 
                                         "; others would refuse it, so get another one"}));
 }
 
+/// Reads this side's certificate and key into a new context.
+inline failure read_own_files(tls_files const& f, SSL_CTX& into) {
+    std::vector<certificate_ptr> certificates;
+    std::vector<key_ptr> keys;
+    if (auto bad = read_certificates("certificate", f.certificate, certificates)) return bad;
+    if (auto bad = check_key_file(f.key)) return bad;
+    if (auto bad = read_keys(f.key, keys)) return bad;
+    return use_certificate(f, certificates, keys, into);
+}
+
+/// Makes the context trust the authorities in this file.
+inline failure read_authorities(std::string const& file, SSL_CTX& into) {
+    std::vector<certificate_ptr> authorities;
+    if (auto bad = read_certificates("authorities", file, authorities)) return bad;
+    auto* const trusted = SSL_CTX_get_cert_store(&into);
+    for (auto const& c : authorities)
+        if (X509_STORE_add_cert(trusted, c.get()) != 1)
+            return bad_tls_file("authorities", file, openssl_error());
+    // An authority need not be a root: who trusts one only trusts nothing beside it.
+    X509_STORE_set_flags(trusted, X509_V_FLAG_PARTIAL_CHAIN);
+    return {};
+}
+
 /// Reads the three files into a new context.
 inline failure read_files(tls_files const& f, SSL_CTX& into) {
     if (f.certificate.empty() || f.key.empty())
@@ -115,22 +138,8 @@ inline failure read_files(tls_files const& f, SSL_CTX& into) {
     if (f.mutual && f.authorities.empty())
         return {errc::certificate_invalid,
                 "TLS between nodes needs the file of the authorities that they trust"};
-    std::vector<certificate_ptr> certificates;
-    std::vector<key_ptr> keys;
-    std::vector<certificate_ptr> authorities;
-    if (auto bad = read_certificates("certificate", f.certificate, certificates)) return bad;
-    if (auto bad = check_key_file(f.key)) return bad;
-    if (auto bad = read_keys(f.key, keys)) return bad;
-    if (auto bad = use_certificate(f, certificates, keys, into)) return bad;
-    if (f.authorities.empty()) return {};
-    if (auto bad = read_certificates("authorities", f.authorities, authorities)) return bad;
-    auto* const trusted = SSL_CTX_get_cert_store(&into);
-    for (auto const& c : authorities)
-        if (X509_STORE_add_cert(trusted, c.get()) != 1)
-            return bad_tls_file("authorities", f.authorities, openssl_error());
-    // An authority need not be a root: who trusts one only trusts nothing beside it.
-    X509_STORE_set_flags(trusted, X509_V_FLAG_PARTIAL_CHAIN);
-    return {};
+    if (auto bad = read_own_files(f, into)) return bad;
+    return f.authorities.empty() ? failure{} : read_authorities(f.authorities, into);
 }
 
 /// OpenSSL calls this for each message. It answers whoever asks for new keys, as often as that one

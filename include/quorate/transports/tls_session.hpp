@@ -56,6 +56,22 @@ public:
     }
     /// The side of a server whose clients are no nodes. See tls_files::mutual.
     explicit tls_session(tls_identity const& own) : tls_session{own, nullptr} {}
+    /// The side of a client that is no node. The server's certificate must name `host`, which is a
+    /// name or an IP address.
+    tls_session(tls_identity const& own, std::string host) : tls_session{own} {
+        side_ = "client";
+        SSL_set_connect_state(ssl_.get());
+        SSL_set_verify(ssl_.get(), SSL_VERIFY_PEER, &verify);
+        auto* const wanted = SSL_get0_param(ssl_.get());
+        X509_VERIFY_PARAM_set_hostflags(wanted, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
+        if (X509_VERIFY_PARAM_set1_ip_asc(wanted, host.c_str()) == 1) return;
+        // OpenSSL would check no name if it is empty, and accept any below a leading dot.
+        is_over_ = host.empty() || host.starts_with('.') ||
+                   X509_VERIFY_PARAM_set1_host(wanted, host.data(), host.size()) != 1 ||
+                   SSL_ctrl(ssl_.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
+                            host.data()) != 1;
+        if (is_over_) why_ = {errc::certificate_invalid, "no certificate can name this host"};
+    }
     tls_session(tls_session const&) = delete;
     tls_session& operator=(tls_session const&) = delete;
 
@@ -203,8 +219,8 @@ private:
         auto const text = openssl_error();
         if (error != SSL_ERROR_SSL || why_) return result;
         why_ = {errc::certificate_invalid,
-                alert >= 0 ? codecs::concat({"it refuses this node, whose certificate is ", own_,
-                                             ": ", SSL_alert_desc_string_long(alert)})
+                alert >= 0 ? codecs::concat({"it refuses this ", side_, ", whose certificate is ",
+                                             own_, ": ", SSL_alert_desc_string_long(alert)})
                            : codecs::concat({"TLS fails: ", text})};
         return result;
     }
@@ -259,6 +275,7 @@ private:
     }
 
     std::string own_;  ///< names this side's certificate
+    char const* side_ = "node";
     tls_names names_;
     peer_claim expected_;
     bytes_view in_;

@@ -1,0 +1,208 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CLIENT_HPP
+#define QUORATE_CLIENT_HPP
+
+#include <algorithm>
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/system/system_error.hpp>
+#include <boost/throw_exception.hpp>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <quorate/codec.hpp>
+#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/node/position.hpp>
+#include <quorate/node/retry.hpp>
+#include <quorate/service/client/initiations.hpp>
+#include <quorate/service/client/options.hpp>
+#include <quorate/service/client/runner.hpp>
+#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <utility>
+
+namespace quorate::inline v1 {
+
+/// A client of the servers that `serve<M>` or `server` run (doc/client.md):
+///
+///     quorate::client<stock> shop{executor, {.servers = {"a:7379", "b:7379"}}};
+///     bool const ok = co_await shop.async_propose(stock::take{"nail", 2}, use_awaitable);
+///
+/// It finds the other members, follows the leader, gets past dead and hung servers, and repeats
+/// requests until their deadline. `M` needs only the declarations of service/machine/interface.hpp.
+///
+/// It runs on its own strand of the executor. It has no thread, except while a host name is looked
+/// up. Every function may be called from any thread. It connects at the first call, and from then
+/// on may count as work of the execution context until it is closed or destroyed.
+///
+/// Every `async_` function takes a completion token. Its handler is called exactly once, also if
+/// the client is destroyed; on its associated executor (default: the client's), and never inside
+/// the initiating call. If the context is destroyed first, handlers are destroyed uncalled. A value
+/// beside an error is default-constructed, and `message_of` has a line that explains the error.
+///
+/// Errors of every call: timed_out, cancelled, queue_full (`client_options::calls_max`),
+/// not_running (the client is closed), not_authenticated, access_denied, certificate_invalid,
+/// wrong_policies (the server has other types), wrong_cluster, and wrong_version or frame_corrupt
+/// (something else listens at the addresses).
+template <class M>
+class client {
+    static_assert(service::check_interface<M>());
+
+public:
+    using command = typename M::command;
+    using result = typename M::result;
+    using executor_type = boost::asio::any_io_executor;
+    /// Any std::chrono duration. More than a year counts as a year.
+    using time_limit = retries::time_limit;
+
+    /// Throws boost::system::system_error, whose text names what is wrong: option_invalid,
+    /// address_invalid, or certificate_invalid.
+    client(executor_type const& executor, client_options const& options) {
+        failure bad;
+        runner_ = service::client_runner::make(executor, options, service::interface_of<M>, bad);
+        if (bad) boost::throw_exception(boost::system::system_error{bad.code, bad.text});
+    }
+    /// The same without an exception. After an error in `why_not`, every call fails with it.
+    client(executor_type const& executor, client_options const& options, failure& why_not)
+        : runner_{
+              service::client_runner::make(executor, options, service::interface_of<M>, why_not)} {}
+    /// `other` may only be destroyed afterwards.
+    client(client&& other) noexcept = default;
+    client(client const&) = delete;
+    client& operator=(client const&) = delete;
+    client& operator=(client&&) = delete;
+    /// Closes the client in the background, as `async_close` does.
+    ~client() {
+        if (runner_) runner_->close({});
+    }
+
+    executor_type get_executor() const { return runner_->executor(); }
+
+    /// Executes a command. In a session, the writes of one client are executed at most once, in the
+    /// order of these calls, whatever fails meanwhile. They may complete in another order.
+    ///
+    /// Completes when the command is applied, or at the deadline. Signature: void(error_code,
+    /// result), or void(error_code) if the result is void. After outcome_unknown the command is
+    /// executed once or never; after any other error, never. Further errors: command_refused,
+    /// command_too_large, command_not_decodable, level_too_low.
+    ///
+    /// Cancellation: `cancelled` if it is certainly not executed, otherwise `outcome_unknown`.
+    /// `total` does nothing once the write was sent.
+    template <class Token>
+    auto async_propose(command const& c, time_limit timeout, Token&& token) {
+        return start<result, errc::outcome_unknown>({}, timeout.value, c,
+                                                    std::forward<Token>(token));
+    }
+    template <class Token>
+    auto async_propose(command const& c, Token&& token) {
+        return async_propose(c, runner_->default_timeout(), std::forward<Token>(token));
+    }
+
+    /// Asks one of the queries of `M`, linearizably: the answer reflects every write that was
+    /// acknowledged to anyone before this call. It does not wait for this client's pending writes.
+    ///
+    /// Completes with the answer, or at the deadline. Signature: void(error_code, Answer). Further
+    /// errors: machine_failed (the query threw), command_too_large, request_invalid (the server
+    /// does not know the query), frame_too_large (`client_options::answer_bytes_max`),
+    /// frame_corrupt (the answer does not decode). Cancellation (all types): `cancelled`.
+    template <service::query_of<M> Query, class Token>
+    auto async_read(Query query, time_limit timeout, Token&& token) {
+        return read(std::move(query), {}, timeout, std::forward<Token>(token));
+    }
+    template <service::query_of<M> Query, class Token>
+    auto async_read(Query query, Token&& token) {
+        return read(std::move(query), {}, runner_->default_timeout(), std::forward<Token>(token));
+    }
+
+    /// The same on a state that includes a position, such as `seen()` of any client. The server
+    /// asks no leader. Further errors: wrong_cluster, position_unknown.
+    template <service::query_of<M> Query, class Token>
+    auto async_read(Query query, at_least state, time_limit timeout, Token&& token) {
+        return read(std::move(query), {service::read_mode::kind::at_least, state.seen}, timeout,
+                    std::forward<Token>(token));
+    }
+    template <service::query_of<M> Query, class Token>
+    auto async_read(Query query, at_least state, Token&& token) {
+        return async_read(std::move(query), state, runner_->default_timeout(),
+                          std::forward<Token>(token));
+    }
+
+    /// The same on a state that has every write that was acknowledged longer ago than the age,
+    /// which is rounded down to milliseconds.
+    template <service::query_of<M> Query, class Token>
+    auto async_read(Query query, within state, time_limit timeout, Token&& token) {
+        auto const age = std::chrono::floor<std::chrono::milliseconds>(state.age).count();
+        auto const age_ms = static_cast<std::uint32_t>(std::clamp<std::int64_t>(age, 0, ~0U));
+        return read(std::move(query), {service::read_mode::kind::within, {}, age_ms}, timeout,
+                    std::forward<Token>(token));
+    }
+    template <service::query_of<M> Query, class Token>
+    auto async_read(Query query, within state, Token&& token) {
+        return async_read(std::move(query), state, runner_->default_timeout(),
+                          std::forward<Token>(token));
+    }
+
+    /// Waits until the answer to a query differs from `last`. Changes that follow each other
+    /// quickly may be reported as one, or not at all if they restore the answer.
+    ///
+    /// Completes with the new answer. It has no deadline unless the call gives one. Signature,
+    /// errors and cancellation as `async_read`.
+    template <service::query_of<M> Query, class Token>
+    auto async_watch(Query query, service::answer_of<M, Query> const& last, time_limit timeout,
+                     Token&& token) {
+        return watch(std::move(query), last, timeout.value, std::forward<Token>(token));
+    }
+    template <service::query_of<M> Query, class Token>
+    auto async_watch(Query query, service::answer_of<M, Query> const& last, Token&& token) {
+        return watch(std::move(query), last, std::nullopt, std::forward<Token>(token));
+    }
+
+    /// A position that includes every write and read that this client has completed: for
+    /// `at_least`, at this or any other client of the cluster.
+    log_position seen() const { return runner_->seen(); }
+
+    /// Fails the pending calls with not_running, or with outcome_unknown if a write may be
+    /// executed. Then it closes the session, if a server answers within `client_options::silence`.
+    ///
+    /// Completes when the connections are closed. Signature: void(error_code), which is always
+    /// success. Cancellation: none.
+    template <class Token>
+    auto async_close(Token&& token) {
+        return driver::initiate<Token, void(error_code)>(service::initiate_client_close{{runner_}},
+                                                         token);
+    }
+
+private:
+    template <class Value, errc IfMalformed, class Payload, class Token>
+    auto start(service::client_call const& call, std::optional<duration> timeout, Payload&& payload,
+               Token&& token) {
+        using signature = typename driver::propose_signature<Value>::type;
+        return driver::initiate<Token, signature>(
+            service::initiate_client_call<Value, IfMalformed>{{runner_}, call, timeout}, token,
+            std::forward<Payload>(payload));
+    }
+    template <class Query, class Token>
+    auto read(Query query, service::read_mode const& mode, time_limit timeout, Token&& token) {
+        return start<service::answer_of<M, Query>, errc::frame_corrupt>(
+            {.kind = service::call_kind::read, .mode = mode}, timeout.value,
+            static_cast<typename M::query>(std::move(query)), std::forward<Token>(token));
+    }
+    template <class Query, class Token>
+    auto watch(Query query, service::answer_of<M, Query> const& last,
+               std::optional<duration> timeout, Token&& token) {
+        return start<service::answer_of<M, Query>, errc::frame_corrupt>(
+            {.kind = service::call_kind::watch, .unlike = service::tag_of(encode_value(last))},
+            timeout, static_cast<typename M::query>(std::move(query)), std::forward<Token>(token));
+    }
+
+    boost::intrusive_ptr<service::client_runner> runner_;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,65 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CLIENT_TLS_HPP
+#define QUORATE_CLIENT_TLS_HPP
+
+#include <memory>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/service/client/options.hpp>
+#include <quorate/service/port/tls_functions.hpp>
+#include <quorate/transports/tls_certificate.hpp>
+#include <quorate/transports/tls_context.hpp>
+#include <quorate/transports/tls_credentials.hpp>
+#include <quorate/transports/tls_session.hpp>
+#include <string>
+#include <utility>
+
+namespace quorate::inline v1 {
+
+/// TLS for a `client`. It needs OpenSSL 3:
+///
+///     .tls = quorate::client_tls{"authority.crt"}
+///
+/// A server's certificate must be signed by a trusted authority, and name the host of the address
+/// that was dialled. Copies share what was read, and may be used from any thread.
+struct client_tls : service::any_client_tls {
+    /// Reads the files, which are in PEM, and blocks for that. The constructor of the client
+    /// reports what is wrong with them. Without `authorities`, those of the system are trusted.
+    /// `certificate` and `key` are for servers that ask their clients for a certificate.
+    explicit client_tls(std::string authorities = {}, std::string certificate = {},
+                        std::string key = {}) {
+        auto own = std::make_shared<transports::tls_identity>();
+        problem =
+            read({std::move(certificate), std::move(key), std::move(authorities), false}, *own);
+        begin_session = [own](std::string const& host) {
+            auto const s = std::make_shared<transports::tls_session>(*own, host);
+            s->shake_hands();
+            return std::make_unique<service::any_client_tls_session>(
+                service::any_client_tls_session{service::functions_of(s),
+                                                [s] { return s->why(); }});
+        };
+    }
+
+private:
+    static failure read(transports::tls_files const& files, transports::tls_identity& own) {
+        namespace detail = transports::tls_detail;
+        if (files.certificate.empty() != files.key.empty())
+            return {errc::certificate_invalid, "TLS: give both a certificate and its key, or none"};
+        if (auto bad = detail::begin_context(own)) return bad;
+        auto& context = *own.context;
+        if (auto bad = detail::set_rules(files, context)) return bad;
+        own.text = "missing";
+        if (!files.certificate.empty()) {
+            if (auto bad = detail::read_own_files(files, context)) return bad;
+            own.text = transports::describe(*SSL_CTX_get0_certificate(&context));
+        }
+        if (!files.authorities.empty()) return detail::read_authorities(files.authorities, context);
+        if (SSL_CTX_set_default_verify_paths(&context) == 1) return {};
+        return {errc::certificate_invalid, "TLS: " + transports::openssl_error()};
+    }
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,155 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CLIENT_CALL_TABLE_HPP
+#define QUORATE_SERVICE_CLIENT_CALL_TABLE_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/service/client/options.hpp>
+#include <quorate/service/client/slot_table.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/time.hpp>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+/// Names a call of one client. Never 0.
+using call_id = std::uint64_t;
+
+enum class call_kind : std::uint8_t { write, read, watch };
+
+struct client_call {
+    call_kind kind = call_kind::write;
+    bytes_view payload{};      ///< the encoded command or query; not empty
+    read_mode mode{};          ///< of a read
+    std::uint64_t unlike = 0;  ///< of a watch
+    instant deadline = instant::max();
+};
+
+/// Calls that have ended, in that order.
+class call_results {
+public:
+    struct result {
+        call_id call = 0;
+        error_code error;
+        std::size_t begin = 0;
+        std::size_t size = 0;
+    };
+
+    void add(call_id call, error_code const& error, bytes_view value) {
+        all_.push_back({call, error, values_.size(), value.size()});
+        values_.insert(values_.end(), value.begin(), value.end());
+    }
+    std::vector<result> const& all() const { return all_; }
+    /// The encoded result or answer.
+    bytes_view value_of(result const& r) const {
+        return bytes_view{values_}.subspan(r.begin, r.size);
+    }
+    void clear() {
+        all_.clear();
+        values_.clear();
+        if (values_.capacity() > (1U << 20U)) std::vector<std::byte>{}.swap(values_);
+    }
+
+private:
+    std::vector<result> all_;
+    std::vector<std::byte> values_;
+};
+
+/// Stores the pending calls of a client within its limits, and ends each exactly once. It reuses
+/// the memory of small calls. Pure; not thread-safe.
+class call_table {
+public:
+    struct state {
+        call_kind kind = call_kind::write;
+        bool has_ended = false;
+        bool was_sent = false;
+        unsigned rejections = 0;
+        std::vector<std::byte> payload{};
+        read_mode mode{};
+        std::uint64_t unlike = 0;
+        instant deadline{};
+        instant paused_until = instant::max();  ///< max: it does not pause
+        std::uint64_t request = 0;              ///< in flight, outside the session
+        std::uint64_t write = 0;                ///< its id in the session's window
+    };
+
+    explicit call_table(client_options const& o)
+        : calls_max_{o.calls_max}, bytes_max_{o.queued_bytes_max} {}
+
+    /// Unique among the calls whose results were not taken, and less than `calls_max`.
+    static std::size_t index_of(call_id id) { return slot_table<state>::index_of(id); }
+    /// The number of pending calls.
+    std::size_t size() const { return calls_.size() - results_.all().size(); }
+
+    /// Why this call cannot be added now, or success.
+    error_code refusal(client_call const& c) const {
+        if (bytes_max_ < c.payload.size())
+            return driver::as_error_code(errc::command_too_large,
+                                         "the encoded command or query exceeds queued_bytes_max");
+        if (calls_.size() < calls_max_ && c.payload.size() <= bytes_max_ - bytes_) return {};
+        return driver::as_error_code(
+            errc::queue_full, "the client has reached calls_max or queued_bytes_max; slow down");
+    }
+    call_id add(client_call const& c) {
+        auto const id = calls_.add();
+        auto& s = calls_.at(id);
+        s = {.kind = c.kind,
+             .payload = std::move(s.payload),
+             .mode = c.mode,
+             .unlike = c.unlike,
+             .deadline = c.deadline};
+        s.payload.assign(c.payload.begin(), c.payload.end());
+        bytes_ += c.payload.size();
+        return id;
+    }
+    /// Null if the call has ended. Valid until the next `add`.
+    state* pending(call_id id) {
+        auto* const s = calls_.find(id);
+        return s && !s->has_ended ? s : nullptr;
+    }
+    /// Calls `f(id, state)` for each pending call. It may end calls.
+    template <class F>
+    void for_each(F f) {
+        calls_.for_each([&](call_id id, state& s) {
+            if (!s.has_ended) f(id, s);
+        });
+    }
+    /// Precondition: the call is pending.
+    void end(call_id id, error_code const& error, bytes_view value) {
+        auto& s = calls_.at(id);
+        s.has_ended = true;
+        bytes_ -= s.payload.size();
+        if (kept_bytes_max < s.payload.capacity()) std::vector<std::byte>{}.swap(s.payload);
+        results_.add(id, error, value);
+    }
+    /// Replaces `out` by the calls that have ended since the last time.
+    void take_results(call_results& out) {
+        for (auto const& r : results_.all()) calls_.remove(r.call);
+        out.clear();
+        std::swap(out, results_);
+    }
+
+private:
+    static constexpr std::size_t kept_bytes_max = 4096;
+
+    slot_table<state> calls_;
+    call_results results_;
+    std::size_t calls_max_;
+    std::size_t bytes_max_;
+    std::size_t bytes_ = 0;
+};
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,90 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CLIENT_INITIATIONS_HPP
+#define QUORATE_SERVICE_CLIENT_INITIATIONS_HPP
+
+#include <boost/asio/associated_cancellation_slot.hpp>
+#include <boost/asio/cancellation_type.hpp>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <optional>
+#include <quorate/codec.hpp>
+#include <quorate/driver/calls/encoding_buffer.hpp>
+#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/service/client/call_table.hpp>
+#include <quorate/service/client/runner.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/time.hpp>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+
+/// What the functions of `client` do once their completion token has made a handler.
+namespace quorate::inline v1::service {
+
+/// Decodes a result or an answer into the arguments of a handler.
+template <class Value, errc IfMalformed>
+struct reply_map {
+    auto operator()(std::tuple<error_code&&, bytes_view&&> in) const {
+        auto const& [why, bytes] = in;
+        if constexpr (std::is_void_v<Value>) {
+            return driver::with_code(why);
+        } else {
+            Value value{};
+            if (why || decode_value(bytes, value)) return driver::with_code(why, std::move(value));
+            constexpr auto text = "the reply does not decode; the server may have newer types";
+            return driver::with_code(driver::as_error_code(IfMalformed, text), Value{});
+        }
+    }
+};
+
+/// The handler of a call's cancellation slot.
+struct call_canceller {
+    boost::intrusive_ptr<client_runner> runner;
+    call_id id = 0;
+
+    void operator()(boost::asio::cancellation_type type) const {
+        using kind = boost::asio::cancellation_type;
+        if (type == kind::none) return;
+        runner->cancel(id, (type & (kind::terminal | kind::partial)) == kind::none);
+    }
+};
+
+/// Sends a command or a query, and completes with a `Value`.
+template <class Value, errc IfMalformed>
+struct initiate_client_call : driver::initiation<client_runner> {
+    client_call call;                 ///< without payload and deadline
+    std::optional<duration> timeout;  ///< counts from the initiation
+
+    template <class Handler, class Payload>
+    void operator()(Handler&& handler, Payload const& payload) const {
+        using operation_type =
+            driver::handler_operation<std::decay_t<Handler>, executor_type,
+                                      reply_map<Value, IfMalformed>, error_code, bytes_view>;
+        driver::encoding_buffer buffer;
+        encode_value(buffer.out, payload);
+        auto whole = call;
+        whole.payload = buffer.out.view();
+        if (timeout) whole.deadline = engine->deadline_after(*timeout);
+        auto slot = boost::asio::get_associated_cancellation_slot(handler);
+        auto op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
+        auto* const id =
+            slot.is_connected() ? &slot.assign(call_canceller{engine.share()}).id : nullptr;
+        engine->begin(whole, std::move(op), id);
+    }
+};
+
+struct initiate_client_close : driver::initiation<client_runner> {
+    template <class Handler>
+    void operator()(Handler&& handler) const {
+        engine->close(
+            driver::make_operation<error_code>(std::forward<Handler>(handler), engine->executor()));
+    }
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

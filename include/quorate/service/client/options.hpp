@@ -1,0 +1,108 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CLIENT_OPTIONS_HPP
+#define QUORATE_SERVICE_CLIENT_OPTIONS_HPP
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/machines/earlier_answers.hpp>
+#include <quorate/node/retry.hpp>
+#include <quorate/service/port/any_tls.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/words.hpp>
+#include <string>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// The client's side of one connection with TLS.
+struct any_client_tls_session : any_tls_session {
+    std::function<failure()> why;  ///< it is over; nothing if the connection was only closed
+};
+
+/// The TLS of a client, which client_tls.hpp fills; a default-constructed value means plain text.
+struct any_client_tls {
+    failure problem{};  ///< of its files
+    /// The session verifies that the server's certificate names this host.
+    std::function<std::unique_ptr<any_client_tls_session>(std::string const& host)> begin_session{};
+
+    explicit operator bool() const { return static_cast<bool>(begin_session); }
+};
+
+}  // namespace quorate::inline v1::service
+
+namespace quorate::inline v1 {
+
+/// The options of a `client` (doc/client.md). Only `servers` is required.
+struct client_options {
+    /// The client addresses of one or more members, as host:port. The others are learned.
+    std::vector<std::string> servers{};
+    /// A token from the servers' access file, if they have one.
+    std::string token{};
+    /// A `quorate::client_tls` (client_tls.hpp). The default is plain text.
+    service::any_client_tls tls{};
+    /// Without TLS, the token goes only to `servers`. This lets it go to learned addresses, too.
+    bool trust_network = false;
+
+    /// The time that a write or read may take, unless the call gives another.
+    retries::time_limit timeout = std::chrono::seconds{30};
+    /// A connection ends if nothing arrives for this long after a ping.
+    retries::time_limit silence = std::chrono::seconds{2};
+    /// The time for looking up a name, connecting, TLS and the server's first answer.
+    retries::time_limit connect_timeout = std::chrono::seconds{5};
+
+    /// Writes use a session if the servers have sessions. Without one, a write whose outcome is
+    /// unknown is not repeated, and a rejected write may be overtaken by later ones in flight.
+    bool use_sessions = true;
+    /// From 1 to 1,024. Further writes wait in the client.
+    std::uint32_t writes_in_flight = machines::window_limits::writes;
+    /// A call fails with queue_full while this many are pending. From 1 to 2^24.
+    std::size_t calls_max = 65'536;
+    /// Likewise for the encoded commands and queries of pending calls. From 1 byte to 1 GiB.
+    std::size_t queued_bytes_max = 64U << 20U;
+    /// A larger encoded result or answer is discarded.
+    std::size_t answer_bytes_max = 64U << 20U;
+};
+
+}  // namespace quorate::inline v1
+
+namespace quorate::inline v1::service {
+
+/// Names the option that cannot be used, or succeeds. Pure.
+inline failure check_client_options(client_options const& o) {
+    auto const outside = [](char const* name, std::size_t value, std::size_t most) -> failure {
+        if (1 <= value && value <= most) return {};
+        return {errc::option_invalid, codecs::concat({name, ": must be from 1 to ", most})};
+    };
+    if (o.servers.empty())
+        return {errc::option_invalid, "servers: give the client address of at least one member"};
+    for (auto const& text : o.servers) {
+        if (auto bad = refuse_address("servers", text); !bad.empty())
+            return {errc::address_invalid, std::move(bad)};
+        if (parse_strict_address(text)->port == 0)
+            return {errc::address_invalid, "servers: " + in_quotes(text) + " has port 0"};
+    }
+    // The token becomes part of an HTTP request, and no message may show it.
+    for (char const c : o.token)
+        if (c < '!' || '~' < c)
+            return {errc::option_invalid,
+                    "token: must be one word of ASCII; remove blanks and line ends"};
+    if (o.timeout.value <= duration{} || o.silence.value <= duration{} ||
+        o.connect_timeout.value <= duration{})
+        return {errc::option_invalid, "timeout, silence and connect_timeout: must be positive"};
+    if (auto bad = outside("writes_in_flight", o.writes_in_flight, machines::window_limits::writes))
+        return bad;
+    if (auto bad = outside("calls_max", o.calls_max, 1U << 24U)) return bad;
+    if (auto bad = outside("queued_bytes_max", o.queued_bytes_max, 1U << 30U)) return bad;
+    return o.tls.problem;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,226 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CLIENT_RUNNER_HPP
+#define QUORATE_SERVICE_CLIENT_RUNNER_HPP
+
+#include <algorithm>
+#include <boost/asio/any_io_executor.hpp>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <mutex>
+#include <quorate/clocks/steady.hpp>
+#include <quorate/driver/alarm.hpp>
+#include <quorate/driver/calls/due_handlers.hpp>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/context_link.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/service/client/connection.hpp>
+#include <quorate/service/client/options.hpp>
+#include <quorate/service/client/protocol.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// Runs a `client_protocol` with sockets, a timer and handlers. It does not know the user's types.
+///
+/// The public functions may be called from any thread. They change the protocol under a lock, and
+/// post one step for all changes until then, so the frames of a batch leave in one write. Sockets,
+/// the timer and the decoding of results belong to the strand, and are used without the lock.
+class client_runner : public boost::intrusive_ref_counter<client_runner> {
+public:
+    using executor_type = boost::asio::any_io_executor;
+    using call_operation = driver::operation_ptr<error_code, bytes_view>;
+    using close_operation = driver::operation_ptr<error_code>;
+
+    /// After a failure in `why_not`, every call fails with it.
+    static boost::intrusive_ptr<client_runner> make(executor_type const& executor,
+                                                    client_options const& o,
+                                                    interface_types const& types,
+                                                    failure& why_not) {
+        why_not = check_client_options(o);
+        boost::intrusive_ptr<client_runner> self{new client_runner{executor, o, types}};
+        self->invalid_ = driver::as_error_code(why_not.code, why_not.text);
+        self->is_finished_ = static_cast<bool>(why_not);
+        if (why_not) return self->link_.cut(), self;
+        self->alarm_.open(self->clock_, self->link_.strand());
+        self->link_.park(driver::context_watch{self});
+        return self;
+    }
+
+    executor_type const& executor() const { return link_.executor(); }
+    /// The deadline of a call that begins now.
+    instant deadline_after(duration timeout) const { return clock_.now() + timeout; }
+    duration default_timeout() const { return timeout_; }
+    log_position seen() const {
+        std::lock_guard const lock{guard_};
+        return protocol_.seen();
+    }
+
+    /// Stores the id of the call in `*id`, unless that is null, before the call can complete.
+    void begin(client_call const& call, call_operation op, call_id* id) {
+        std::unique_lock lock{guard_};
+        if (is_context_gone_) return lock.unlock();
+        if (auto const why = invalid_ ? invalid_ : protocol_.refusal(call)) {
+            lock.unlock();
+            return driver::complete(op, why, bytes_view{});
+        }
+        auto const given = protocol_.begin(call);
+        if (id) *id = given;
+        auto const index = call_table::index_of(given);
+        if (operations_.size() <= index) operations_.resize(index + 1);
+        operations_[index] = std::move(op);
+        post_step(lock);
+    }
+    void cancel(call_id id, bool only_if_unsent) {
+        std::unique_lock lock{guard_};
+        protocol_.cancel(id, only_if_unsent);
+        post_step(lock);
+    }
+    /// `op` may be null.
+    void close(close_operation op) {
+        std::unique_lock lock{guard_};
+        if (is_finished_) {
+            bool const may_complete = op && !is_context_gone_;
+            lock.unlock();
+            if (may_complete) driver::complete(op, error_code{});
+            return;
+        }
+        if (op) closers_.push_back(std::move(op));
+        protocol_.close(clock_.now());
+        post_step(lock);
+    }
+
+private:
+    using link_type = driver::context_link<executor_type>;
+    using connection = client_connection<client_runner, link_type::strand_type>;
+    using pointer = boost::intrusive_ptr<client_runner>;
+    friend connection;
+    friend driver::context_watch<pointer>;
+
+    client_runner(executor_type const& executor, client_options const& o,
+                  interface_types const& types)
+        : link_{executor},
+          tls_{o.tls},
+          timeout_{o.timeout.value},
+          protocol_{o, types, static_cast<std::uint64_t>(clock_.now().time_since_epoch().count())} {
+    }
+
+    /// Releases the lock.
+    void post_step(std::unique_lock<std::mutex>& lock) {
+        bool const is_needed = !is_finished_ && !std::exchange(is_step_posted_, true);
+        lock.unlock();
+        if (is_needed) link_.post([self = pointer{this}] { self->step(true); });
+    }
+
+    void take_output(link_id id, std::string& out, std::size_t bytes_max) {
+        std::lock_guard const lock{guard_};
+        protocol_.take_output(id, out, bytes_max, clock_.now());
+    }
+    void received(link_id id, std::string_view bytes) {
+        std::lock_guard const lock{guard_};
+        protocol_.received(id, bytes, clock_.now());
+    }
+    void lost(link_id id, failure why) {
+        std::lock_guard const lock{guard_};
+        protocol_.lost(id, std::move(why), clock_.now());
+    }
+
+    void step(bool was_posted = false) {
+        if (!advance(was_posted)) return;
+        for (auto const& order : effects_.orders) carry_out(order);
+        for (auto const& c : connections_) c->flush();
+        alarm_.set(effects_.wake_at, [self = pointer{this}] {
+            self->alarm_.fired();
+            self->step();
+        });
+        driver::due_handlers due;
+        auto op = ended_.begin();
+        for (auto const& r : effects_.results.all())
+            driver::complete_with(due, *op++, r.error, effects_.results.value_of(r));
+        due.post();
+        if (effects_.is_closed) finish();
+    }
+    /// False if the client has finished.
+    bool advance(bool was_posted) {
+        ended_.clear();
+        std::lock_guard const lock{guard_};
+        if (was_posted) is_step_posted_ = false;
+        if (is_finished_) return false;
+        protocol_.advance(clock_.now(), effects_);
+        for (auto const& r : effects_.results.all())
+            ended_.push_back(std::move(operations_[call_table::index_of(r.call)]));
+        return true;
+    }
+    void carry_out(link_order const& order) {
+        if (order.address.empty()) {
+            auto const c = std::ranges::find(connections_, order.link, &connection::link);
+            (*c)->close();
+            connections_.erase(c);
+            return;
+        }
+        connections_.push_back(std::make_shared<connection>(*this, link_.strand(), order, tls_));
+        connections_.back()->start();
+    }
+
+    void finish() {
+        std::vector<close_operation> closers;
+        {
+            std::lock_guard const lock{guard_};
+            is_finished_ = true;
+            closers.swap(closers_);
+        }
+        for (auto& op : closers) driver::complete(op, error_code{});
+        link_.release();
+    }
+    /// Called when the execution context shuts down, and by `finish`. Drops everything that belongs
+    /// to the context. Handlers are destroyed without the lock, since one may own the client.
+    void on_context_gone() {
+        std::vector<call_operation> operations;
+        std::vector<close_operation> closers;
+        {
+            std::lock_guard const lock{guard_};
+            if (!std::exchange(is_finished_, true)) is_context_gone_ = true;
+            operations.swap(operations_);
+            closers.swap(closers_);
+        }
+        link_.cut();
+        link_.release();
+        alarm_.close();
+        for (auto const& c : connections_) c->close();
+        connections_.clear();
+        ended_.clear();
+    }
+
+    link_type link_;
+    clocks::steady clock_;
+    any_client_tls tls_;
+    duration timeout_;
+    error_code invalid_;  ///< what is wrong with the options
+
+    mutable std::mutex guard_;  ///< protects this group of members
+    client_protocol protocol_;
+    std::vector<call_operation> operations_;  ///< by `call_table::index_of`
+    std::vector<close_operation> closers_;
+    bool is_step_posted_ = false;
+    bool is_finished_ = false;
+    bool is_context_gone_ = false;
+
+    client_effects effects_;
+    std::vector<call_operation> ended_;  ///< those of `effects_.results`
+    std::vector<std::shared_ptr<connection>> connections_;
+    driver::alarm<clocks::steady::timer<link_type::strand_type>> alarm_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

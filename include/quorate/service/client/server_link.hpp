@@ -1,0 +1,120 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CLIENT_SERVER_LINK_HPP
+#define QUORATE_SERVICE_CLIENT_SERVER_LINK_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/failure.hpp>
+#include <quorate/service/client/address_book.hpp>
+#include <quorate/service/client/upgrade.hpp>
+#include <quorate/service/stream/frames.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <quorate/time.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+/// Names a connection of one client: 1, 2, 3, ...
+using link_id = std::uint64_t;
+
+/// The request number of a client's hello and pings.
+inline constexpr std::uint64_t ping_request = 0;
+
+/// The state of a client's connection, without its socket: the bytes in both directions, and what
+/// the server last said about itself. Pure; not thread-safe.
+class server_link {
+public:
+    /// The request and the hello are its first output.
+    server_link(link_id id, server_address at, std::string_view token, hello_message const& hello,
+                instant now)
+        : id_{id}, at_{std::move(at)}, output_{upgrade_request(at_.text, token)}, began_{now} {
+        send(ping_request, hello);
+    }
+
+    link_id id() const { return id_; }
+    server_address const& address() const { return at_; }
+    /// Empty until the server has answered the hello.
+    std::optional<view_message> const& view() const { return view_; }
+    /// When the server answered the hello; until then, when the attempt began.
+    instant began() const { return began_; }
+    /// When the server answered the last ping.
+    instant answered() const { return answered_; }
+    /// Since when a ping is unanswered, and nothing else has arrived.
+    std::optional<instant> silent_since() const { return silent_since_; }
+
+    template <class Message>
+    void send(std::uint64_t request, Message const& m) {
+        writer_.append(output_, request, m);
+    }
+    void ping(instant now) {
+        send(ping_request, ping_message{});
+        silent_since_ = now;
+        bytes_until_ping_ = unsent();
+    }
+    std::size_t unsent() const { return output_.size() - taken_; }
+    /// Appends the next bytes for the socket. Call it once the earlier ones are written.
+    void take_output(std::string& out, std::size_t bytes_max, instant now) {
+        auto const size = std::min(unsent(), bytes_max);
+        out.append(output_, taken_, size);
+        taken_ += size;
+        if (unsent() <= taken_) output_.erase(0, std::exchange(taken_, 0));
+        if (output_.empty() && kept_bytes_max < output_.capacity()) std::string{}.swap(output_);
+        // A server cannot answer a ping that still waits behind a large command.
+        if (silent_since_ && bytes_until_ping_ != 0) silent_since_ = now;
+        bytes_until_ping_ -= std::min(bytes_until_ping_, size);
+    }
+
+    /// Fails if the server refuses the stream. Otherwise `frames` may have more now.
+    failure receive(std::string_view bytes, instant now) {
+        if (silent_since_) silent_since_ = now;
+        if (is_upgraded_) return frames_.receive(bytes), failure{};
+        response_ += bytes;
+        auto const answer = parse_upgrade(response_);
+        if (!answer) return {};
+        if (answer->refusal) return answer->refusal;
+        is_upgraded_ = true;
+        frames_.receive(std::string_view{response_}.substr(answer->size));
+        std::string{}.swap(response_);
+        return {};
+    }
+    frame_reader& frames() { return frames_; }
+
+    /// The server has answered the hello or a ping.
+    void take_view(view_message view, instant now) {
+        if (!view_) began_ = now;
+        view_ = std::move(view);
+        answered_ = now;
+        silent_since_.reset();
+    }
+
+private:
+    static constexpr std::size_t kept_bytes_max = 4U << 20U;
+
+    link_id id_;
+    server_address at_;
+    std::string output_;
+    std::size_t taken_ = 0;  ///< bytes at the start of `output_`
+    std::size_t bytes_until_ping_ = 0;
+    frame_writer writer_;
+    std::string response_;
+    bool is_upgraded_ = false;
+    frame_reader frames_;
+    std::optional<view_message> view_;
+    instant began_;
+    instant answered_{};
+    std::optional<instant> silent_since_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif
