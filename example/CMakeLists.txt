@@ -37,6 +37,7 @@ endforeach()
 if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM AND NOT "stock" IN_LIST QUORATE_WITHOUT)
     quorate_program(stock stock/stock.cpp)
     quorate_calls_only(stock quorate::serve)
+    quorate_program(stock_client stock/client.cpp)
 endif()
 
 if(TARGET live_counter)
@@ -77,7 +78,7 @@ endif()
 
 # Optimized in full these would take half as long again to compile, and nobody waits for them.
 set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.cpp
-    quoratectl/common/commands.cpp PROPERTIES
+    quoratectl/common/commands.cpp stock/client.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # The same server with its values in RocksDB. What does not depend on that is compiled once.

@@ -13,6 +13,7 @@
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node/position.hpp>
@@ -31,7 +32,7 @@ namespace quorate::inline v1 {
 /// A client of the servers that `serve<M>` or `server` run (doc/client.md):
 ///
 ///     quorate::client<stock> shop{executor, {.servers = {"a:7379", "b:7379"}}};
-///     bool const ok = co_await shop.async_propose(stock::take{"nail", 2}, use_awaitable);
+///     bool const ok = co_await shop.async_propose(take, use_awaitable);
 ///
 /// It finds the other members, follows the leader, gets past dead and hung servers, and repeats
 /// requests until their deadline. `M` needs only the declarations of service/machine/interface.hpp.
@@ -65,7 +66,9 @@ public:
     client(executor_type const& executor, client_options const& options) {
         failure bad;
         runner_ = service::client_runner::make(executor, options, service::interface_of<M>, bad);
-        if (bad) boost::throw_exception(boost::system::system_error{bad.code, bad.text});
+        if (!bad) return;
+        auto const why = driver::as_error_code(bad.code, bad.text);
+        boost::throw_exception(boost::system::system_error{why});
     }
     /// The same without an exception. After an error in `why_not`, every call fails with it.
     client(executor_type const& executor, client_options const& options, failure& why_not)

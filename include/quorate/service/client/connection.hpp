@@ -3,7 +3,6 @@
 #ifndef QUORATE_SERVICE_CLIENT_CONNECTION_HPP
 #define QUORATE_SERVICE_CLIENT_CONNECTION_HPP
 
-#include <algorithm>
 #include <boost/asio/error.hpp>
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -119,8 +118,11 @@ private:
         });
     }
     void on_read(error_code const& ec, std::size_t size) {
-        if (ec)
-            return fail({errc::not_running, ec == boost::asio::error::eof ? eof : ec.message()});
+        if (ec) {
+            std::string const text = ec == boost::asio::error::eof ? eof : ec.message();
+            return fail({errc::not_running, has_read_ ? text : text + " (is it a client port?)"});
+        }
+        has_read_ = true;
         auto const take = [this](std::string_view bytes) { owner_->received(link_, bytes); };
         if (!stream_.open(size, take)) return fail(why_tls_ended());
         read();
@@ -154,6 +156,7 @@ private:
     transports::name_lookup<Strand, found> lookup_;
     transports::endpoints endpoints_;
     bool may_write_ = false;
+    bool has_read_ = false;
     bool is_closed_ = false;
 };
 

@@ -1,0 +1,95 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// A client of the stock service. It compiles no node, and links no library.
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/use_awaitable.hpp>
+#include <charconv>
+#include <chrono>
+#include <cstdint>
+#include <cstdlib>
+#include <exception>
+#include <iostream>
+#include <quorate/client.hpp>
+#include <stdexcept>
+#include <string>
+#include <vector>
+#include "load.hpp"
+#include "stock.hpp"
+
+namespace stock_client {
+
+namespace asio = boost::asio;
+using asio::use_awaitable;
+
+constexpr char const* usage = R"(usage: stock_client HOST:PORT[,HOST:PORT...] COMMAND
+  add ARTICLE COUNT
+  take ARTICLE COUNT
+  left ARTICLE
+  watch ARTICLE             prints the count whenever it changes
+  load [SECONDS [WRITES]]   keeps 64 or WRITES writes in flight, for SECONDS or (with 0) until
+                            SIGINT or SIGTERM; then checks that each counts once
+The environment variable QUORATE_TOKEN may hold a token.
+)";
+
+std::uint32_t number(std::string const& text) {
+    std::uint32_t value = 0;
+    auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+    if (error != std::errc{} || end != text.data() + text.size())
+        throw std::invalid_argument{"expected a number from 0 to 4294967295"};
+    return value;
+}
+
+asio::awaitable<int> run(quorate::client_options options, std::vector<std::string> args) {
+    quorate::client<stock> shop{co_await asio::this_coro::executor, options};
+    auto const& verb = args[0];
+    if (verb == "add" && args.size() == 3) {
+        stock::add const add{args[1], number(args[2])};
+        co_await shop.async_propose(add, use_awaitable);
+    } else if (verb == "take" && args.size() == 3) {
+        stock::take const take{args[1], number(args[2])};
+        bool const is_taken = co_await shop.async_propose(take, use_awaitable);
+        std::cout << (is_taken ? "taken\n" : "too few are left\n");
+        co_return is_taken ? 0 : 1;
+    } else if ((verb == "left" || verb == "watch") && args.size() == 2) {
+        stock::left const left{args[1]};
+        std::uint64_t count = co_await shop.async_read(left, use_awaitable);
+        while (std::cout << count << std::endl && verb == "watch")
+            count = co_await shop.async_watch(left, count, use_awaitable);
+    } else if (verb == "load" && args.size() <= 3) {
+        std::chrono::seconds const time{args.size() > 1 ? number(args[1]) : 0};
+        load writes{shop, args.size() > 2 ? number(args[2]) : 64};
+        co_return co_await writes.run(time);
+    } else {
+        std::cerr << usage;
+        co_return 2;
+    }
+    co_return 0;
+}
+
+}  // namespace stock_client
+
+int main(int argc, char** argv) try {
+    if (argc < 3) return std::cerr << stock_client::usage, 2;
+    quorate::client_options options;
+    for (auto const address : quorate::service::split_list(argv[1]))
+        options.servers.emplace_back(address);
+    if (auto const* const token = std::getenv("QUORATE_TOKEN")) options.token = token;
+
+    int code = 1;
+    boost::asio::io_context io;
+    boost::asio::co_spawn(io, stock_client::run(options, {argv + 2, argv + argc}),
+                          [&code](std::exception_ptr const& error, int result) {
+                              if (error) std::rethrow_exception(error);
+                              code = result;
+                          });
+    io.run();  // until the client is destroyed, and has closed its session
+    return code;
+} catch (boost::system::system_error const& e) {
+    std::cerr << "stock_client: " << quorate::message_of(e.code()) << '\n';
+    return 1;
+} catch (std::exception const& e) {
+    std::cerr << "stock_client: " << e.what() << '\n';
+    return 2;
+}
