@@ -60,7 +60,8 @@ def run(command: list[str]) -> str:
 def tidy(files: list[str]) -> list[str]:
     """What clang-tidy says of headers, unit tests and other sources, one after the other."""
     shown = "|".join(files).replace(".", "[.]")
-    command = ["clang-tidy-16", "--quiet", "--config-file=.clang-tidy",
+    # Older releases also search the system headers, which doubles the time.
+    command = ["clang-tidy-22", "--quiet", "--config-file=.clang-tidy",
                f"--header-filter=/({shown})$"]
     kinds: dict[str, list[str]] = {}
     for name in files:

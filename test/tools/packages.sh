@@ -31,7 +31,7 @@ packages_of_group() {
         echo clang-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev python3 \
             iproute2 curl
         ;;
-    lint) echo clang-tidy-16 shellcheck python3-pip ;;
+    lint) echo clang-tidy-22 shellcheck python3-pip ;;
     python) echo python3 python3-pip python3-redis ;;
     clients) echo libhiredis-dev ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
@@ -67,7 +67,7 @@ package_present() {
     systemd) command -v systemd-analyze >/dev/null ;;
     golang-go) command -v go >/dev/null ;;
     clang-16) command -v clang++-16 >/dev/null ;;
-    clang-tidy-16) command -v clang-tidy-16 >/dev/null ;;
+    clang-tidy-22) command -v clang-tidy-22 >/dev/null ;;
     shellcheck) command -v shellcheck >/dev/null ;;
     python3-pip) python3 -m pip --version >/dev/null 2>&1 ;;
     clang-format-16) command -v clang-format-16 >/dev/null ;;
