@@ -10,6 +10,22 @@ jobs=${QUORATE_JOBS:-$(nproc)}
 room=$(awk '/MemAvailable/ { print int($2 / 2600000) }' /proc/meminfo 2>/dev/null)
 if [ "${room:-2}" -lt "$jobs" ]; then jobs=$((room > 0 ? room : 1)); fi
 
+# g++ spends a tenth of its time on garbage collection in a large unit, unless it may keep 4 GB. The
+# size depends on the total memory, because a change of this flag would rebuild everything.
+gcc_heap=1400000 # KiB
+memory=$(awk '/MemTotal/ { print $2 }' /proc/meminfo 2>/dev/null || true)
+limit=$(cat /sys/fs/cgroup/memory.max 2>/dev/null || true) # of a container, in bytes
+if [[ $limit =~ ^[0-9]+$ ]] && ((limit / 1024 < memory)); then memory=$((limit / 1024)); fi
+if ((memory / $(nproc) >= 8000000 && memory / jobs >= 8000000)); then gcc_heap=4000000; fi
+
+# compiling COMMAND...: runs a command that only compiles. In depend mode, ccache does not
+# preprocess a file first. With jemalloc and huge pages, clang takes a tenth less time.
+compiling() {
+    local jemalloc=("LD_PRELOAD=libjemalloc.so.2" "MALLOC_CONF=thp:always,metadata_thp:always")
+    if [ -n "${LD_PRELOAD-}$(env "${jemalloc[@]}" true 2>&1)" ]; then jemalloc=(); fi
+    env CCACHE_DEPEND=1 "${jemalloc[@]}" "$@"
+}
+
 # Some kernels randomize addresses by more bits than the sanitizers of clang 16 know.
 fixed_addresses=(env)
 if setarch -R true 2>/dev/null; then fixed_addresses=(setarch -R); fi
@@ -19,9 +35,8 @@ export UBSAN_OPTIONS=print_stacktrace=1
 newest=$PWD/build/newest-tools
 
 configure() { # configure BUILD
-    # g++ collects its garbage again and again, a tenth of its time, unless it may have 1.4 GB. It
-    # also compiles each std::move as a function, unless it is told not to.
-    local gcc_flags="-DCMAKE_CXX_FLAGS=${CXXFLAGS-} --param=ggc-min-heapsize=1400000"
+    # g++ compiles each std::move as a function, unless it is told not to.
+    local gcc_flags="-DCMAKE_CXX_FLAGS=${CXXFLAGS-} --param=ggc-min-heapsize=$gcc_heap"
     gcc_flags+=" --param=ggc-min-expand=20 -ffold-simple-inlines -pipe"
     local debug=(-DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0)
     local clang=(-DCMAKE_CXX_COMPILER=clang++-16 "${debug[@]}"
@@ -61,7 +76,10 @@ configure() { # configure BUILD
 
 compile() { # compile BUILD [TARGET...]
     case $1 in clang-* | mutants) compile gcc quorate_test_main || return 1 ;; esac
-    configure "$1" && cmake --build "build/$1" --parallel "$jobs" --target "${2:-all}" "${@:3}"
+    local start=compiling
+    if [ "$1" = newest ]; then start="env"; fi # jemalloc would load the libraries of this system
+    configure "$1" &&
+        "$start" cmake --build "build/$1" --parallel "$jobs" --target "${2:-all}" "${@:3}"
 }
 
 built() { check "$1: build${2:+ ${*:2}}" compile "$@"; } # the same, as a check
@@ -74,7 +92,7 @@ compiles() {
         commands=$(ninja -C "build/$1" -t commands "$target" | grep -F "/$target.dir/" |
             sed -n 's/^ccache //; s/ -MD -MT .* -c / -fsyntax-only /p')
         [ -n "$commands" ] || { echo "build/$1 has no files of $target" && return 1; }
-        (cd "build/$1" && bash -e <<<"$commands") || return 1
+        (cd "build/$1" && compiling bash -e <<<"$commands") || return 1
     done
 }
 
