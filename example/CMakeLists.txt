@@ -21,8 +21,22 @@ if(QUORATE_BUILD_EXAMPLES AND NOT TARGET quorate_crypt)
     message(STATUS "kv and kv_ctl are not built: they need libxcrypt")
     list(REMOVE_ITEM names kv kv_ctl)
 endif()
+
+# kv_rocksdb is the same server as kv with its values in RocksDB, and they share the engine. Ninja
+# compiles in the order of the targets, so these large files come first.
+if("kv" IN_LIST names)
+    add_library(kv_engine OBJECT kv/engine.cpp)
+    quorate_compile(kv_engine)
+    quorate_calls_only(kv_engine quorate::service OpenSSL::SSL quorate_crypt)
+    if(QUORATE_ROCKSDB)
+        quorate_program(kv_rocksdb kv/main.cpp $<TARGET_OBJECTS:kv_engine>)
+        quorate_calls_only(kv_rocksdb quorate_rocksdb quorate::service OpenSSL::SSL quorate_crypt)
+    endif()
+endif()
+
 foreach(name IN LISTS names)
     file(GLOB sources CONFIGURE_DEPENDS ${name}/*.cpp)
+    list(TRANSFORM sources REPLACE ".*/kv/engine\\.cpp$" "$<TARGET_OBJECTS:kv_engine>")
     quorate_program(${name} ${sources})
 endforeach()
 
@@ -66,7 +80,7 @@ if(TARGET tls_cluster)
     target_link_libraries(tls_cluster PRIVATE OpenSSL::SSL)
 endif()
 
-if(TARGET kv)  # its engine.cpp has the node
+if(TARGET kv)  # kv_engine has the node
     quorate_calls_only(kv quorate::service)
 endif()
 
@@ -80,13 +94,6 @@ endif()
 set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.cpp
     quoratectl/common/commands.cpp stock/client.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
-
-# The same server with its values in RocksDB. What does not depend on that is compiled once.
-if(TARGET kv AND QUORATE_ROCKSDB)
-    quorate_program(kv_rocksdb kv/main.cpp
-        $<FILTER:$<TARGET_OBJECTS:kv>,INCLUDE,engine>)
-    quorate_calls_only(kv_rocksdb quorate_rocksdb quorate::service OpenSSL::SSL quorate_crypt)
-endif()
 
 # What the tests of whole processes start.
 add_custom_target(servers)
