@@ -3,16 +3,22 @@
 #
 # Sourced by test/run: the other compiler, the sanitizers and the known bugs.
 
-check_builds() {
-    # Nothing runs beside it, because its times are those of the links.
+# Nothing runs beside it, because its times are those of the links.
+check_slow_links() {
     check "slow links: a large entry deposes nobody" run_alone process_slow_links
-    check "vtables: parts are composed at compile time" \
-        python3 test/tools/vtables.py build/demo/bin/kv
-    if configure demo && grep -q kv_rocksdb build/demo/build.ninja; then
+}
+
+# test/run has built kv_rocksdb only if RocksDB was installed by then.
+queue_build_checks() {
+    if [ ! -x build/demo/bin/kv_rocksdb ] && configure demo &&
+        grep -q kv_rocksdb build/demo/build.ninja; then
         later "kv_rocksdb: g++ compiles it, too" compiles demo kv_rocksdb
     fi
-    begin
+}
 
+check_builds() {
+    check "vtables: parts are composed at compile time" \
+        python3 test/tools/vtables.py build/demo/bin/kv
     if prometheus_unpack; then
         check "monitoring: Prometheus reads the metrics, and the alerts come when they should" \
             test/monitoring/run build/demo/bin

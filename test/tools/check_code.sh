@@ -18,14 +18,17 @@ check_code() {
     check "mutants: each bug has its place" python3 test/mutants/apply_test.py
     check "budget: its limits hold in both directions" python3 test/budget/limits_test.py
     check "mirrors: each header has its unit test or its line" python3 test/tools/mirrors.py
+}
 
-    later "lint: the usual linters and mypy, on new files" python3 test/tools/lint.py
+# The longest come first, so that no processor is left idle at the end.
+queue_code_checks() {
+    later "lint: the usual linters and mypy, on new files" compiling python3 test/tools/lint.py
     later "budget: what it costs to compile" test/budget/run
-    later "headers: each one with a name of namespace quorate compiles alone" \
-        python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
-    later "must_not_compile: misuse is refused in our words" \
-        python3 test/tools/must_not_compile.py g++ clang++-16
     later "install: the ways of doc/vendoring.md that take seconds" test/install/run
     later "install: the program of doc/vendoring.md, with the one header" \
         test/install/run "One header"
+    later "headers: each one with a name of namespace quorate compiles alone" \
+        compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
+    later "must_not_compile: misuse is refused in our words" \
+        compiling python3 test/tools/must_not_compile.py g++ clang++-16
 }
