@@ -116,14 +116,14 @@ BOOST_AUTO_TEST_CASE(a_write_becomes_durable_without_the_executor_for_the_disk,
     }
 }
 
-// Z72: each command takes 5 ms, and so many are open that they take many election timeouts. Nobody
+// Z72: each command takes 17 ms, and so many are open that they take many election timeouts. Nobody
 // loses the office by that, whether the machine has an executor of its own or not.
 BOOST_AUTO_TEST_CASE(a_slow_machine_costs_no_office) {
     auto const* const wanted = std::getenv("QUORATE_SLOW_WRITES");
     int const most = wanted ? std::atoi(wanted) : 400;
     for (bool const apart : {true, false}) {
         three_nodes t;
-        t.a_command_takes = 5ms;
+        t.a_command_takes = 17ms;
         if (apart)
             for (int i = 0; i < 3; ++i) t.machines.emplace_back(1);
         t.start();
@@ -135,8 +135,9 @@ BOOST_AUTO_TEST_CASE(a_slow_machine_costs_no_office) {
                 ++ended;
                 applied += !ec;
             });
-        BOOST_REQUIRE(t.run_until([&] { return ended == writes; }, 60s + writes * 20ms));
+        BOOST_REQUIRE(t.run_until([&] { return ended == writes; }, 60s + writes * 68ms));
         BOOST_TEST(applied == writes);
+        BOOST_REQUIRE(t.leader() != nullptr);
         BOOST_TEST((t.leader()->status().term == before));
     }
 }

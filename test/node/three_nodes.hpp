@@ -53,7 +53,6 @@ struct three_nodes {
         quorate::node_options<quorate::default_policies> o;
         o.id = {id};
         o.store.directory = directory.path() + "/" + std::to_string(id);
-        o.core.election_timeout = 300ms;
         o.core.heartbeat_interval = 50ms;
         o.disk = disk.get_executor();
         if (id <= machines.size()) o.machine = machines[id - 1].get_executor();

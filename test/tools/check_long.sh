@@ -131,7 +131,7 @@ run_servers() {
     else
         skip monitoring "Prometheus cannot be downloaded"
     fi
-    check "a slow state machine deposes no leader: 6000 writes of 5 ms" env \
+    check "a slow state machine deposes no leader: 6000 writes of 17 ms" env \
         QUORATE_SLOW_WRITES=6000 build/gcc/bin/node_tests --run_test='node_real/a_slow_machine*'
     check "devices: power cuts on ext4, XFS and Btrfs, and under gVisor" \
         test/devices/run build/demo/bin/kv build/gcc/test/libfaulty_system.so --long
