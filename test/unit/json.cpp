@@ -217,7 +217,7 @@ BOOST_AUTO_TEST_CASE(enums) {
     BOOST_TEST(maps(fuzz::color::green, "2"));
     BOOST_TEST(read<side>("-1") == R"("left")");
     BOOST_TEST(read<side>(R"("Left")") ==
-               "the body: expected one of left, right, retired, got the string 'Left'");
+               "the body: expected one of left, right, got the string 'Left'");
     BOOST_TEST(read<side>(R"("retired")") ==
                "the body: expected a known value of side, got the string 'retired'");
     BOOST_TEST(read<fuzz::color>("3") ==
@@ -232,7 +232,8 @@ BOOST_AUTO_TEST_CASE(strings_and_bytes) {
     BOOST_TEST(maps(two{1, 2}, R"({"base64":"AQI="})"));
     BOOST_TEST(maps(std::array<char, 0>{}, R"({"base64":""})"));
     BOOST_TEST(read<std::string>(R"("\ud83d\ude00")") == "\"\xF0\x9F\x98\x80\"");
-    BOOST_TEST(read<std::string>(R"("\ud83d")").starts_with("the body is not valid JSON"));
+    for (auto const* const text : {R"("\ud83d")", R"("\ude00 ")", R"("\ud83d\u0041")"})
+        BOOST_TEST(read<std::string>(text).ends_with("; this is half of a surrogate pair"), text);
     BOOST_TEST(read<two>(R"({"base64":"AQ=="})") == "the body: expected 2 bytes, got 1");
     BOOST_TEST(read<two>(R"("AQI=")") ==
                R"(the body: expected {"base64": "..."}, got the string 'AQI=')");
@@ -307,7 +308,15 @@ BOOST_AUTO_TEST_CASE(bodies_as_people_send_them) {
         {"// a", "is not valid JSON: look at byte 1, '// a'; JSON has no comments"},
         {"{'a'", "is not valid JSON: look at byte 2, ''a''; JSON has only double quotes"},
         {"{}\n{}", "is not valid JSON: look at byte 4, '{}'"},
-        {"{item:1}", "is not valid JSON: look at byte 2, 'item:1}'"},
+        {"{item:1}",
+         "is not valid JSON: look at byte 2, 'item:1}'; names need double quotes, which a shell "
+         "may remove"},
+        {"item=a", "is not valid JSON: look at byte 1, 'item=a'; send a JSON object, not a form"},
+        {"\xEF\xBB\xBF{\"count\":+1}",
+         "is not valid JSON: look at byte 13 in the field 'count', '+1}'"},
+        {{"{\0}\0", 4}, "is UTF-16: send it as UTF-8"},
+        {{"\0{\0}", 4}, "is UTF-16: send it as UTF-8"},
+        {{"\x1F\x8B\x08\0", 4}, "is compressed with gzip: send it plain"},
         {"{\xE2\x80\x9Ci",
          "is not valid JSON: look at byte 2, '\xE2\x80\x9Ci' (with a typographic quote, not \")"},
         {"{\"item\":\"\xE4\"}", "is not valid JSON: byte 10 is not UTF-8; send it as UTF-8"},
@@ -322,6 +331,9 @@ BOOST_AUTO_TEST_CASE(limits_of_the_text) {
                "too large: the body has 7 bytes, and the limit is 6: send it in parts");
     BOOST_TEST(read<list>("[true]", {.tokens_max = 2}) ==
                "too large: the body has more than 2 values, keys and brackets: send it in parts");
+    BOOST_TEST(
+        read<list>(std::string(32, '[') + std::string(32, ']')).starts_with("[0]: expected"));
+    BOOST_TEST(read<list>(std::string(33, '[')) == "the body is nested deeper than 32 levels");
     BOOST_TEST(read<list>(std::string(100'000, '[')) == "the body is nested deeper than 32 levels");
 }
 

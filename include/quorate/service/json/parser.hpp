@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_JSON_PARSER_HPP
 #define QUORATE_SERVICE_JSON_PARSER_HPP
 
+#include <algorithm>
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/error.hpp>
 #include <boost/json/parse_options.hpp>
@@ -75,22 +76,49 @@ struct json_token_collector {
     std::size_t tokens_max = SIZE_MAX;
 };
 
+/// Says why the text cannot be JSON in UTF-8, if its first bytes show that. Empty otherwise.
+inline std::string_view foreign_encoding(std::string_view text) {
+    auto const zeros = std::ranges::count(text.substr(0, 4), '\0');
+    if (text.starts_with("\x1F\x8B")) return "the body is compressed with gzip: send it plain";
+    if (is_utf16(text) || (zeros == 2 && text.size() >= 4))
+        return "the body is UTF-16: send it as UTF-8";
+    return "";
+}
+
+/// Whether the text ends with one of "\ud800" to "\udbff".
+inline bool ends_with_leading_surrogate(std::string_view text) {
+    if (text.size() < 6) return false;
+    text.remove_prefix(text.size() - 6);
+    return same_word(text.substr(0, 3), "\\ud") && text.find_first_of("89abAB", 3) == 3;
+}
+
 /// Names the usual mistake, if any, for which the parser stops between `before` and `rest`.
-inline std::string_view json_syntax_hint(std::string_view before, std::string_view rest) {
-    if (rest.starts_with("NaN") || rest.starts_with("Infinity"))
-        return "; write NaN and the infinities as strings";
+inline std::string_view json_syntax_hint(boost::system::error_code const& ec,
+                                         std::string_view before, std::string_view rest) {
+    using boost::json::error;
+    constexpr std::string_view letters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_";
+    auto const word = rest.substr(0, rest.find_first_not_of(letters));
+    if (ec == error::exponent_overflow) return "; the exponent is too large";
+    if (ec == error::illegal_leading_surrogate || ec == error::illegal_trailing_surrogate ||
+        ends_with_leading_surrogate(before))
+        return "; this is half of a surrogate pair";
+    if (word == "NaN" || word == "Infinity") return "; write NaN and the infinities as strings";
     if (rest.starts_with("//") || rest.starts_with("/*")) return "; JSON has no comments";
     if (rest.starts_with('\'')) return "; JSON has only double quotes";
     if (trimmed(before).ends_with(',') && (rest.starts_with('}') || rest.starts_with(']')))
         return "; remove the comma before it";
-    return "";
+    if (word.empty() || word.size() == rest.size()) return "";
+    if (rest[word.size()] == ':') return "; names need double quotes, which a shell may remove";
+    return rest[word.size()] == '=' ? "; send a JSON object, not a form" : "";
 }
 
 /// Parses one JSON value, which may follow a byte order mark. Errors: request_invalid, and
 /// request_too_large for more than `tokens_max` tokens.
 inline failure parse_json(std::string_view text, std::vector<json_token>& tokens,
                           std::size_t tokens_max = SIZE_MAX) {
-    if (is_utf16(text)) return {errc::request_invalid, "the body is UTF-16: send it as UTF-8"};
+    if (auto const why = foreign_encoding(text); !why.empty())
+        return {errc::request_invalid, std::string{why}};
+    auto const* const first = text.data();
     text = as_typed(text);
     boost::json::parse_options options;
     options.max_depth = json_depth_max;
@@ -108,16 +136,21 @@ inline failure parse_json(std::string_view text, std::vector<json_token>& tokens
         tokens = std::move(parser.handler().tokens);
         return {};
     }
+    auto const refusal = [](std::string const& why) {
+        return failure{errc::request_invalid, "the body is not valid JSON: " + why};
+    };
+    auto const byte = [&](std::size_t at) {
+        return "byte " + std::to_string(text.substr(at).data() - first + 1);
+    };
+    auto const& read = parser.handler().tokens;
+    auto const field = !read.empty() && read.back().is == json_token::kind::key
+                           ? " in the field " + in_quotes(read.back().text)
+                           : "";
     if (auto const valid = utf8_prefix_size(text); valid != text.size())
-        return {errc::request_invalid, "the body is not valid JSON: byte " +
-                                           std::to_string(valid + 1) +
-                                           " is not UTF-8; send it as UTF-8"};
-    if (size >= text.size())
-        return {errc::request_invalid, "the body is not valid JSON: it ends too early"};
-    return {errc::request_invalid,
-            "the body is not valid JSON: look at byte " + std::to_string(size + 1) + ", " +
-                in_quotes(text.substr(size, 24)) +
-                std::string{json_syntax_hint(text.substr(0, size), text.substr(size))}};
+        return refusal(byte(valid) + " is not UTF-8; send it as UTF-8");
+    if (size >= text.size()) return refusal("it ends too early");
+    return refusal("look at " + byte(size) + field + ", " + in_quotes(text.substr(size, 24)) +
+                   std::string{json_syntax_hint(ec, text.substr(0, size), text.substr(size))});
 }
 
 }  // namespace quorate::inline v1::service

@@ -71,6 +71,12 @@ public:
         return describe(type);
     }
 
+    /// Adds a schema that describes no C++ type, and returns a reference to it.
+    std::string add(std::string_view name, std::string const& schema) {
+        use_ = json_schema_for::input;
+        return named(name, schema);
+    }
+
     /// Writes an object with all components.
     void write(json_writer& out) const {
         out.begin_object();

@@ -283,8 +283,9 @@ private:
     static std::string listed(json_type const& type) {
         constexpr std::size_t shown_max = 32;
         std::string list;
-        for (auto const name : type.names.first(std::min(type.names.size(), shown_max)))
-            list.append(list.empty() ? "" : ", ").append(name);
+        for (std::size_t i = 0; i < std::min(type.names.size(), shown_max); ++i)
+            if (type.form != json_form::enumeration || type.accepts(type.values[i]))
+                list.append(list.empty() ? "" : ", ").append(type.names[i]);
         return type.names.size() > shown_max ? list + ", ..." : list;
     }
     static std::string counted(std::size_t n, std::string_view thing) {

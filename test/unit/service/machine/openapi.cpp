@@ -1,0 +1,108 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// test/openapi checks the description with a validator, and against a real server.
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <boost/json/value.hpp>
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <initializer_list>
+#include <quorate/service/json/type_of.hpp>
+#include <quorate/service/machine/openapi.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_machine_openapi)
+
+using quorate::service::json_type_of;
+using quorate::service::machine_operation;
+using quorate::service::machine_operations;
+using value = boost::json::value;
+
+struct rejected {  // the name of a schema of the description itself
+    bool on = false;
+};
+constexpr auto* input = &json_type_of<rejected>;
+constexpr machine_operation commands[] = {
+    {"a-b", input, &json_type_of<bool>}, {"a.b", input, nullptr}, {"a_b_2", input, nullptr}};
+constexpr machine_operation queries[] = {{"a-b", input, &json_type_of<std::vector<std::int64_t>>}};
+
+value described(machine_operations const& machine, bool needs_credentials) {
+    return boost::json::parse(quorate::service::openapi_text(machine, needs_credentials));
+}
+value const& at(value const& root, std::initializer_list<std::string_view> path) {
+    auto const* v = &root;
+    for (auto const key : path) v = &v->at(key);
+    return *v;
+}
+std::string keys(value const& object) {
+    std::string all;
+    for (auto const& member : object.as_object()) all += std::string{member.key()} + " ";
+    return all;
+}
+std::string parameters(value const& operation) {
+    std::string all;
+    for (auto const& p : operation.at("parameters").as_array())
+        all += std::string{p.at("name").as_string()} + (p.at("required").as_bool() ? "! " : " ");
+    return all;
+}
+std::string result_of(value const& operation) {
+    return boost::json::serialize(at(operation, {"responses", "200", "content", "application/json",
+                                                 "schema", "properties", "result"}));
+}
+
+BOOST_AUTO_TEST_CASE(each_route_has_an_identifier_of_its_own) {
+    auto const all = described({"shop", commands, queries, true}, true);
+    BOOST_TEST(keys(all.at("paths")) ==
+               "/v1/commands/a-b /v1/commands/a.b /v1/commands/a_b_2 /v1/queries/a-b /v1/sessions "
+               "/v1/sessions/close /ready ");
+    std::string ids;
+    for (auto const& path : all.at("paths").as_object())
+        for (auto const& method : path.value().as_object())
+            ids += std::string{method.value().at("operationId").as_string()} + " ";
+    BOOST_TEST(ids ==
+               "command_a_b command_a_b_2 command_a_b_2_2 query_a_b open_session close_session "
+               "ready ");
+}
+
+BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
+    auto const all = described({"shop", commands, queries, true}, true);
+    auto const& write = at(all, {"paths", "/v1/commands/a-b", "post"});
+    auto const& read = at(all, {"paths", "/v1/queries/a-b", "post"});
+    std::string const common = "200 400 403 404 405 408 409 411 413 415 431 503 401 ";
+    BOOST_TEST(keys(write.at("responses")) == common + "422 500 520 ");
+    BOOST_TEST(keys(read.at("responses")) == common + "500 ");
+    BOOST_TEST(parameters(write) == "Quorate-Session Quorate-Number Quorate-Integers ");
+    BOOST_TEST(parameters(read) == "at_least within unlike Quorate-Integers ");
+    BOOST_TEST(parameters(at(all, {"paths", "/v1/sessions/close", "post"})) == "Quorate-Session! ");
+    BOOST_TEST(at(all, {"components", "securitySchemes", "bearer", "scheme"}) == "bearer");
+    BOOST_TEST(at(all, {"paths", "/ready", "get", "security"}).as_array().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_result_has_two_forms_only_if_it_has_wide_integers) {
+    auto const all = described({"shop", commands, queries, true}, false);
+    BOOST_TEST(result_of(at(all, {"paths", "/v1/commands/a-b", "post"})) ==
+               R"({"type":"boolean"})");
+    BOOST_TEST(result_of(at(all, {"paths", "/v1/commands/a.b", "post"})) == R"({"type":"null"})");
+    BOOST_TEST(result_of(at(all, {"paths", "/v1/queries/a-b", "post"})) ==
+               R"({"anyOf":[{"type":"array","items":{"$ref":"#/components/schemas/int64-output"}},)"
+               R"({"type":"array","items":{"$ref":"#/components/schemas/int64-output-text"}}]})");
+}
+
+BOOST_AUTO_TEST_CASE(the_least_service_has_no_sessions_no_security_and_keeps_its_names) {
+    machine_operation const only[] = {{"", input, nullptr}};
+    auto const all = described({"a \"shop\"", only, {}, false}, false);
+    auto const& write = at(all, {"paths", "/v1/commands", "post"});
+    BOOST_TEST(at(all, {"info", "title"}) == "a \"shop\"");
+    BOOST_TEST(keys(all) == "openapi info paths components ");
+    BOOST_TEST(keys(all.at("paths")) == "/v1/commands /ready ");
+    BOOST_TEST(write.at("operationId") == "command");
+    BOOST_TEST(parameters(write) == "Quorate-Integers ");
+    BOOST_TEST(!write.at("responses").as_object().contains("401"));
+    BOOST_TEST(keys(at(all, {"components", "schemas"})) == "rejected rejected-2 unknown ");
+    BOOST_TEST(keys(at(all, {"components", "schemas", "rejected", "properties"})) == "on ");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
