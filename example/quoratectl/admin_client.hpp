@@ -44,9 +44,12 @@ public:
     }
 
     http_answer get(std::string const& path) { return finish(begin("GET " + path, "\r\n")); }
-    http_answer post(std::string const& path, std::string const& body) {
-        return finish(begin("POST " + path, "Content-Type: application/json\r\nContent-Length: " +
-                                                std::to_string(body.size()) + "\r\n\r\n" + body));
+    /// `fields` are further header fields, each with its line end.
+    http_answer post(std::string const& path, std::string const& body,
+                     std::string const& fields = "") {
+        return finish(
+            begin("POST " + path, fields + "Content-Type: application/json\r\nContent-Length: " +
+                                      std::to_string(body.size()) + "\r\n\r\n" + body));
     }
     /// Reads only the head of the answer; `connection()` has the rest. `rest` is the request after
     /// the common header fields.

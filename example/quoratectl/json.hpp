@@ -7,15 +7,20 @@
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/parse.hpp>
+#include <boost/json/parse_options.hpp>
 #include <boost/json/value.hpp>
 #include <boost/system/error_code.hpp>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/observers/text.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/json/tokens.hpp>
 #include <quorate/service/json/writer.hpp>
+#include <quorate/service/text/escape.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -30,7 +35,9 @@ namespace json = boost::json;
 /// Null if the text is not JSON.
 inline json::value parse_body(std::string_view text) {
     boost::system::error_code ec;
-    auto value = json::parse(text, ec);
+    json::parse_options options;
+    options.max_depth = service::json_depth_max + 1;  // a result is inside its answer
+    auto value = json::parse(text, ec, {}, options);
     return ec ? json::value{} : value;
 }
 
@@ -53,7 +60,47 @@ inline bool flag_in(json::value const& object, char const* name) {
     return flag && *flag;
 }
 
-/// Writes what a server has sent. Servers send no fractions; those become null.
+/// One character of a JSON string, as "\u202e" if a terminal would act on it.
+inline std::string harmless_character(std::string_view c) {
+    if (!quorate::observers::is_control_character(c) && !service::changes_layout(c))
+        return std::string{c};
+    unsigned code = static_cast<unsigned char>(c.front()) & (c.size() == 3 ? 0x0FU : 0x7FU);
+    if (c.size() == 2) code &= 0x1FU;
+    for (char const next : c.substr(1)) code = code << 6U | (static_cast<unsigned>(next) & 0x3FU);
+    std::string out = "\\u";
+    for (unsigned const shift : {12U, 8U, 4U, 0U}) out += "0123456789abcdef"[code >> shift & 15U];
+    return out;
+}
+
+/// The field "result" of a body in one line, with its numbers as the server wrote them:
+/// `json::value` would round them. `parsed` is `parse_body(body)`. Empty if there is no such field.
+inline std::string raw_result(std::string_view body, json::value const& parsed) {
+    constexpr std::string_view key = R"("result":)";
+    if (!parsed.is_object()) return "";
+    std::string member;
+    std::size_t depth = 0;
+    bool in_string = false;
+    bool is_escaped = false;
+    for (std::string_view c; !body.empty(); body.remove_prefix(c.size())) {
+        c = body.substr(0, std::max<std::size_t>(quorate::observers::utf8_size(body), 1));
+        if (in_string) {
+            member += harmless_character(c);
+            in_string = is_escaped || c != "\"";
+            is_escaped = !is_escaped && c == "\\";
+        } else if (depth == 1 && (c == "," || c == "}")) {
+            if (member.starts_with(key)) return member.substr(key.size());
+            member.clear();
+        } else if (c > " ") {
+            if (depth != 0) member += c;
+            in_string = c == "\"";
+            if (c == "{" || c == "[") ++depth;
+            if (c == "}" || c == "]") --depth;
+        }
+    }
+    return "";
+}
+
+/// Writes what the operator's routes have sent. They send no fractions; those become null.
 // NOLINTNEXTLINE(misc-no-recursion): the parser limits the depth
 inline void write_value(service::json_writer& out, json::value const& v) {
     if (auto const* const object = v.if_object()) {

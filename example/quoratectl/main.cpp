@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Operates any program that has a quorate::admin_server (doc/quoratectl.md): `quoratectl --help`.
+// Operates any program that has a quorate::server or admin_server (doc/quoratectl.md).
 #include <cstdlib>
 #include <exception>
 #include <quorate/service/process/own_process.hpp>
@@ -10,6 +10,7 @@
 #include <string>
 #include "common/commands.hpp"
 #include "http_link.hpp"
+#include "machine_commands.hpp"
 #include "node_commands.hpp"
 #include "settings.hpp"
 #include "token.hpp"
@@ -18,7 +19,7 @@ namespace quoratectl {
 namespace {
 
 constexpr char const* usage =
-    R"(quoratectl: operates a cluster of any program that has a quorate::admin_server
+    R"(quoratectl: operates a cluster of any program that has a quorate::server or admin_server
 
 Usage: quoratectl [--at HOST:PORT[,HOST:PORT]...] [OPTION]... COMMAND
 
@@ -46,6 +47,12 @@ Changes (the cluster keeps running; HOST:PORT is the address for peers, not the 
 Append 'force' to make a change even if the members that answer would no longer be a quorum, or
 if the member to replace still answers.
 
+The state machine of a quorate::server (JSON may be - for the standard input, or @FILE):
+  propose NAME [JSON]         execute a command at most once, and print its result
+  query NAME [JSON] [--at-least POSITION | --within MS] [--watch]
+                              print the answer to a query; with --watch also each new answer
+Leave out NAME if the command or query is not a variant. --json also prints the position.
+
 Other commands:
   transfer [ID]               hand the leadership to another voter
   snapshot                    make each server in --at save its state
@@ -70,10 +77,11 @@ Examples:
   quoratectl members
   quoratectl plan add 4 10.0.0.4:7479
   quoratectl add 4 10.0.0.4:7479
+  quoratectl propose add '{"article": "nail", "count": 5}'
   quoratectl backup - | gzip > today.backup.gz
 
 Exit codes: 0 done; 1 refused or failed; 2 wrong arguments; 3 the outcome is unknown: check
-'members' before you repeat the change.
+'members', or query the state, before you repeat the change or the command.
 )";
 
 std::string variable(char const* name) {
@@ -108,6 +116,8 @@ ending run(options const& o, credentials const& own) {
                         o.words[0] + " takes no arguments: --at selects the servers");
         return o.is_command("status") ? show_status(o, own) : take_snapshots(o, own, link);
     }
+    if (o.is_command("query")) return run_machine_command(o, own, link);
+    if (o.is_command("propose")) return with_outcome(run_machine_command(o, own, link), "applied");
     auto e = run_command(o, link);
     if (o.is_command("plan")) return with_outcome(e, "planned");
     return is_change(o) ? with_outcome(e, "applied") : e;

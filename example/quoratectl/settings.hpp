@@ -41,9 +41,12 @@ inline std::string read_token(options const& o, environment const& env, std::str
 /// what is wrong, or an empty string.
 inline std::string read_settings(std::vector<std::string> const& words, environment const& env,
                                  options& o, credentials& c) {
-    own_options const own{{"--token-file", "--cacert", "--cert", "--key"}, {"--trust-network"}};
+    own_options const own{{"--token-file", "--cacert", "--cert", "--key", "--at-least", "--within"},
+                          {"--trust-network", "--watch"}};
     auto bad = parse_arguments(words, own, o);
     if (!bad.empty() || o.help || o.version) return bad;
+    for (std::string const name : {"--at-least", "--within", "--watch"})
+        if (o.own.contains(name) && !o.is_command("query")) return name + " is only for query";
     if (o.is_command("verify") || o.is_command("token")) return "";
     if (o.at.empty() && env.at.empty())
         return "--at is needed: give the host:port of an admin port, or set QUORATE_AT";

@@ -1,0 +1,189 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_MACHINE_COMMANDS_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_MACHINE_COMMANDS_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <optional>
+#include <quorate/service/client/address_book.hpp>
+#include <quorate/service/client/outcome.hpp>
+#include <quorate/service/json/writer.hpp>
+#include <quorate/service/text/escape.hpp>
+#include <string>
+#include <thread>
+#include <utility>
+#include "admin_client.hpp"
+#include "common/arguments.hpp"
+#include "common/ending.hpp"
+#include "common/servers.hpp"
+#include "json.hpp"
+#include "machine_request.hpp"
+
+/// `propose` and `query`: the commands and queries of a service's state machine (doc/http.md).
+namespace quoratectl {
+
+/// When a request whose outcome is unknown may be sent again.
+enum class repetition : std::uint8_t {
+    never,  ///< a write without a session
+    in_session,
+    harmless,  ///< a read, or the opening of a session
+    watch,     ///< as harmless, and silence only means that nothing has changed
+};
+
+/// How a request has ended, after all its tries.
+struct call_result {
+    exit_code code = exit_code::refused;
+    http_answer last{};
+    std::string error{};
+};
+
+/// Sends requests to any member that works. Followers forward them to the leader.
+class service_caller {
+public:
+    /// The arguments must outlive this object.
+    service_caller(options const& o, credentials const& own, server_link const& link)
+        : own_{own}, wait_{o.wait}, all_{link, o.at, o.wait} {}
+
+    call_result call(std::string const& path, std::string const& body, repetition how,
+                     std::string const& fields = "") {
+        using namespace std::chrono_literals;
+        std::optional<steady::time_point> failing_since;
+        bool may_have_run = false;
+        for (;; std::this_thread::sleep_for(100ms)) {
+            auto [result, is_final] = try_once(path, body, how, fields);
+            if (result.code == exit_code::done) return std::move(result);
+            // A later rejection says nothing about an earlier try (rule: no-outcome-means-unknown).
+            may_have_run = may_have_run || result.code == exit_code::unknown;
+            if (std::exchange(has_waited_, false) || !failing_since) failing_since = steady::now();
+            // If no server was ever there, a wrong address is more likely than a restart of all.
+            auto const patience = may_have_run || how == repetition::watch
+                                      ? wait_
+                                      : std::min(wait_, tries_ == 0 ? 2s : 10s);
+            if (!is_final && steady::now() < *failing_since + patience) continue;
+            if (!may_have_run) return std::move(result);
+            return {exit_code::unknown, result.last,
+                    result.error + "; the command may have been executed"};
+        }
+    }
+
+    /// One try, whose outcome does not matter, at the server that answered last.
+    void notify(std::string const& path, std::string const& fields) {
+        if (at_) admin_client{own_, *at_, std::chrono::seconds{2}}.post(path, "{}", fields);
+    }
+
+private:
+    struct try_result {
+        call_result result;
+        bool is_final = true;
+    };
+
+    try_result try_once(std::string const& path, std::string const& body, repetition how,
+                        std::string const& fields) {
+        using enum service::request_outcome;
+        constexpr std::chrono::seconds try_time{10};
+        if (auto failed = at_ ? std::nullopt : choose_server()) return std::move(*failed);
+        bool const is_write = how == repetition::never || how == repetition::in_session;
+        admin_client client{own_, *at_,
+                            how == repetition::never ? std::max(wait_, try_time) : try_time};
+        auto a = client.post(path, body, fields);
+        auto const outcome = a.was_sent ? a.outcome() : try_again;
+        if ((is_write ? outcome == applied : a.status == 200) &&
+            !raw_result(a.body, a.value).empty())
+            return {{exit_code::done, std::move(a)}};
+
+        auto const why = client.connection().why();
+        auto const text = text_in(a.value, "text");
+        auto error = a.is_denied() || text.empty() ? client.complaint(a)  //
+                                                   : service::terminal_text(text);
+        bool const is_unknown = is_write && outcome != rejected && outcome != try_again;
+        bool const is_final = outcome == rejected || (is_unknown && how == repetition::never) ||
+                              (is_unknown && !text_in(a.value, "session").empty()) ||
+                              (a.status == 0 && why == trouble::too_large);
+        has_waited_ =
+            how == repetition::watch && a.was_sent && a.status == 0 && why == trouble::silence;
+        if (outcome != rejected) at_.reset();
+        return {
+            {is_unknown ? exit_code::unknown : exit_code::refused, std::move(a), std::move(error)},
+            is_final};
+    }
+
+    /// Sets `at_`: first to one of --at, later to the leader, or else to each member in turn.
+    std::optional<try_result> choose_server() {
+        auto seen = all_.look(tries_ == 0 ? reach::given : reach::all);
+        if (!seen.conflict.empty()) return try_result{{.error = seen.conflict}};
+        for (auto const& s : seen.servers)
+            if (!s.runs())
+                seen.missing.push_back(s.at.text + " is " + service::terminal_text(s.state));
+        std::erase_if(seen.servers, [](seen_server const& s) { return !s.runs(); });
+        if (seen.servers.empty())
+            return try_result{{.error = joined(seen.missing, "; ")},
+                              seen.denied.size() == seen.missing.size()};
+        auto const* const leader = leader_of(seen.servers);
+        at_ = (leader ? *leader : seen.servers[tries_ % seen.servers.size()]).at;
+        ++tries_;
+        return std::nullopt;
+    }
+
+    credentials const& own_;
+    std::chrono::seconds wait_;
+    servers all_;
+    std::optional<service::server_address> at_;  ///< empty after a failure
+    std::size_t tries_ = 0;                      ///< how often a server was chosen
+    bool has_waited_ = false;                    ///< the last try was a watch without a change
+};
+
+inline ending ending_of(call_result const& r) {
+    bool const is_done = r.code == exit_code::done;
+    auto const result = is_done ? raw_result(r.last.body, r.last.value) : "";
+    auto const fields = [result, value = r.last.value](service::json_writer& out) {
+        if (!result.empty()) out.key("result").literal(result);
+        for (auto const* const name : {"position", "tag"})
+            if (auto const text = text_in(value, name); !text.empty()) out.field(name, text);
+        if (auto const name = text_in(value, "error"); !name.empty()) out.field("code", name);
+    };
+    return {r.code, result, r.error, fields, true};
+}
+
+inline ending propose(service_caller& caller, machine_request const& request) {
+    auto const opened = caller.call("/v1/sessions", "{}", repetition::harmless);
+    // The server has no sessions; or the caller may open none, and the command needs less.
+    if (opened.last.status == 404 || opened.last.status == 403)
+        return ending_of(caller.call(request.path, request.body, repetition::never));
+    if (opened.code != exit_code::done) return ending_of(opened);
+    auto const session =
+        "Quorate-Session: " +
+        percent_encoded(text_in(field_of(opened.last.value, "result"), "session")) + "\r\n";
+    auto const result = caller.call(request.path, request.body, repetition::in_session,
+                                    session + "Quorate-Number: 1\r\n");
+    caller.notify("/v1/sessions/close", session);
+    return ending_of(result);
+}
+
+/// With --watch, this prints each answer, and returns only after a failure.
+inline ending query(options const& o, service_caller& caller, machine_request const& request) {
+    auto result = caller.call(request.path + request.parameter, request.body, repetition::harmless);
+    while (o.own.contains("--watch") && result.code == exit_code::done) {
+        print("quoratectl", ending_of(result), o.json);
+        if (std::ferror(stdout) != 0) return fail(exit_code::refused, "cannot write the answer");
+        auto const tag = percent_encoded(text_in(result.last.value, "tag"));
+        result = caller.call(request.path + "?unlike=" + tag, request.body, repetition::watch);
+    }
+    return ending_of(result);
+}
+
+inline ending run_machine_command(options const& o, credentials const& own,
+                                  server_link const& link) {
+    machine_request request;
+    if (auto bad = read_machine_request(o, request); !bad.empty())
+        return fail(exit_code::wrong_arguments, std::move(bad));
+    service_caller caller{o, own, link};
+    return o.is_command("query") ? query(o, caller, request) : propose(caller, request);
+}
+
+}  // namespace quoratectl
+
+#endif
