@@ -38,6 +38,20 @@ struct machine_route {
 inline constexpr std::string_view machine_route_list =
     "/v1/commands/NAME, /v1/queries/NAME, /v1/sessions, /v1/openapi.json, ";
 
+/// Whether the segment of a path is this name. Clients write the bytes of a name that is not ASCII
+/// as in "%C3".
+inline bool spells_name(std::string_view segment, std::string_view name) {
+    constexpr std::string_view digits = "0123456789ABCDEF";
+    for (char const c : name) {
+        auto const byte = static_cast<unsigned char>(c);
+        char const escaped[] = {'%', digits[byte >> 4U], digits[byte & 15U]};
+        if (segment.starts_with(c)) segment.remove_prefix(1);
+        else if (same_word(segment.substr(0, 3), {escaped, 3})) segment.remove_prefix(3);
+        else return false;
+    }
+    return segment.empty();
+}
+
 /// Nothing if the path is none of these routes.
 inline std::optional<machine_route> machine_route_of(std::string_view path,
                                                      machine_operations const& machine) {
@@ -48,7 +62,8 @@ inline std::optional<machine_route> machine_route_of(std::string_view path,
         auto name = path.substr(base.size());
         if (!name.empty() && !name.starts_with('/')) return std::optional<machine_route>{};
         name.remove_prefix(name.empty() ? 0 : 1);
-        auto const found = std::ranges::find(all, name, &machine_operation::name);
+        auto const found =
+            std::ranges::find_if(all, [name](auto const& o) { return spells_name(name, o.name); });
         return std::optional{machine_route{is, found == all.end() ? nullptr : &*found}};
     };
     if (auto const route = below("/v1/commands", command, machine.commands)) return route;

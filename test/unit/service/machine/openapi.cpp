@@ -10,6 +10,7 @@
 #include <initializer_list>
 #include <quorate/service/json/type_of.hpp>
 #include <quorate/service/machine/openapi.hpp>
+#include <quorate/service/machine/routes.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -103,6 +104,21 @@ BOOST_AUTO_TEST_CASE(the_least_service_has_no_sessions_no_security_and_keeps_its
     BOOST_TEST(!write.at("responses").as_object().contains("401"));
     BOOST_TEST(keys(at(all, {"components", "schemas"})) == "rejected rejected-2 unknown ");
     BOOST_TEST(keys(at(all, {"components", "schemas", "rejected", "properties"})) == "on ");
+}
+
+BOOST_AUTO_TEST_CASE(a_described_name_is_served_as_clients_encode_it) {
+    machine_operation const only[] = {{"größe", input, nullptr}};
+    machine_operations const machine{"shop", only, {}, false};
+    BOOST_TEST(at(described(machine, false),
+                  {"paths", "/v1/commands/größe", "post", "operationId"}) == "command_gr____e");
+    auto const is_served = [&](std::string const& name) {
+        auto const route = quorate::service::machine_route_of("/v1/commands/" + name, machine);
+        return route && route->operation;
+    };
+    for (auto const* const name : {"größe", "gr%C3%B6%C3%9Fe", "%67r%c3%b6%c3%9fe"})
+        BOOST_TEST(is_served(name), name);
+    for (auto const* const name : {"", "gr%C3%B6%C3%9", "größen", "Größe"})
+        BOOST_TEST(!is_served(name), name);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
