@@ -172,6 +172,8 @@ quorate_test_program(fuzz_record EXCLUDE_FROM_ALL fuzz/record.cpp)  # for test/f
 target_link_libraries(fuzz_record PRIVATE quorate::service)
 quorate_test_program(json_samples EXCLUDE_FROM_ALL json_schema/samples.cpp)  # for json_schema/run
 target_link_libraries(json_samples PRIVATE quorate::service)
+quorate_test_program(openapi_server EXCLUDE_FROM_ALL openapi/server.cpp)  # for openapi/run
+target_link_libraries(openapi_server PRIVATE quorate::serve)
 
 quorate_bench(admin quorate::compiled quorate::service)
 quorate_bench(bench)

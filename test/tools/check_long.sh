@@ -28,6 +28,7 @@ arm64         programs for Linux on arm64, under qemu
 b2_units      the unit tests, built by B2 file by file
 b2_nodes      the other tests, built by B2 file by file
 json_schema   the generated schemas agree with from_json and to_json, by Python's jsonschema
+schemathesis  the OpenAPI description is valid, and real servers answer generated requests by it
 quoracle      strategies and searches agree with those of SciPy and quoracle"
 mapfile -t long_parts < <(cut -d' ' -f1 <<<"$long_table")
 
@@ -226,6 +227,12 @@ start_json_schema() { compiles clang-asan-ubsan json_samples && test/json_schema
 run_json_schema() {
     built gcc json_samples && check "json_schema: a validator agrees with the mapping" \
         test/json_schema/run build/gcc/bin/json_samples
+}
+
+start_schemathesis() { compiles clang-asan-ubsan openapi_server && test/openapi/run --check; }
+run_schemathesis() {
+    built gcc openapi_server && check "schemathesis: every answer fits the description" \
+        test/openapi/run build/gcc/bin/openapi_server
 }
 
 start_quoracle() { test/quoracle/run build/gcc/bin/quorum_lab programs 10; }
