@@ -47,7 +47,7 @@ endif()
 quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
     ASAN node
     TSAN node/admin_server.cpp node/instantiation.cpp node/late_signal.cpp node/real.cpp
-         node/tokens.cpp)
+         node/server.cpp node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
     LINK ${tls} $<LINK_ONLY:quorate::service>
     ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/json.cpp unit/log_stores
@@ -112,6 +112,11 @@ quorate_check(backup 60 <backup> SAYS "by mistake: -995\nrestored: 5")
 quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, none twice")
 quorate_check(grow 60 <grow> SAYS "node 3 votes, lags [0-9]+\nadded 7: [^\n]*, now 12")
 quorate_check(live_counter 300 "${here}/live_counter/run" <live_counter> <quoratectl>)
+if(NOT QUORATE_SANITIZE AND NOT WIN32)
+    quorate_program(serve_sample serve/sample.cpp)
+    quorate_calls_only(serve_sample quorate::serve_tls)
+    quorate_check(serve 300 "${here}/serve/run" <serve_sample> <quoratectl> <stock>)
+endif()
 quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
 quorate_check(conformance 120 <conformance> SAYS "state machine: findings
@@ -165,6 +170,7 @@ quorate_fuzz(frame)
 quorate_fuzz(handshake)
 quorate_fuzz(http LINK $<LINK_ONLY:quorate::service>)
 quorate_fuzz(resp)
+quorate_fuzz(stream)
 quorate_fuzz(codec LONG)
 quorate_fuzz(core LONG)
 quorate_fuzz(json LONG LINK $<LINK_ONLY:quorate::service>)

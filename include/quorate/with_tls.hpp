@@ -9,6 +9,7 @@
 #include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_session.hpp>
+#include <quorate/transports/tls_watch.hpp>
 #include <string>
 #include <utility>
 

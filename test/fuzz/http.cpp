@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // (rule: unread-body-ends-the-connection)
-// What anybody may send to an admin port: the same requests are admitted however the bytes are cut,
+// What anybody may send to an HTTP port: the same requests are admitted however the bytes are cut,
 // none of them could come from a web page, and every refusal is JSON.
 //
 // Input: a byte that seeds the cuts, and whose lowest bit chooses an access file; then the stream.
@@ -16,6 +16,7 @@
 #include <quorate/service/admin/routes.hpp>
 #include <quorate/service/http/conversation.hpp>
 #include <quorate/service/json/parser.hpp>
+#include <quorate/service/machine/routes.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,6 +25,9 @@ namespace fuzz_http {
 
 using namespace quorate::service;
 using fuzz::require;
+
+constexpr machine_operation operations[] = {{"add"}, {"left"}};
+constexpr machine_operations machine{"stock", operations, operations, true};
 
 void check_json(http_response const& r) {
     std::vector<json_token> tokens;
@@ -40,6 +44,12 @@ void execute(http_request const& r, bool has_access_file) {
             "a stranger was admitted");
     if (auto const range = parse_range(r.head.field("Range"), 1000))
         require(range->begin <= range->end && range->end <= 1000, "a range exceeds the file");
+    if (auto const own = machine_route_of(r.head.path, machine)) {
+        require(r.head.count("Origin") == 0 || own->is == machine_route::kind::openapi,
+                "a web page can use the state machine");
+        request_parameters p;
+        if (auto const bad = read_parameters(r.head, *own, p)) check_json(rejection(400, bad));
+    }
     if (!route.is_post) return;
     require(r.head.method == "POST" && r.head.count("Origin") == 0, "a web page can make a change");
     cluster_request request;
@@ -52,7 +62,9 @@ template <class NextSize>
 std::vector<std::string> serve(std::string_view stream, access_list const* access,
                                NextSize next_size) {
     auto const judge = [&](http_head const& head) {
-        auto verdict = judge_admin_request(head, {}, {access});
+        auto const own = machine_route_of(head.path, machine);
+        auto verdict = own ? judge_machine_request(head, *own, machine, {}, {access})
+                           : judge_admin_request(head, {}, {access});
         if (verdict.answer) check_json(*verdict.answer);
         return verdict;
     };

@@ -32,6 +32,7 @@
 #include <string>
 #include <string_view>
 #include <support/json_samples.hpp>
+#include <support/served_machine.hpp>
 #include <utility>
 #include <vector>
 
@@ -473,6 +474,10 @@ void record_operators(corpus& to) {
         {"changes",
          post("/v1/members/add", R"({"id":4,"address":"h:1","plan":true,"zones":{"a":[1,4]}})") +
              post("/v1/members/system", R"json({"system":"2 of (1:2,2)","based_on":"1-7"})json")},
+        {"machine", post("/v1/queries/left?within=5", "{}") +
+                        post("/v1/sessions/close", "")
+                            .insert(34, "Quorate-Session: " + std::string(32, '1') + "-7\r\n") +
+                        "GET /v1/stream" + fields + "Upgrade: quorate/1\r\n\r\n"},
         {"refused",
          "GET / HTTP/1.1\r\nHost: [::1]\r\nAuthorization: Basic eDp5\r\n\r\nPOST /v1/leader" +
              fields + "Origin: null\r\n\r\nPOST /v1/leader" + fields +
@@ -484,6 +489,28 @@ void record_operators(corpus& to) {
             out.bytes(std::as_bytes(std::span{stream}));
             to.add("http", name + (has_access_file ? "_with_access" : ""), out);
         }
+}
+
+/// The frames of a client and of a server, for a reader and for a writer.
+void record_streams(corpus& to) {
+    using namespace quorate::service;
+    using namespace served_test;
+    session_id const session{{1, 2}, 3};
+    std::pair<std::string, std::string> const streams[] = {
+        {"writes", frame(1, open_session_message{}) + write_frame(2, tally::add{1}, session, 1) +
+                       write_frame(3, tally::reset{}) + write_frame(4, tally::add{13}) +
+                       frame(5, write_message{session, 3, 2}) +
+                       frame(6, close_session_message{session})},
+        {"reads", read_frame(1, tally::filler{3}, {read_mode::kind::within, {}, 9}) +
+                      watch_frame(2, 0) + frame(2, cancel_message{}) + frame(3, ping_message{}) +
+                      frame(4, watch_message{0, bytes_of(std::string(200, 'q'))})},
+        {"answers", frame(0, view_message{{1}, {1, 2}, {2}, true, true, {{{1}, "h:1"}}}) +
+                        frame(1, reply_message{errc::ok, session_outcome::opened, session}) +
+                        frame(2, error_reply(errc::no_leader, "none"))}};
+    for (auto const& [name, stream] : streams)
+        for (bool const may_write : {false, true})
+            to.add("stream", name + (may_write ? "_of_a_writer" : ""),
+                   bytes_of(static_cast<char>(may_write) + hello_frame() + stream));
 }
 
 /// Seeded values as JSON: whole ones, and the parts that the target also reads by themselves.
@@ -513,5 +540,6 @@ int main(int argc, char** argv) {
     record_compacted(to);
     run_clients(to);
     record_operators(to);
+    record_streams(to);
     record_json(to);
 }

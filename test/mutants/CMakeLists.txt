@@ -55,7 +55,10 @@ set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/
 set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
     unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
     unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
-    unit/service/port/exposure.cpp unit/service/text/escape.cpp)
+    unit/service/port/exposure.cpp unit/service/text/escape.cpp unit/service/machine/routes.cpp
+    unit/service/machine/table_of.cpp unit/service/machine/watch_desk.cpp
+    unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
+    unit/service/stream/conversation.cpp)
 set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/raft.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp

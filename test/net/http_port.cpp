@@ -32,6 +32,21 @@ BOOST_AUTO_TEST_CASE(silent_connections_keep_nobody_out) {
     BOOST_TEST(told.has("4 connections"), told.body);
 }
 
+// (rule: ports-are-bounded)
+BOOST_AUTO_TEST_CASE(strangers_have_fewer_places_than_clients) {
+    http_test::server const s{{.connections_max = 100, .head_time = 1h, .strangers_max = 2}};
+    std::deque<caller> known;
+    for (int i = 0; i < 4; ++i) {
+        known.emplace_back(s.address).send(request("GET", "/"));
+        BOOST_REQUIRE(response{known.back().read_some()}.status == 200);
+    }
+    std::deque<caller> silent;
+    for (int i = 0; i < 3; ++i) silent.emplace_back(s.address);
+    BOOST_TEST(response{silent.front().read_all()}.status == 503);
+    known.front().send(request("GET", "/"));
+    BOOST_TEST(response{known.front().read_some()}.status == 200);
+}
+
 BOOST_AUTO_TEST_CASE(admitted_clients_that_withhold_their_bodies_keep_nobody_out) {
     http_test::server const s{{.connections_max = 2}};
     std::deque<caller> slow;

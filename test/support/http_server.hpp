@@ -24,7 +24,8 @@ public:
                     quorate::service::any_tls tls = {}) {
         using namespace quorate::service;
         auto const judge = [this](http_head const&, http_client const&) {
-            return is_refusing ? http_verdict{text_response(403, "")} : http_verdict{};
+            return is_refusing ? http_verdict{text_response(403, "")}
+                               : http_verdict{.may = right::read};
         };
         auto const run = [this](http_request const& r, http_client const& from,
                                 http_responder const& respond) {

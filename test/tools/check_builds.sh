@@ -34,7 +34,7 @@ check_builds() {
     if built clang-asan-ubsan; then
         run_tests clang-asan-ubsan
         check "fuzz: 5 s of each target that reads the network" \
-            test/fuzz/run build/clang-asan-ubsan/bin 5 frame handshake http resp
+            test/fuzz/run build/clang-asan-ubsan/bin 5 frame handshake http resp stream
     fi
     built clang-tsan && run_tests clang-tsan
     built mutants noticing scripts &&

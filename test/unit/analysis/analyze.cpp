@@ -93,6 +93,7 @@ void check(Q const& q) {
     check_by_hand(a->elects, n, [&](slot_set s) { return elects(q, s); });
     check_by_hand(a->works, n, [&](slot_set s) { return commits(q, s) && elects(q, s); });
     std::vector<double> down;
+    down.reserve(n);
     for (std::size_t s = 0; s < n; ++s) down.push_back(0.05 * static_cast<double>(s + 1));
     for (auto which : {question::commits, question::elects}) {
         auto const tree = quorums::gates_of(q, which);

@@ -117,8 +117,10 @@ private:
         if (auto bad = read_parameters(r.head, route, p)) return bad;
         if (auto bad = read_body(route, r.body)) return bad;
         auto to = std::make_shared<reply_receiver>();
-        to->deliver = [self = shared_from_this(), route, respond, is_local, integers = p.integers](
+        to->deliver = [weak = weak_from_this(), route, respond, is_local, integers = p.integers](
                           pending_request const&, reply_message const& reply) {
+            auto const self = weak.lock();
+            if (!self) return;
             respond(route.is == query && !respond.has_room(reply.value.size())
                         ? rejection(503, lack_of_memory())
                         : self->response_to(route, reply, integers, is_local));
@@ -175,8 +177,9 @@ private:
     }
 
     view_source views_for(bool is_local) {
-        return [self = shared_from_this(), is_local](callback<view_message> done) {
-            self->node_.run({}, [self, is_local, done = std::move(done)](cluster_answer answer) {
+        return [this, is_local](callback<view_message> done) {
+            node_.run({}, [self = shared_from_this(), is_local, done = std::move(done)](
+                              cluster_answer answer) {
                 auto view = client_view(self->node_.status(), std::move(answer.view), is_local,
                                         self->machine().has_sessions);
                 boost::asio::post(self->strand_, [done, view = std::move(view)] { done(view); });

@@ -22,6 +22,9 @@
 #include <string>
 #include <string_view>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The routes of a state machine's commands, queries and sessions (doc/http.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -231,5 +234,7 @@ inline http_verdict judge_machine_request(http_head const& head, machine_route c
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -39,9 +39,11 @@ using view_source = std::function<void(callback<view_message>)>;
 /// flight keep it alive.
 class server_stream : public std::enable_shared_from_this<server_stream> {
 public:
-    server_stream(machine_desks desks, view_source views, http_request const& upgrade,
+    /// `desks` and `views` are used until the connection is closed. The desks own this object while
+    /// it has requests there, so it must not own them.
+    server_stream(machine_desks const& desks, view_source views, http_request const& upgrade,
                   http_responder connection)
-        : desks_{std::move(desks)},
+        : desks_{desks},
           views_{std::move(views)},
           connection_{std::move(connection)},
           may_{upgrade.may},
@@ -149,7 +151,7 @@ private:
         desks_.watches->cancel(receiver_);
     }
 
-    machine_desks desks_;
+    machine_desks const& desks_;
     view_source views_;
     http_responder connection_;
     right may_;

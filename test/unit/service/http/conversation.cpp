@@ -184,4 +184,39 @@ BOOST_AUTO_TEST_CASE(head_gets_no_body_and_old_clients_get_one_answer) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(an_upgrade_hands_over_the_bytes_that_follow_its_request) {
+    http_conversation c{{}};
+    c.receive("GET /s HTTP/1.1\r\nUpgrade: p/1\r\n\r\nframes");
+    BOOST_REQUIRE(c.advance([](http_head const&) { return http_verdict{}; }));
+    BOOST_TEST(c.upgrade("p/1") == "frames");
+    std::string out;
+    c.take(out, SIZE_MAX);
+    BOOST_TEST(out ==
+               "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: p/1\r\n\r\n");
+}
+
+// (rule: streams-lose-their-rights)
+BOOST_AUTO_TEST_CASE(a_request_stays_admitted_only_for_its_caller_with_its_right) {
+    http_conversation c{{}};
+    c.receive("GET /s HTTP/1.1\r\n\r\n");
+    c.advance([](http_head const&) { return http_verdict{{}, "ada", right::write}; });
+    BOOST_TEST(c.is_confirmed_by({{}, "ada", right::admin}));
+    BOOST_TEST(!c.is_confirmed_by({{}, "ada", right::read}));
+    BOOST_TEST(!c.is_confirmed_by({{}, "bob", right::write}));
+    BOOST_TEST(!c.is_confirmed_by({text_response(401, ""), "ada", right::write}));
+}
+
+BOOST_AUTO_TEST_CASE(a_conversation_that_is_finished_answers_its_request_and_no_further_one) {
+    http_conversation c{{}};
+    auto const judge = [](http_head const&) { return http_verdict{}; };
+    c.receive("GET /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\n\r\n");
+    BOOST_REQUIRE(c.advance(judge));
+    c.finish();
+    c.respond(text_response(200, "a"));
+    BOOST_TEST(!c.advance(judge));
+    std::string out;
+    c.take(out, SIZE_MAX);
+    BOOST_TEST(out.find("Connection: close") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,309 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <array>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/thread_pool.hpp>
+#include <boost/asio/use_future.hpp>
+#include <boost/test/unit_test.hpp>
+#include <filesystem>
+#include <fstream>
+#include <future>
+#include <memory>
+#include <optional>
+#include <quorate/server.hpp>
+#include <set>
+#include <string>
+#include <support/http_caller.hpp>
+#include <support/served_machine.hpp>
+#include "three_nodes.hpp"
+
+BOOST_AUTO_TEST_SUITE(node_server)
+
+using namespace quorate::service;
+using namespace served_test;
+using namespace std::chrono_literals;
+using http_test::ask;
+using http_test::eventually;
+using quorate::errc;
+using quorate::error_code;
+
+namespace {
+
+/// One node whose context has two threads. The test is the client, on a third one.
+template <class Machine = quorate::sessions<tally>>
+struct served_node {
+    explicit served_node(quorate::server_options o = {}, std::string const& access = "") {
+        quorate::node_options options;
+        options.id = {1};
+        options.store.directory = directory.path() + "/node";
+        options.nobody_else = true;
+        options.disk = disk.get_executor();
+        node.emplace(context.get_executor(), options);
+        o.listen = "0";
+        o.log = [](std::string_view) {};
+        if (!access.empty()) o.access = write_access(access);
+        server.emplace(*node, std::move(o));
+        address = server->local_address();
+        for (auto& run : runs) run = std::async(std::launch::async, [this] { context.run(); });
+        node->async_bootstrap({{{1}, "127.0.0.1:0"}},
+                              [](error_code, quorate::start_report const&) {});
+        BOOST_REQUIRE(eventually([&] { return ask(address, "GET", "/ready").status == 200; }));
+    }
+    ~served_node() {
+        context.stop();
+        for (auto& run : runs) run.wait();
+    }
+    std::string write_access(std::string const& text) const {
+        auto path = directory.path() + "/access";
+        std::ofstream{path} << text;
+        std::filesystem::permissions(path, std::filesystem::perms::owner_all);
+        return path;
+    }
+    http_test::response post(std::string const& path, std::string const& body,
+                             std::string const& fields = "") const {
+        return ask(address, "POST", "/v1/" + path, body, fields);
+    }
+    bool runs_out_of_work() { return runs[0].wait_for(30s) == std::future_status::ready; }
+
+    wal_test::temporary_directory directory;
+    boost::asio::thread_pool disk{1};
+    boost::asio::io_context context;
+    std::optional<quorate::node<Machine>> node;
+    std::optional<quorate::server> server;
+    std::string address;
+    std::array<std::future<void>, 2> runs;
+};
+
+std::string token_line(char name, std::string const& right) {
+    return name + (" " + right) + " token " + std::string(32, name) + "\n";
+}
+std::string as(char name) { return "Authorization: Bearer " + std::string(32, name) + "\r\n"; }
+
+struct stream_caller {
+    struct answer {
+        std::uint64_t request = 0;
+        errc error = errc::frame_corrupt;  ///< if the connection has ended
+        quorate::session_outcome outcome{};
+        quorate::session_id session{};
+        quorate::log_position position{};
+        std::string value{};
+    };
+
+    explicit stream_caller(std::string const& address, std::string const& fields = "")
+        : socket{address} {
+        socket.send(http_test::request("GET", "/v1/stream", "", fields + "Upgrade: quorate/1\r\n") +
+                    hello_frame());
+        std::string head;
+        while (head.find("\r\n\r\n") == std::string::npos) head += more();
+        BOOST_REQUIRE(head.starts_with("HTTP/1.1 101 "));
+        input.receive(head.substr(head.find("\r\n\r\n") + 4));
+        BOOST_REQUIRE(next().error == errc::ok);
+    }
+    std::string more() {
+        auto bytes = socket.read_some();
+        BOOST_REQUIRE((!bytes.empty() && bytes != "timeout"));
+        return bytes;
+    }
+    answer next() {
+        for (;;) {
+            auto const head = input.head();
+            if (auto const body = head ? input.body(*head) : std::nullopt) {
+                input.pop(*head);
+                if (head->kind == frame_kind::view) {
+                    view = parse_message<view_message>(*body).value();
+                    return {head->request, errc::ok};
+                }
+                auto const r = parse_message<reply_message>(*body).value();
+                return {head->request, r.error,    r.outcome,
+                        r.session,     r.position, std::string{chars_of(r.value)}};
+            }
+            auto const bytes = socket.read_some();
+            BOOST_REQUIRE(bytes != "timeout");
+            if (bytes.empty()) return {};
+            input.receive(bytes);
+        }
+    }
+    answer call(std::string const& frames) {
+        socket.send(frames);
+        return next();
+    }
+    /// When this returns, the server has taken these frames.
+    void submit(std::string const& frames) {
+        BOOST_REQUIRE(call(frames + frame(999, ping_message{})).request == 999);
+    }
+    bool is_closed() { return next().error == errc::frame_corrupt; }
+
+    http_test::caller socket;
+    frame_reader input;
+    view_message view;
+};
+
+std::string total_of(std::int64_t sum) { return encoded(sum); }
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(writes_of_a_stream_run_in_order_and_end_the_watches) {
+    served_node s;
+    stream_caller c{s.address};
+    BOOST_TEST((c.view.has_sessions && c.view.is_ready && c.view.leader.value == 1));
+    BOOST_TEST(c.view.members.at(0).address == s.address);
+    stream_caller watcher{s.address};
+    watcher.submit(watch_frame(1, 0) + watch_frame(2, 0));
+    BOOST_TEST((watcher.call(frame(2, cancel_message{})).error == errc::cancelled));
+    std::string frames;
+    for (std::uint64_t i = 1; i <= 1500; ++i) frames += write_frame(i, tally::add{1});
+    c.socket.send(frames);
+    stream_caller::answer last;
+    std::set<std::uint64_t> answered;
+    for (int i = 0; i < 1500; ++i) {
+        last = c.next();
+        if (last.value == total_of(static_cast<std::int64_t>(last.request)))
+            answered.insert(last.request);
+    }
+    BOOST_TEST(answered.size() == 1500U);
+    auto const woken = watcher.next();
+    BOOST_TEST((woken.request == 1 && woken.error == errc::ok && woken.value != total_of(0)));
+    for (read_mode const mode : {read_mode{},
+                                 {read_mode::kind::at_least, last.position},
+                                 {read_mode::kind::within, {}, 0}})
+        BOOST_TEST(c.call(read_frame(1, tally::total{}, mode)).value == total_of(1500));
+    read_mode const foreign{read_mode::kind::at_least, {{1, 1}, {1}}};
+    BOOST_TEST((c.call(read_frame(1, tally::total{}, foreign)).error == errc::wrong_cluster));
+}
+
+BOOST_AUTO_TEST_CASE(what_is_refused_or_throws_does_not_reach_the_log) {
+    served_node s;
+    BOOST_TEST(s.post("commands/add", R"({"amount":2})").has(R"("outcome":"applied","result":2,)"));
+    BOOST_REQUIRE(eventually([&] { return s.node->status().applied == s.node->seen().at; }));
+    auto const end = s.node->status().last_index;
+    BOOST_TEST(s.post("commands/add", R"({"amount":"x"})").has(R"("text":"amount: )"));
+    BOOST_TEST(s.post("commands/add", R"({"amount":13})").status == 422);
+    BOOST_TEST(s.post("commands/add", R"({"amount":14})").has("fourteen"));
+    BOOST_TEST(s.post("commands/tick", "").status == 403);
+    BOOST_TEST(s.post("queries/filler", R"({"size":13})").status == 500);
+    stream_caller c{s.address};
+    BOOST_TEST((c.call(write_frame(1, tally::add{14})).error == errc::machine_failed));
+    BOOST_TEST(
+        (c.call(write_frame(1, tally::add{1}, {{1, 1}, 1}, 0)).error == errc::request_invalid));
+    BOOST_TEST((c.call(frame(1, read_message{{}, bytes_of("?")})).error == errc::request_invalid));
+    BOOST_TEST(s.post("queries/total", "", "Quorate-Integers: text\r\n").has(R"({"result":"2",)"));
+    BOOST_TEST(s.node->status().last_index.value == end.value);
+}
+
+BOOST_AUTO_TEST_CASE(a_machine_without_sessions_is_served_too) {
+    served_node<tally> s;
+    stream_caller c{s.address};
+    BOOST_TEST(!c.view.has_sessions);
+    BOOST_TEST(c.call(write_frame(1, tally::add{3})).value == total_of(3));
+    BOOST_TEST((c.call(frame(2, open_session_message{})).error == errc::request_invalid));
+    BOOST_TEST(
+        (c.call(write_frame(3, tally::add{3}, {{1, 1}, 1}, 1)).error == errc::request_invalid));
+    BOOST_TEST(s.post("queries/total", "{}").has(R"({"result":3,)"));
+}
+
+// (rule: streams-lose-their-rights)
+BOOST_AUTO_TEST_CASE(a_session_has_an_owner_and_a_stream_ends_with_its_right) {
+    served_node s{{},
+                  token_line('a', "admin") + token_line('w', "write") + token_line('r', "read")};
+    stream_caller admin{s.address, as('a')};
+    stream_caller writer{s.address, as('w')};
+    stream_caller reader{s.address, as('r')};
+    auto const session = writer.call(frame(1, open_session_message{})).session;
+    BOOST_TEST((admin.call(write_frame(1, tally::add{1}, session, 1)).outcome ==
+                quorate::session_not_owner));
+    BOOST_TEST(writer.call(write_frame(2, tally::add{1}, session, 1)).value == total_of(1));
+    auto const again = "Quorate-Number: 1\r\nQuorate-Session: " +
+                       to_text(quorate::log_position{session.cluster, {session.number}}) + "\r\n";
+    BOOST_TEST(s.post("commands/add", R"({"amount":1})", as('w') + again).has(R"("result":1,)"));
+    BOOST_TEST(s.post("commands/add", R"({"amount":1})", as('a') + again).status == 403);
+    BOOST_TEST((writer.call(write_frame(3, tally::reset{})).error == errc::access_denied));
+    reader.submit(watch_frame(1, 1));
+
+    s.write_access(token_line('a', "admin") + token_line('w', "read"));
+    BOOST_TEST(!s.server->reload());
+    BOOST_TEST(writer.is_closed());
+    BOOST_TEST(reader.is_closed());
+    BOOST_TEST(admin.call(write_frame(2, tally::reset{})).value == total_of(0));
+}
+
+BOOST_AUTO_TEST_CASE(a_watch_outlasts_the_idle_time_and_ends_with_its_client) {
+    served_node s{{.limits = {.watches_max = 1, .idle_time = 2s}}};
+    auto const zero = s.post("queries/total", "").body;
+    auto const watch = "/v1/queries/total?unlike=" + zero.substr(zero.find("tag") + 6, 16);
+    std::optional<http_test::caller> first{s.address};
+    first->send(http_test::request("POST", watch));
+    auto const has_room = [&] {
+        return s.post("queries/total?unlike=0000000000000000", "").status == 200;
+    };
+    BOOST_TEST(stream_caller{s.address}.is_closed());  // so the idle time has passed
+    BOOST_TEST(!has_room());
+    first.reset();
+    BOOST_TEST(eventually(has_room));
+    stream_caller second{s.address};
+    second.submit(watch_frame(1, 0));
+    BOOST_TEST(stream_caller{s.address}.is_closed());
+    s.post("commands/add", R"({"amount":4})");
+    BOOST_TEST(second.next().value == total_of(4));
+}
+
+BOOST_AUTO_TEST_CASE(a_client_that_does_not_read_cannot_take_all_memory) {
+    served_node s{{.limits = {.memory_bytes_max = 4U << 20U}}};
+    stream_caller c{s.address};
+    std::string frames;
+    for (std::uint64_t i = 0; i < 200; ++i) frames += read_frame(i, tally::filler{1U << 20U});
+    c.socket.send(frames);
+    BOOST_TEST(s.post("commands/add", R"({"amount":1})").status == 200);
+    int refused = 0;
+    for (int i = 0; i < 200; ++i) refused += c.next().error == errc::queue_full ? 1 : 0;
+    BOOST_TEST((100 < refused && refused < 200), refused);
+    BOOST_TEST((c.call(read_frame(1, tally::filler{8U << 20U})).error == errc::ok));
+}
+
+BOOST_AUTO_TEST_CASE(bodies_that_are_withheld_cannot_take_all_memory) {
+    served_node s{{.limits = {.memory_bytes_max = 1U << 20U}}};
+    auto const body = std::string(900'000, ' ') + "{}";
+    auto const whole =
+        http_test::request("POST", "/v1/queries/total", body, "Expect: 100-continue\r\n");
+    auto const head = whole.substr(0, whole.size() - body.size());
+    std::array<std::optional<http_test::caller>, 3> slow;
+    for (auto& c : slow) {
+        c.emplace(s.address).send(head);
+        BOOST_TEST(c->read_some().starts_with(&c == &slow[2] ? "HTTP/1.1 503 " : "HTTP/1.1 100 "));
+    }
+    BOOST_TEST(s.post("queries/total", "{}").status == 200);
+    slow[1].reset();
+    BOOST_TEST(eventually([&] { return s.post("queries/total", body).status == 200; }));
+}
+
+BOOST_AUTO_TEST_CASE(it_stops_after_its_answers_and_leaves_the_node_running) {
+    served_node s;
+    stream_caller c{s.address};
+    c.submit(watch_frame(1, 0));
+    http_test::caller idle{s.address};
+    auto stopped = s.server->async_stop(boost::asio::use_future);
+    BOOST_TEST((c.next().error == errc::not_running));
+    BOOST_TEST(c.is_closed());
+    BOOST_REQUIRE(stopped.wait_for(30s) == std::future_status::ready);
+    BOOST_TEST(!http_test::caller{s.address}.is_connected());
+    BOOST_TEST(s.node->async_propose(tally::tick{}, boost::asio::use_future).get().what == 0);
+    s.server->async_stop(boost::asio::use_future).get();
+    s.node->async_stop([](error_code) {});
+    BOOST_TEST(s.runs_out_of_work());
+}
+
+BOOST_AUTO_TEST_CASE(it_closes_with_its_node_and_may_be_destroyed_at_any_time) {
+    for (int first = 0; first < 3; ++first) {
+        served_node s;
+        stream_caller c{s.address};
+        c.submit(watch_frame(1, 0));
+        c.socket.send(read_frame(2, tally::total{}) + write_frame(3, tally::add{0}));
+        if (first == 0) continue;  // the context ends under them
+        if (first == 1) s.server.reset();
+        s.node.reset();
+        while (!c.is_closed()) {
+        }
+        BOOST_TEST(s.runs_out_of_work());
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,80 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// A server that adds what a program can add to serve: a flag, a machine with a setting, a limit,
+// and a command that only the program itself proposes. doc/serve.md shows parts of it.
+#include <boost/asio/detached.hpp>
+#include <cstdint>
+#include <quorate/serve_tls.hpp>
+#include <string>
+#include <variant>
+
+namespace serve_sample {
+
+struct tickets {
+    struct sell {
+        std::uint32_t count;
+    };
+    struct reopen {};
+    struct note_leader {};
+    struct sold {};
+    struct leaders {};
+    using command = std::variant<sell, reopen, note_leader>;
+    using result = bool;
+    using query = std::variant<sold, leaders>;
+
+    static quorate::right needs(command const& c) {
+        if (std::holds_alternative<note_leader>(c)) return quorate::right::program;
+        return std::holds_alternative<reopen>(c) ? quorate::right::admin : quorate::right::write;
+    }
+    static bool admissible(command const& c) {
+        auto const* const s = std::get_if<sell>(&c);
+        return !s || s->count != 0;
+    }
+
+    result apply(command const& c) {
+        if (std::holds_alternative<reopen>(c)) count = 0;
+        if (std::holds_alternative<note_leader>(c)) ++leader_count;
+        auto const* const s = std::get_if<sell>(&c);
+        if (s && count + s->count > seats) return false;
+        if (s) count += s->count;
+        return true;
+    }
+    std::uint64_t answer(sold) const { return count; }
+    std::uint64_t answer(leaders) const { return leader_count; }
+    void save(quorate::writer& out) const { out(count, leader_count); }
+    void load(quorate::reader& in) { in(count, leader_count); }
+
+    std::uint32_t seats = 0;  // a setting, which must be the same on every server
+    std::uint64_t count = 0;
+    std::uint64_t leader_count = 0;
+};
+
+#ifdef OWN_POLICIES
+struct choice : quorate::serve_tls_policies {
+    using quorum = quorate::majority;
+};
+#else
+using choice = quorate::with_tls;
+#endif
+
+}  // namespace serve_sample
+
+int main(int argc, char** argv) {
+    using namespace serve_sample;
+    std::uint32_t seats = 100;
+    auto const make = [&](quorate::service::process_options const&) { return tickets{seats}; };
+    return quorate::serve<tickets, choice>(
+        argc, argv, make,
+        {.name = "tickets",
+         .summary = "sells each seat once",
+         .flags = {{"--seats", "N", "how many there are", quorate::service::number_into(seats)}},
+         .configure = [](auto&,
+                         quorate::server_options& port) { port.limits.body_bytes_max = 999; },
+         .use_node =
+             [](auto& node) {
+                 node.async_lead([&node](quorate::error_code ec, quorate::office) {
+                     if (!ec) node.async_propose(tickets::note_leader{}, boost::asio::detached);
+                 });
+             }});
+}

@@ -1,0 +1,85 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <quorate/service/machine/watch_schedule.hpp>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_machine_watch_schedule)
+
+using namespace quorate::service;
+using namespace std::chrono_literals;
+using ids = std::vector<std::uint64_t>;
+
+namespace {
+constexpr watch_schedule::time_point start{1h};
+}
+
+BOOST_AUTO_TEST_CASE(a_change_asks_the_watches_that_have_not_seen_it) {
+    watch_schedule s;
+    BOOST_TEST(!s.next(start).await_change_after);
+    s.unchanged(1, {5});
+    s.unchanged(2, {9});
+    BOOST_TEST(s.next(start).await_change_after.value().value == 5U);
+    BOOST_TEST(!s.next(start).await_change_after);  // one wait serves all
+    s.changed({5});                                 // the leader has confirmed that there is none
+    BOOST_TEST(s.next(start).await_change_after.value().value == 5U);
+    s.changed({9});
+    BOOST_TEST(s.next(start).ask == ids{1});
+    BOOST_TEST(s.changed_at().value == 9U);
+    s.answered(1, {}, start);
+    s.remove(1);
+    BOOST_TEST(s.next(start + 50ms).await_change_after.value().value == 9U);
+}
+
+// (rule: watches-miss-no-change)
+BOOST_AUTO_TEST_CASE(a_watch_that_arrives_with_an_older_answer_is_asked_again) {
+    watch_schedule s;
+    s.unchanged(1, {10});
+    BOOST_TEST(s.next(start).await_change_after.value().value == 10U);
+    s.unchanged(2, {9});  // entry 10 has changed its answer, and no further entry will come
+    BOOST_TEST(s.next(start).ask == ids{2});
+}
+
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(rounds_are_50_ms_apart) {
+    watch_schedule s;
+    s.unchanged(1, {1});
+    s.changed({2});
+    BOOST_TEST(s.next(start).ask == ids{1});
+    s.changed({3});
+    BOOST_TEST(s.next(start).ask.empty());
+    s.answered(1, 1us, start);
+    s.unchanged(1, {2});
+    auto const early = s.next(start + 49ms);
+    BOOST_TEST((early.ask.empty() && early.wake_at == start + 50ms));
+    BOOST_TEST(s.next(start + 50ms).ask == ids{1});
+}
+
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(slow_queries_get_a_tenth_of_the_time) {
+    watch_schedule s;
+    for (std::uint64_t id = 1; id <= 1000; ++id) s.unchanged(id, {1});
+    s.changed({2});
+    auto now = start;
+    ids asked;
+    while (asked.size() < 900) {
+        auto const step = s.next(now);
+        BOOST_REQUIRE(step.wake_at || !step.ask.empty());
+        BOOST_TEST(step.ask.size() <= watch_schedule::slice_max);
+        if (asked.empty())
+            for (std::uint64_t id = 100; id < 200; ++id) s.remove(id);
+        for (auto const id : step.ask) {
+            s.answered(id, 1ms, now += 1ms);
+            s.unchanged(id, {2});
+            asked.push_back(id);
+        }
+        now = step.wake_at.value_or(now);
+    }
+    BOOST_TEST(asked.size() == 900U);
+    BOOST_TEST((8500ms < now - start && now - start <= 9000ms));
+    BOOST_TEST(s.next(now + 1s).await_change_after.value().value == 2U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
