@@ -495,6 +495,7 @@ void record_operators(corpus& to) {
 void record_streams(corpus& to) {
     using namespace quorate::service;
     using namespace served_test;
+    using served_test::frame;
     session_id const session{{1, 2}, 3};
     std::pair<std::string, std::string> const streams[] = {
         {"writes", frame(1, open_session_message{}) + write_frame(2, tally::add{1}, session, 1) +

@@ -129,8 +129,8 @@ failure encode_from_json(std::string_view json, json_limits const& limits, write
 }
 template <class T>
 std::string json_of_encoded(bytes_view bytes, json_integers integers) {
-    auto const value = decode_value<T>(bytes);
-    return value ? quorate::to_json(*value, integers) : std::string{};
+    T value{};
+    return decode_value(bytes, value) ? quorate::to_json(value, integers) : std::string{};
 }
 
 template <class Whole, class Part, std::size_t Index, class Output>
