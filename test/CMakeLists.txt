@@ -87,6 +87,16 @@ if(TARGET process)  # the servers get a disk and a name server that the tests co
     target_compile_definitions(process PRIVATE "QUORATE_PRELOADED=\"$<TARGET_FILE:preloaded>\"")
 endif()
 
+# quorate::client. TSan gets the one file that needs no node.
+if(QUORATE_SANITIZE MATCHES "thread")
+    quorate_suite(client 300 client TSAN client/handlers.cpp)
+elseif((NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL) AND NOT WIN32)
+    quorate_test_program(order_server order_server/main.cpp)
+    quorate_calls_only(order_server quorate::serve)
+    quorate_suite(client 1200 client CALLS_ONLY LINK quorate::compiled quorate::service ${tls}
+        STARTS kv order_server stock stock_client)
+endif()
+
 if(NOT QUORATE_SANITIZE)  # with ASan, what OpenSSL frees counts as memory for a while
     # A client for which there is no room cannot read the reason through TLS.
     quorate_check(process_limits_over_tls 1200 <process> ${quorate_report}

@@ -38,7 +38,6 @@ public:
         quorate::error_code is_done;
         co_await done_.async_wait(boost::asio::redirect_error(boost::asio::use_awaitable, is_done));
         std::chrono::duration<double> const took = clock::now() - began;
-        signals_.cancel();
         if (acknowledged_ == 0 && rejection_) throw boost::system::system_error{rejection_};
 
         stock::left const left{article_};
@@ -66,7 +65,9 @@ private:
             }
             if (!ec && acknowledged_ == 1) std::cout << "writing to " << article_ << std::endl;
             if (!rejection_ && clock::now() < end_) write();
-            if (--in_flight_ == 0) done_.cancel();
+            if (--in_flight_ != 0) return;
+            signals_.cancel();
+            done_.cancel();
         });
     }
 

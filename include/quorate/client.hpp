@@ -57,6 +57,9 @@ class client {
 public:
     using command = typename M::command;
     using result = typename M::result;
+    /// The type of the answer to one of the queries of `M`.
+    template <class Query>
+    using answer = typename service::answer_type<M, Query>::type;
     using executor_type = boost::asio::any_io_executor;
     /// Any std::chrono duration. More than a year counts as a year.
     using time_limit = retries::time_limit;
@@ -156,12 +159,11 @@ public:
     /// Completes with the new answer. It has no deadline unless the call gives one. Signature,
     /// errors and cancellation as `async_read`.
     template <service::query_of<M> Query, class Token>
-    auto async_watch(Query query, service::answer_of<M, Query> const& last, time_limit timeout,
-                     Token&& token) {
+    auto async_watch(Query query, answer<Query> const& last, time_limit timeout, Token&& token) {
         return watch(std::move(query), last, timeout.value, std::forward<Token>(token));
     }
     template <service::query_of<M> Query, class Token>
-    auto async_watch(Query query, service::answer_of<M, Query> const& last, Token&& token) {
+    auto async_watch(Query query, answer<Query> const& last, Token&& token) {
         return watch(std::move(query), last, std::nullopt, std::forward<Token>(token));
     }
 
@@ -191,14 +193,14 @@ private:
     }
     template <class Query, class Token>
     auto read(Query query, service::read_mode const& mode, time_limit timeout, Token&& token) {
-        return start<service::answer_of<M, Query>, errc::frame_corrupt>(
+        return start<answer<Query>, errc::frame_corrupt>(
             {.kind = service::call_kind::read, .mode = mode}, timeout.value,
             static_cast<typename M::query>(std::move(query)), std::forward<Token>(token));
     }
     template <class Query, class Token>
-    auto watch(Query query, service::answer_of<M, Query> const& last,
-               std::optional<duration> timeout, Token&& token) {
-        return start<service::answer_of<M, Query>, errc::frame_corrupt>(
+    auto watch(Query query, answer<Query> const& last, std::optional<duration> timeout,
+               Token&& token) {
+        return start<answer<Query>, errc::frame_corrupt>(
             {.kind = service::call_kind::watch, .unlike = service::tag_of(encode_value(last))},
             timeout, static_cast<typename M::query>(std::move(query)), std::forward<Token>(token));
     }

@@ -14,6 +14,7 @@ bench         the benchmarks build
 fuzz          a minute of each target; the corpora are current
 mutants       the simulator, the search and the crash kit find known bugs by themselves
 servers       a client in Go, Redis, Prometheus, a slow machine, power cuts on more file systems
+clients       a million counted writes under killed leaders, paused servers and cut connections
 upgrade       released servers become today's, one by one and under load
 released      the examples, demos and tutorials of the releases, with today's headers
 manual        the book is built, and the tutorial leads to its end
@@ -136,6 +137,13 @@ run_servers() {
         QUORATE_SLOW_WRITES=6000 build/gcc/bin/node_tests --run_test='node_real/a_slow_machine*'
     check "devices: power cuts on ext4, XFS and Btrfs, and under gVisor" \
         test/devices/run build/demo/bin/kv build/gcc/test/libfaulty_system.so --long
+}
+
+start_clients() { build/gcc/bin/client --list_content 2>&1 | grep counted_writes; } # CI runs 48,000
+run_clients() {
+    built demo servers && built gcc client &&
+        check "clients: a million writes run once and in order" env QUORATE_CLIENT_WRITES=1000000 \
+            build/gcc/bin/client '--run_test=client_faults/counted_writes*' "${boost_test[@]}"
 }
 
 start_upgrade() { test/released/upgrade --check; }

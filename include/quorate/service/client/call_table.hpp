@@ -65,7 +65,7 @@ private:
 };
 
 /// Stores the pending calls of a client within its limits, and ends each exactly once. It reuses
-/// the memory of small calls. Pure; not thread-safe.
+/// the memory of calls that have ended. Pure; not thread-safe.
 class call_table {
 public:
     struct state {
@@ -107,7 +107,9 @@ public:
              .mode = c.mode,
              .unlike = c.unlike,
              .deadline = c.deadline};
+        reserved_ -= s.payload.capacity();
         s.payload.assign(c.payload.begin(), c.payload.end());
+        reserved_ += s.payload.capacity();
         bytes_ += c.payload.size();
         return id;
     }
@@ -128,7 +130,8 @@ public:
         auto& s = calls_.at(id);
         s.has_ended = true;
         bytes_ -= s.payload.size();
-        if (kept_bytes_max < s.payload.capacity()) std::vector<std::byte>{}.swap(s.payload);
+        if (spare_bytes_max < reserved_ - bytes_)
+            reserved_ -= std::exchange(s.payload, {}).capacity();
         results_.add(id, error, value);
     }
     /// Replaces `out` by the calls that have ended since the last time.
@@ -139,13 +142,14 @@ public:
     }
 
 private:
-    static constexpr std::size_t kept_bytes_max = 4096;
+    static constexpr std::size_t spare_bytes_max = 8U << 20U;
 
     slot_table<state> calls_;
     call_results results_;
     std::size_t calls_max_;
     std::size_t bytes_max_;
-    std::size_t bytes_ = 0;
+    std::size_t bytes_ = 0;     ///< of the payloads of pending calls
+    std::size_t reserved_ = 0;  ///< the memory of all payloads
 };
 
 }  // namespace quorate::inline v1::service

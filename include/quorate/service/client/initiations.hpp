@@ -16,6 +16,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/service/client/call_table.hpp>
 #include <quorate/service/client/runner.hpp>
+#include <quorate/service/machine/interface.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
 #include <tuple>
@@ -24,6 +25,12 @@
 
 /// What the functions of `client` do once their completion token has made a handler.
 namespace quorate::inline v1::service {
+
+/// `answer_of`, which is looked up only when it is used: `M` need not have any query.
+template <class M, class Query>
+struct answer_type {
+    using type = answer_of<M, Query>;
+};
 
 /// Decodes a result or an answer into the arguments of a handler.
 template <class Value, errc IfMalformed>
