@@ -1,0 +1,245 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// The load of service.py: bench_service KIND PLACE WIDTH SECONDS keeps WIDTH requests with values of
+// 256 bytes in flight, and prints their rate, p50 and p99 in microseconds.
+//
+//   nodes                    three nodes on disk in the directory PLACE; the leader's process writes
+//   stream                   quorate::client writes to stock at the address PLACE, in a session
+//   http-write, http-read    stock; these and the next three have a connection for each request
+//   set, get                 kv
+//   etcd-http                etcd's JSON gateway
+//   etcd-grpc                etcd's own protocol, on one connection as the stream is
+#include <array>
+#include <boost/asio/buffer.hpp>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/write.hpp>
+#include <cstdint>
+#include <cstdio>
+#include <deque>
+#include <map>
+#include <quorate/client.hpp>
+#include <quorate/service/text/base64.hpp>
+#include <stock/stock.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+#include "measure.hpp"
+#include "nodes.hpp"
+
+namespace bench_service {
+
+namespace asio = boost::asio;
+using namespace quorate_bench;
+using namespace std::string_literals;
+
+std::string const value(256, 'x');
+
+/// Times the requests of a closed loop. The first fifth of the time does not count.
+class stopwatch {
+public:
+    explicit stopwatch(double seconds)
+        : seconds_{seconds}, warm_{after(seconds / 5)}, end_{after(seconds)} {}
+
+    /// A request has ended. Returns whether another one follows, and sets `sent` to now.
+    bool next(steady::time_point& sent) {
+        auto const now = steady::now();
+        if (warm_ <= now && now < end_) latencies_.push_back(microseconds(now - sent));
+        sent = now;
+        return now < end_;
+    }
+    point result(std::uint32_t width) { return summary(width, latencies_, seconds_ * 4 / 5); }
+
+private:
+    static steady::time_point after(double seconds) {
+        return steady::now() +
+               std::chrono::duration_cast<steady::duration>(std::chrono::duration<double>{seconds});
+    }
+
+    double seconds_;
+    steady::time_point warm_;
+    steady::time_point end_;
+    std::vector<double> latencies_;
+};
+
+void stream(std::string const& address, std::uint32_t width, stopwatch& watch) {
+    asio::io_context context{1};
+    quorate::client<stock> shop{context.get_executor(), {.servers = {address}}};
+    stock::command const command = stock::add{value, 1};
+    auto running = width;
+    auto const write = [&](auto const& again, steady::time_point sent) -> void {
+        shop.async_propose(command, [&, sent](error_code ec, bool) mutable {
+            if (ec) check(false, quorate::message_of(ec));
+            if (watch.next(sent)) again(again, sent);
+            else if (--running == 0) shop.async_close([](error_code) {});
+        });
+    };
+    for (std::uint32_t i = 0; i < width; ++i) write(write, steady::now());
+    context.run();
+}
+
+asio::ip::tcp::socket connect(asio::io_context& context, std::string const& address) {
+    using namespace quorate::transports;
+    asio::ip::tcp::socket s{context};
+    s.connect(numeric_endpoint(parse_address(address).value()).value());
+    s.set_option(asio::ip::tcp::no_delay{true});
+    return s;
+}
+
+/// Whether the whole answer has arrived. Any answer but a success ends the program.
+bool is_answered(std::string const& in) {
+    if (in.starts_with("+OK") || in.starts_with("$256"))
+        return in.ends_with("K\r\n") || in.ends_with("x\r\n");
+    auto const body = in.find("\r\n\r\n");
+    if (body == std::string::npos && in.starts_with('H')) return false;
+    if (!in.starts_with("HTTP/1.1 200")) check(false, in);
+    auto const length = std::strtoul(in.c_str() + in.find("Content-Length: ") + 16, nullptr, 10);
+    return in.size() == body + 4 + length;
+}
+
+/// One request at a time, of HTTP or RESP.
+struct connection {
+    void send() {
+        in.clear();
+        asio::write(socket, asio::buffer(request));
+        receive();
+    }
+    void receive() {
+        socket.async_read_some(asio::buffer(buffer), [this](error_code ec, std::size_t size) {
+            if (ec) check(false, ec.message());
+            if (!is_answered(in.append(buffer.data(), size))) receive();
+            else if (watch.next(sent)) send();
+        });
+    }
+
+    asio::ip::tcp::socket socket;
+    std::string const& request;
+    stopwatch& watch;
+    steady::time_point sent = steady::now();
+    std::string in{};
+    std::array<char, 2048> buffer{};
+};
+
+void connections(std::string const& address, std::string const& request, std::uint32_t width,
+                 stopwatch& watch) {
+    asio::io_context context{1};
+    std::deque<connection> all;
+    while (all.size() < width) all.push_back({connect(context, address), request, watch});
+    for (auto& c : all) c.send();
+    context.run();
+}
+
+/// As much of HTTP/2 as KV.Put of etcd needs. The requests in flight stay below the server's window.
+class grpc_puts {
+public:
+    grpc_puts(asio::ip::tcp::socket socket, stopwatch& watch)
+        : socket_{std::move(socket)}, watch_{watch} {}
+
+    void run(std::uint32_t width) {
+        add_frame(settings, 0, 0, "");
+        add_frame(window_update, 0, 0, big_endian(1U << 30U, 4));
+        for (std::uint32_t i = 0; i < width; ++i) put(steady::now());
+        std::string in;
+        std::array<char, 65536> buffer{};
+        while (!sent_.empty()) {
+            asio::write(socket_, asio::buffer(std::exchange(out_, {})));
+            in.append(buffer.data(), socket_.read_some(asio::buffer(buffer)));
+            std::string_view rest = in;
+            while (rest.size() >= 9 && rest.size() >= 9 + number(rest.substr(0, 3))) {
+                auto const body = rest.substr(9, number(rest.substr(0, 3)));
+                take(rest[3], rest[4], number(rest.substr(5, 4)), body);
+                rest.remove_prefix(9 + body.size());
+            }
+            in.erase(0, in.size() - rest.size());
+        }
+    }
+
+private:
+    static constexpr char data = 0, headers = 1, settings = 4, ping = 6, window_update = 8;
+    static constexpr char end_stream = 1, acknowledges = 1, end_headers = 4;
+
+    static std::string big_endian(std::size_t n, std::size_t size) {
+        std::string out(size, '\0');
+        for (; size != 0; n >>= 8U) out[--size] = static_cast<char>(n);
+        return out;
+    }
+    static std::uint32_t number(std::string_view bytes) {
+        std::uint32_t n = 0;
+        for (char const c : bytes) n = (n << 8U) | static_cast<unsigned char>(c);
+        return n;
+    }
+    void add_frame(char type, char flags, std::uint32_t id, std::string_view body) {
+        out_.append(big_endian(body.size(), 3) + type + flags + big_endian(id, 4)).append(body);
+    }
+    void put(steady::time_point now) {
+        // The first request enters its fields into the table of HPACK, and the others refer to them.
+        auto const literal = [](char name, std::string const& text) {
+            return static_cast<char>(0x40 | name) + big_endian(text.size(), 1) + text;
+        };
+        static auto const first = "\x83\x86" + literal(4, "/etcdserverpb.KV/Put") +
+                                  literal(1, "localhost") + literal(31, "application/grpc");
+        static auto const message = "\x0A\x04nail\x12\x80\x02" + value;
+        static auto const body = "\0"s + big_endian(message.size(), 4) + message;
+        add_frame(headers, end_headers, next_id_, next_id_ == 1 ? first : "\x83\x86\xC0\xBF\xBE");
+        add_frame(data, end_stream, next_id_, body);
+        sent_[next_id_] = now;
+        next_id_ += 2;
+    }
+    void take(char type, char flags, std::uint32_t id, std::string_view body) {
+        if ((type == settings || type == ping) && (flags & acknowledges) == 0)
+            add_frame(type, acknowledges, 0, type == ping ? body : "");
+        // A call that fails ends without a message.
+        if (type == headers && (flags & end_stream) != 0)
+            check(!sent_.contains(id), "a put failed");
+        if (type != data) return;
+        if (auto call = sent_.extract(id); call && watch_.next(call.mapped())) put(call.mapped());
+    }
+
+    asio::ip::tcp::socket socket_;
+    stopwatch& watch_;
+    std::string out_ = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+    std::uint32_t next_id_ = 1;
+    std::map<std::uint32_t, steady::time_point> sent_;
+};
+
+std::string post(std::string const& path, std::string const& body) {
+    return "POST " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n" +
+           "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
+}
+
+point measure(std::string const& kind, std::string const& place, std::uint32_t width,
+              double seconds) {
+    if (kind == "nodes")
+        return processes<quorate::default_policies>(
+                   {.widths = {width},
+                    .per_point = std::chrono::milliseconds{static_cast<int>(1000 * seconds)},
+                    .directory = place})
+            .front();
+    std::map<std::string, std::string> const requests{
+        {"http-write", post("/v1/commands/add", R"({"article":")" + value + R"(","count":1})")},
+        {"http-read", post("/v1/queries/left", R"({"article":")" + value + R"("})")},
+        {"set", "*3\r\n$3\r\nSET\r\n$4\r\nnail\r\n$256\r\n" + value + "\r\n"},
+        {"get", "*2\r\n$3\r\nGET\r\n$4\r\nnail\r\n"},
+        {"etcd-http", post("/v3/kv/put", R"({"key":"bmFpbA==","value":")" +
+                                             quorate::service::to_base64(value) + R"("})")}};
+    stopwatch watch{seconds};
+    asio::io_context context;
+    if (kind == "stream") stream(place, width, watch);
+    else if (kind == "etcd-grpc") grpc_puts{connect(context, place), watch}.run(width);
+    else connections(place, requests.at(kind), width, watch);
+    return watch.result(width);
+}
+
+}  // namespace bench_service
+
+int main(int argc, char** argv) try {
+    quorate_bench::check(argc == 5, "usage: bench_service KIND PLACE WIDTH SECONDS");
+    auto const p = bench_service::measure(
+        argv[1], argv[2], static_cast<std::uint32_t>(std::stoul(argv[3])), std::stod(argv[4]));
+    quorate_bench::check(p.failed == 0 && p.per_second > 0, "requests have failed");
+    std::printf("%.0f %.1f %.1f\n", p.per_second, p.p50, p.p99);
+} catch (std::exception const& e) {
+    std::fprintf(stderr, "bench: %s\n", e.what());
+    return 1;
+}

@@ -1,0 +1,148 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Measures three servers of stock beside three nodes without a server, kv, and etcd.
+
+All clusters have their logs on one disk and sync them. bench_service is the client of each, at the
+leader. The loads take turns within each round, and a ratio is the median of the rounds' ratios."""
+import argparse
+import contextlib
+import json
+import pathlib
+import socket
+import statistics
+import subprocess
+import tempfile
+import time
+import urllib.request
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+
+class Figures(NamedTuple):
+    per_second: float
+    p50_us: float
+    p99_us: float
+
+
+Load = tuple[str, int]  # the kind that bench_service knows, and the requests in flight
+LOADS: list[Load] = [
+    ("nodes", 1), ("stream", 1), ("nodes", 1024), ("stream", 1024), ("nodes", 64), ("stream", 64),
+    ("etcd-grpc", 64), ("etcd-http", 64), ("http-write", 64), ("set", 64), ("http-read", 64),
+    ("get", 64)]
+RATIOS: list[tuple[Load, Load, float]] = [  # with the aim
+    (("stream", 64), ("nodes", 64), 0.7), (("stream", 1024), ("nodes", 1024), 0.5),
+    (("http-write", 64), ("set", 64), 0.8), (("http-read", 64), ("get", 64), 0.8),
+    (("http-write", 64), ("etcd-http", 64), 5), (("stream", 64), ("etcd-http", 64), 20),
+    (("stream", 64), ("etcd-grpc", 64), 20)]
+
+
+def free_addresses(count: int) -> list[str]:
+    with contextlib.ExitStack() as held:
+        probes = [held.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
+        return [f"127.0.0.1:{probe.getsockname()[1]}" for probe in probes]
+
+
+def fetch(url: str, body: bytes | None = None) -> Any:
+    with urllib.request.urlopen(url, body, timeout=5) as response:
+        return json.load(response)
+
+
+def leader_among(addresses: list[str], leads: Callable[[str], bool]) -> str:
+    end = time.monotonic() + 60
+    while time.monotonic() < end:
+        for address in addresses:
+            with contextlib.suppress(OSError):
+                if leads(address):
+                    return address
+        time.sleep(0.1)
+    raise SystemExit("bench: a cluster has no leader")
+
+
+class Clusters(contextlib.ExitStack):
+    """Each function starts three servers, and returns a function that finds their leader."""
+
+    def __init__(self, directory: str) -> None:
+        super().__init__()
+        self.directory = self.enter_context(
+            tempfile.TemporaryDirectory(prefix="quorate-bench.", dir=directory))
+
+    def start(self, *command: str) -> None:
+        process = self.enter_context(
+            subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        self.callback(process.kill)
+
+    def of_quorate(self, program: pathlib.Path) -> Callable[[], str]:
+        addresses = free_addresses(9)
+        peers, clients = addresses[:3], addresses[3:6]
+        admins = addresses[6:] if program.name == "kv" else clients
+        first = ["--bootstrap", ",".join(f"{i + 1}={peer}" for i, peer in enumerate(peers))]
+        for i in range(3):
+            # The nodes of bench_service have this interval between snapshots, too.
+            self.start(str(program), "--id", str(i + 1), "--snapshot-log", "8",
+                       "--dir", f"{self.directory}/{program.name}{i}", "--peer", peers[i],
+                       "--client", clients[i], *(["--join"] if i else first),
+                       *(["--admin", admins[i]] if program.name == "kv" else []))
+        return lambda: clients[admins.index(
+            leader_among(admins, lambda at: fetch(f"http://{at}/v1/status")["role"] == "leader"))]
+
+    def of_etcd(self, program: str) -> Callable[[], str]:
+        addresses = free_addresses(6)
+        peers, clients = [f"http://{at}" for at in addresses[:3]], addresses[3:]
+        for i in range(3):
+            self.start(program, "--name", f"n{i}", "--data-dir", f"{self.directory}/etcd{i}",
+                       "--listen-peer-urls", peers[i], "--initial-advertise-peer-urls", peers[i],
+                       "--listen-client-urls", f"http://{clients[i]}",
+                       "--advertise-client-urls", f"http://{clients[i]}",
+                       "--initial-cluster", ",".join(f"n{k}={at}" for k, at in enumerate(peers)))
+
+        def leads(at: str) -> bool:
+            status = fetch(f"http://{at}/v3/maintenance/status", b"{}")
+            return bool(status.get("leader") == status["header"]["member_id"])
+        return lambda: leader_among(clients, leads)
+
+
+def report(rounds: dict[Load, list[Figures]]) -> None:
+    print(f"{'':12}in flight   per second    p50 ms    p99 ms")
+    for (kind, width), figures in rounds.items():
+        rate, p50, p99 = map(statistics.median, zip(*figures, strict=True))
+        print(f"{kind:12}{width:9}{rate:13,.0f}{p50 / 1000:10.3f}{p99 / 1000:10.3f}")
+    pairs = zip(rounds["stream", 1], rounds["nodes", 1], strict=True)
+    added = statistics.median(a.p50_us - b.p50_us for a, b in pairs) / 1000
+    print(f"stream adds {added:.3f} ms to the p50 of one write (aim: at most 0.1)")
+    for ours, other, aim in RATIOS:
+        if other in rounds:
+            ratios = sorted(a.per_second / b.per_second
+                            for a, b in zip(rounds[ours], rounds[other], strict=True))
+            print(f"{ours[0]} / {other[0]} at {ours[1]}: {statistics.median(ratios):.2f} "
+                  f"({ratios[0]:.2f} to {ratios[-1]:.2f}; aim: {aim})")
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("programs", type=pathlib.Path, help="with stock, kv and bench_service")
+    parser.add_argument("--dir", default=tempfile.gettempdir(), help="on the disk for the logs")
+    parser.add_argument("--etcd", help="its program; without it, etcd is left out")
+    parser.add_argument("--rounds", type=int, default=7)
+    parser.add_argument("--seconds", default="1.5", help="of each load in each round")
+    given = parser.parse_args()
+    with Clusters(given.dir) as clusters:
+        places: dict[str, Callable[[], str]] = {"nodes": lambda: clusters.directory}
+        places |= dict.fromkeys(["stream", "http-write", "http-read"],
+                                clusters.of_quorate(given.programs / "stock"))
+        places |= dict.fromkeys(["set", "get"], clusters.of_quorate(given.programs / "kv"))
+        if given.etcd:
+            places |= dict.fromkeys(["etcd-http", "etcd-grpc"], clusters.of_etcd(given.etcd))
+            print(subprocess.check_output([given.etcd, "--version"], text=True).splitlines()[0])
+        rounds: dict[Load, list[Figures]] = {load: [] for load in LOADS if load[0] in places}
+        for _ in range(given.rounds):
+            for (kind, width), figures in rounds.items():
+                out = subprocess.check_output(
+                    [given.programs / "bench_service", kind, places[kind](), str(width),
+                     given.seconds], text=True, timeout=120)
+                figures.append(Figures(*map(float, out.split())))
+    report(rounds)
+
+
+if __name__ == "__main__":
+    main()
