@@ -117,7 +117,8 @@ private:
         if (!seen.conflict.empty()) return try_result{{.error = seen.conflict}};
         for (auto const& s : seen.servers)
             if (!s.runs())
-                seen.missing.push_back(s.at.text + " is " + service::terminal_text(s.state));
+                seen.missing.push_back(s.at.text + " is not a running member: its state is " +
+                                       service::terminal_text(s.state));
         std::erase_if(seen.servers, [](seen_server const& s) { return !s.runs(); });
         if (seen.servers.empty())
             return try_result{{.error = joined(seen.missing, "; ")},

@@ -94,8 +94,8 @@ def compare(run: Run, folder: pathlib.Path, count: int, seed: int) -> bool:
     (folder / "openapi.json").write_text(json.dumps(closed(description)))
     words = ["run", "openapi.json", "--url", f"http://{server.at}", "--checks", CHECKS, "--phases",
              "coverage,fuzzing", "--max-examples", str(count), "--seed", str(seed),
-             "--request-timeout", "20", "--max-failures", "5", "--max-redirects", "0", "--generation-database",
-             "none", "--suppress-health-check", "all"]
+             "--request-timeout", "20", "--max-failures", "5", "--max-redirects", "0",
+             "--generation-database", "none", "--suppress-health-check", "all"]
     if server.token:
         words += ["--header", f"Authorization: Bearer {server.token}"]
     code: object = 0

@@ -311,6 +311,8 @@ BOOST_AUTO_TEST_CASE(bodies_as_people_send_them) {
         {"{item:1}",
          "is not valid JSON: look at byte 2, 'item:1}'; names need double quotes, which a shell "
          "may remove"},
+        {"```json\r\n{}",
+         "is not valid JSON: look at byte 1, '```json'; remove the fence of Markdown"},
         {"item=a", "is not valid JSON: look at byte 1, 'item=a'; send a JSON object, not a form"},
         {"\xEF\xBB\xBF{\"count\":+1}",
          "is not valid JSON: look at byte 13 in the field 'count', '+1}'"},

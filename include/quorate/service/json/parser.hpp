@@ -104,6 +104,7 @@ inline std::string_view json_syntax_hint(boost::system::error_code const& ec,
         return "; this is half of a surrogate pair";
     if (word == "NaN" || word == "Infinity") return "; write NaN and the infinities as strings";
     if (rest.starts_with("//") || rest.starts_with("/*")) return "; JSON has no comments";
+    if (rest.starts_with("```")) return "; remove the fence of Markdown";
     if (rest.starts_with('\'')) return "; JSON has only double quotes";
     if (trimmed(before).ends_with(',') && (rest.starts_with('}') || rest.starts_with(']')))
         return "; remove the comma before it";
@@ -149,7 +150,10 @@ inline failure parse_json(std::string_view text, std::vector<json_token>& tokens
     if (auto const valid = utf8_prefix_size(text); valid != text.size())
         return refusal(byte(valid) + " is not UTF-8; send it as UTF-8");
     if (size >= text.size()) return refusal("it ends too early");
-    return refusal("look at " + byte(size) + field + ", " + in_quotes(text.substr(size, 24)) +
+    // A later line end is not the cause, and `in_quotes` would point it out.
+    auto const shown = text.substr(size, 24);
+    return refusal("look at " + byte(size) + field + ", " +
+                   in_quotes(shown.substr(0, shown.find_first_of("\r\n", 1))) +
                    std::string{json_syntax_hint(ec, text.substr(0, size), text.substr(size))});
 }
 
