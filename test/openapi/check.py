@@ -24,7 +24,7 @@ CHECKS = ("status_code_conformance,content_type_conformance,response_schema_conf
           "is_accepted_or_explained")
 # Why a request that fits the description may fail: what no schema expresses (doc/json.md), what
 # the machines of server.cpp do on purpose, and positions and sessions that were made up.
-EXPLAINED = {400: "the key is given twice|equals an earlier element|^at_least|^Quorate-Session",
+EXPLAINED = {400: "the key is given twice|equals an earlier element",
              409: "", 422: "", 500: "as asked", 520: "the session has ended"}
 
 
@@ -39,24 +39,25 @@ class Run:
             collections.Counter)
 
     def adapt(self, case: Any) -> None:
-        """Obeys the rules that the description has only in words, in the valid parts."""
-        valid = {place.value for place, part in case.meta.components.items()
-                 if part.mode.is_positive}
-        if case.query and "query" in valid:
-            name = self.chance.choice(sorted(case.query))
-            case.query = {name: case.query[name]}
+        """Obeys the rules that the description has only in words. A request that is meant to fail
+        keeps the part that is broken, and no other reason to fail."""
+        broken = [] if case.meta.generation.mode.is_positive else [
+            place.value for place, part in case.meta.components.items() if part.mode.is_negative]
+        culprit = next((place for place in ("body", "query", "header") if place in broken), None)
+        if case.query and culprit != "query":
+            name = self.chance.choice(["at_least", "within", "unlike"])
+            case.query = {name: case.query[name]} if name in case.query and not broken else {}
         # schemathesis reuses values of answers, and the present tag or a later position would wait.
         query = case.query if isinstance(case.query, dict) else {}
         if re.fullmatch("[0-9a-f]{16}", str(query.get("unlike"))):
             query["unlike"] = self.chance.randbytes(8).hex()
-        if re.fullmatch(r"[0-9a-f]{32}-[1-9][0-9]*", str(query.get("at_least"))):
+        if re.fullmatch("[0-9a-f]{32}-(0|[1-9][0-9]{0,19})", str(query.get("at_least"))):
             query["at_least"] = self.chance.choice([self.cluster, "1" * 32]) + "-1"
-        if "header" in valid and {"Quorate-Session", "Quorate-Number"} & set(case.headers or ()):
-            if "Quorate-Session" not in case.headers or self.chance.random() < 0.7:
-                opened = self.server.ask("sessions")[1]
-                case.headers["Quorate-Session"] = opened["result"]["session"]
-            if "/commands" in case.path and ("Quorate-Number" not in case.headers or
-                                             self.chance.random() < 0.7):
+        if culprit != "header" and {"Quorate-Session", "Quorate-Number"} & set(case.headers or ()):
+            is_real = bool(broken) or self.chance.random() < 0.8
+            case.headers["Quorate-Session"] = (
+                self.server.ask("sessions")[1]["result"]["session"] if is_real else "1" * 32 + "-1")
+            if "Quorate-Number" not in case.headers or broken or self.chance.random() < 0.8:
                 case.headers["Quorate-Number"] = "1"
 
 
