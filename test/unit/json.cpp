@@ -193,9 +193,13 @@ BOOST_AUTO_TEST_CASE(floating_point) {
 #ifndef _WIN32  // under Wine, strtof itself goes by way of a double
     // By way of a double, this would be rounded twice, to 1.
     BOOST_TEST(read<float>("1.00000005960464477539062500001") == "1.0000001");
+    BOOST_TEST(read<float>("3.4028235677973366e38") == "3.4028235e+38");
 #endif
     BOOST_TEST(read<float>("1e39") == R"(the body: expected a number that fits a float, "NaN", )"
                                       R"("Infinity" or "-Infinity", got the number '1e39')");
+    BOOST_TEST(json_schema<float>().find(R"("maximum":3.4028235677973366e38)") !=
+               std::string::npos);
+    BOOST_TEST(read<float>("3.4028235677973367e38").starts_with("the body: expected a number"));
     for (auto const* const text : {"1e309", R"("1.5")", R"("nan")", "null"})
         BOOST_TEST(read<double>(text).starts_with("the body: expected a number that fits"), text);
 }

@@ -211,10 +211,10 @@ private:
     }
 
     std::string floating(json_type const& type) {
-        // The bound of a float is the least number that is rounded to infinity.
+        // The bound of a float is the largest number of 17 digits that is not rounded to infinity.
         constexpr std::string_view of_float =
-            R"({"type":"number","exclusiveMinimum":-3.4028235677973366e38,)"
-            R"("exclusiveMaximum":3.4028235677973366e38})";
+            R"({"type":"number","minimum":-3.4028235677973366e38,)"
+            R"("maximum":3.4028235677973366e38})";
         constexpr std::string_view of_double =
             R"({"type":"number","minimum":-1.7976931348623157e308,)"
             R"("maximum":1.7976931348623157e308})";
