@@ -100,7 +100,8 @@ private:
         auto error = a.is_denied() || text.empty() ? client.complaint(a)  //
                                                    : service::terminal_text(text);
         bool const is_unknown = is_write && outcome != rejected && outcome != try_again;
-        bool const is_final = outcome == rejected || (is_unknown && how == repetition::never) ||
+        bool const is_final = outcome == rejected || (!is_write && a.status / 100 == 4) ||
+                              (is_unknown && how == repetition::never) ||
                               (is_unknown && !text_in(a.value, "session").empty()) ||
                               (a.status == 0 && why == trouble::too_large);
         has_waited_ =

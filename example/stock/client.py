@@ -13,7 +13,8 @@ import time
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-Json = dict[str, Any]
+Value = Any  # as the module json reads and writes it
+Json = dict[str, Value]
 
 
 class Rejected(Exception):
@@ -36,7 +37,7 @@ class Client:
         self.session = ""
         self.number = 1
 
-    def write(self, command: str, **fields: Any) -> Any:
+    def write(self, command: str, **fields: Value) -> Value:
         """Applies a command exactly once and returns its result, or raises Rejected or Unknown."""
         if not self.session:
             self.session, self.number = self._call("sessions", {})["result"]["session"], 1
@@ -51,11 +52,11 @@ class Client:
         self.session, self.number = session, self.number + 1
         return answer["result"]
 
-    def read(self, query: str, **fields: Any) -> Any:
+    def read(self, query: str, **fields: Value) -> Value:
         """Returns an answer that reflects every completed write, or raises Rejected."""
         return self._call(f"queries/{query}", fields)["result"]
 
-    def watch(self, query: str, **fields: Any) -> Iterator[Any]:
+    def watch(self, query: str, **fields: Value) -> Iterator[Value]:
         """Yields the present answer, and then each new one. It may skip short-lived ones."""
         answer = self._call(f"queries/{query}", fields)
         while True:

@@ -19,6 +19,7 @@ from typing import Any
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "stock"))
 from servers import Server, write_access_file  # noqa: E402
 
+Untyped = Any  # JSON, and the objects of schemathesis, which is imported only when it is needed
 CHECKS = ("status_code_conformance,content_type_conformance,response_schema_conformance,"
           "negative_data_rejection,missing_required_header,unsupported_method,ignored_auth,"
           "is_accepted_or_explained")
@@ -38,7 +39,7 @@ class Run:
         self.seen: dict[str, collections.Counter[int]] = collections.defaultdict(
             collections.Counter)
 
-    def adapt(self, case: Any) -> None:
+    def adapt(self, case: Untyped) -> None:
         """Obeys the rules that the description has only in words. A request that is meant to fail
         keeps the part that is broken, and no other reason to fail."""
         broken = [] if case.meta.generation.mode.is_positive else [
@@ -65,12 +66,12 @@ def register(runs: list[Run]) -> None:
     import schemathesis  # type: ignore[import-not-found]
 
     @schemathesis.hook
-    def before_call(_: Any, case: Any, kwargs: Any) -> None:
+    def before_call(_: Untyped, case: Untyped, kwargs: Untyped) -> None:
         if case.meta:
             runs[-1].adapt(case)
 
     @schemathesis.check
-    def is_accepted_or_explained(_: Any, response: Any, case: Any) -> None:
+    def is_accepted_or_explained(_: Untyped, response: Untyped, case: Untyped) -> None:
         status = response.status_code
         runs[-1].seen[case.path][status] += 1
         if status == 200 or (status < 500 and not case.meta.generation.mode.is_positive):
@@ -78,7 +79,7 @@ def register(runs: list[Run]) -> None:
         assert status in EXPLAINED and re.search(EXPLAINED[status], response.json()["text"])
 
 
-def closed(schema: Any) -> Any:
+def closed(schema: Untyped) -> Untyped:
     """The description allows further fields in an answer, for later versions. This one has none."""
     if isinstance(schema, dict):
         more = {"additionalProperties": False} if "properties" in schema else {}

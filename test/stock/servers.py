@@ -13,7 +13,8 @@ from typing import Any, TypeVar
 
 PATIENCE = 60  # seconds, for anything that is expected to happen
 T = TypeVar("T")
-Answer = tuple[int, dict[str, Any]]
+Value = Any  # of JSON, or of a header field
+Answer = tuple[int, dict[str, Value]]
 
 
 def until(what: str, condition: Callable[[], T | None]) -> T:
@@ -78,7 +79,7 @@ class Server:
                            headers | {"Content-Type": "application/json"})
         return connection
 
-    def ask(self, route: str, body: object = None, **more: Any) -> Answer:
+    def ask(self, route: str, body: object = None, **more: Value) -> Answer:
         return receive(self.send(route, body, **more))
 
     def status(self) -> dict[str, Any]:
