@@ -1,7 +1,8 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """The format of budget.txt, and the decision whether measured figures agree with it. No I/O."""
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
+from itertools import islice
 from typing import NamedTuple
 
 Figures = dict[str, tuple[float, ...]]  # by file, in the order of `columns(file)`
@@ -74,3 +75,11 @@ def findings(files: Collection[str], measured: Figures, recorded: Figures) -> li
                 found.append(f"{file}: {column} is {figure:.3f}, below the budget of {limit:.3f}. "
                              f"Keep the gain with {renewal(file)}.")
     return found
+
+
+def time_findings(file: str, ratios: Iterable[float], most: float) -> list[str]:
+    """Load can spoil a measurement, so up to three are taken from `ratios`, until one passes."""
+    if any(ratio <= most for ratio in islice(ratios, 3)):
+        return []
+    return [f"{file}: it takes more than {most} times the CPU time of the echo server, in each of "
+            "three measurements. Make it cheaper; clang's -ftime-trace shows where."]

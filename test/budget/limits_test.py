@@ -50,6 +50,13 @@ class Findings(unittest.TestCase):
             [found] = limits.findings([*RECORDED, "new.hpp"], measured, RECORDED)
             self.assertRegex(found, "^new.hpp: it has no line")
 
+    def test_time_is_measured_again_only_while_it_is_too_long(self) -> None:
+        ratios = iter([2.1, 2.0, 9.0])
+        self.assertEqual(limits.time_findings("a.cpp", ratios, 2.0), [])
+        self.assertEqual(list(ratios), [9.0])
+        [found] = limits.time_findings("a.cpp", [2.1, 2.1, 2.1, 1.0], 2.0)
+        self.assertRegex(found, "^a.cpp: it takes more than 2.0 times")
+
 
 class Format(unittest.TestCase):
     def test_what_is_written_is_read(self) -> None:

@@ -10,7 +10,8 @@ macro, because it takes long to read or needs another library:
   QUORATE_WITH_TESTING  the simulator and the conformance kits
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
-  QUORATE_WITH_SERVICE  admin_server and the JSON mapping, which need Boost.JSON
+  QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON
+  QUORATE_WITH_SERVE    all that and serve; it compiles Boost.JSON, so only one file may define it
 
 If QUORATE_SEPARATE_COMPILATION is defined, the header declares nodes only. The one file that has
 them defines QUORATE_WITH_ENGINE, too (doc/compile_time.md)."""
@@ -24,7 +25,8 @@ INCLUDE = pathlib.Path(__file__).resolve().parents[2] / "include"
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
-LEFT_OUT.add("quorate/service/src.hpp")  # with one header, each file compiles the service layer
+# With one header, each file compiles the service layer.
+LEFT_OUT |= {f"quorate/service/{name}.hpp" for name in ("src", "serve_src", "serve_tls_src")}
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
@@ -34,6 +36,7 @@ PARTS = {
     "QUORATE_WITH_ROCKSDB": re.compile(r"rocksdb/"),
     "QUORATE_WITH_TLS": re.compile(r"openssl/|boost/asio/ssl"),
     "QUORATE_WITH_SERVICE": re.compile(r"quorate/service/"),
+    "QUORATE_WITH_SERVE": re.compile(r"quorate/(serve|service/process/serve_main)\.hpp"),
 }
 # A header for some systems only. All that it includes stays in it.
 SYSTEMS = {
@@ -42,7 +45,7 @@ SYSTEMS = {
 }
 HEAD = re.compile(r"((?://.*\n)+)#ifndef (\w+)\n#define \2\n")
 BRANCH = re.compile(r"^#if.*\n(?s:.*?)^#endif\n", re.M)
-LINE = re.compile(r"^#include <([^>]+)>\n", re.M)
+LINE = re.compile(r"^#include <([^>]+)>(?: +//.*)?\n", re.M)
 ELSEWHERE = re.compile(r"^#ifndef QUORATE_SEPARATE_COMPILATION\n(?s:.*?)^#endif\n", re.M)
 ENGINE = "quorate/src.hpp"
 # Users name these; they need no engine.
@@ -100,12 +103,10 @@ def in_order(headers):
 
 def part_of(name, headers, parts):
     """The macros that a header needs, separated by blanks. `parts` has the known ones."""
-    for macro, pattern in PARTS.items():
-        if pattern.match(name):
-            return macro
     includes = headers[name].includes if name in headers else []
     found = {macro for other in includes
              for macro in (parts.get(other) or part_of(other, {}, {})).split()}
+    found |= {macro for macro, pattern in PARTS.items() if pattern.match(name)}
     return " ".join(sorted(found))
 
 
@@ -145,6 +146,8 @@ def amalgamate():
     out = (f"{umbrella.license}#ifndef QUORATE_HPP\n#define QUORATE_HPP\n\n"
            "// Written by test/tools/amalgamate.py. To get a part that few programs need, define\n"
            f"// its macro before this is included:\n// {', '.join(sorted(PARTS))}.\n\n"
+           "#if defined(QUORATE_WITH_SERVE) && !defined(QUORATE_WITH_SERVICE)\n"
+           "#define QUORATE_WITH_SERVICE\n#endif\n\n"
            f"{umbrella.text}\n{section([name for name in names if name in calls], headers, always)}"
            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
            f"{section(behind, headers, set(always))}\n#endif\n"
