@@ -251,6 +251,11 @@ if(QUORATE_ROCKSDB)
     list(APPEND quorate_servers kv_rocksdb)
 endif()
 
+find_package(SQLite3 3.37 QUIET)  # optional, for example/sqlite
+if(SQLite3_FOUND AND NOT WIN32)
+    list(APPEND quorate_servers sqlite)
+endif()
+
 # kv and the tests speak TLS. The library itself needs this only for transports/tls.hpp.
 find_package(OpenSSL 3.0 QUIET)
 if(NOT OPENSSL_FOUND)

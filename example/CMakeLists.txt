@@ -54,6 +54,15 @@ if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM AND NOT "stock" IN_LIST Q
     quorate_program(stock_client stock/client.cpp)
 endif()
 
+if(TARGET stock AND NOT "sqlite" IN_LIST quorate_servers)
+    message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
+elseif(TARGET stock AND NOT "sqlite" IN_LIST QUORATE_WITHOUT)
+    quorate_program(sqlite sqlite/main.cpp)
+    quorate_calls_only(sqlite quorate::serve SQLite::SQLite3)
+    # SQLite does the work, so more optimization would only cost compile time.
+    target_compile_options(sqlite PRIVATE "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
+endif()
+
 if(TARGET live_counter)
     target_link_libraries(live_counter PRIVATE quorate::service)
 endif()

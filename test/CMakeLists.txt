@@ -127,6 +127,7 @@ if(NOT QUORATE_SANITIZE AND NOT WIN32)
     quorate_calls_only(serve_sample quorate::serve_tls)
     quorate_check(serve 300 "${here}/serve/run" <serve_sample> <quoratectl> <stock>)
 endif()
+quorate_check(sqlite 600 "${here}/sqlite/run" <sqlite>)
 quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
 quorate_check(conformance 120 <conformance> SAYS "state machine: findings

@@ -56,6 +56,7 @@ configure() { # configure BUILD
             "-DQUORATE_SERVERS_FROM=$PWD/build/demo/bin" -DQUORATE_WITHOUT=) ;;
     clang-asan-ubsan) # g++ has the other examples, and the long part `sanitizers` has all
         local without='backup;billing;check_history;conformance;counter;grow;inspect;live_counter'
+        without+=';sqlite'
         options=("${sanitized[@]}" "-DQUORATE_SANITIZE=address,undefined" -DQUORATE_SANITIZE_ALL=OFF
             "-DQUORATE_WITHOUT=$without;own_quorum;quorum_lab;simulate;three_nodes;tls_cluster") ;;
     clang-asan-ubsan-all)
@@ -67,6 +68,7 @@ configure() { # configure BUILD
     newest) # the libraries of this system do not fit that compiler
         options=("-DCMAKE_CXX_COMPILER=$newest/bin/g++" "$gcc_flags" "${debug[@]}"
             "-DCMAKE_PREFIX_PATH=$newest" "-DBOOST_ROOT=$newest" "-DCMAKE_BUILD_RPATH=$newest/lib"
+            -DCMAKE_DISABLE_FIND_PACKAGE_SQLite3=ON
             -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON -DQUORATE_ROCKSDB=OFF -DQUORATE_JEMALLOC=OFF) ;;
     esac
     if command -v ccache >/dev/null; then options+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache); fi

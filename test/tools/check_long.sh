@@ -168,7 +168,7 @@ run_manual() {
 
 start_install() { packages_exist ways; } # CI takes the ways that need no bare machine
 run_install() {
-    check "packages: a bare Debian and libc++" packages_install ways &&
+    check "packages: a bare Debian and libc++" packages_install ways sqlite &&
         check "install: all ways, from a bare machine" test/install/run --long
 }
 

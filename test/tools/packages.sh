@@ -11,6 +11,7 @@
 #   python  what the tests of the Python examples need; without it they are skipped
 #   clients Redis clients of others, and
 #   go      one more; without them their tests are skipped
+#   sqlite  what example/sqlite needs; without it that is not built
 #   stores  what optional log stores need; without it they are not tested
 #   devices gVisor and more file systems, for power cuts; without them these cases are skipped
 #   peers   what the benchmark compares with; without it that line is missing
@@ -26,15 +27,16 @@ packages_beside="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/packa
 packages_of_group() {
     case "$1" in
     build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev openssl ;;
-    demo) echo redis-tools ;;
+    demo) echo curl redis-tools ;;
     all)
         echo clang-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev python3 \
             iproute2 curl
         ;;
-    lint) echo clang-tidy-22 shellcheck python3-pip ;;
+    lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     python) echo python3 python3-pip python3-redis ;;
     clients) echo libhiredis-dev ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
+    sqlite) echo libsqlite3-dev ;;
     stores) echo librocksdb-dev ;;
     devices) echo runsc xfsprogs btrfs-progs ;;
     peers) echo libraft-dev libuv1-dev ;;
@@ -61,6 +63,7 @@ package_present() {
     ninja-build) command -v ninja >/dev/null ;;
     chromium | curl | openssl) command -v "$1" >/dev/null ;;
     python3) command -v python3 >/dev/null ;;
+    libsqlite3-dev) [ -e /usr/include/sqlite3.h ] ;;
     libssl-dev) [ -e /usr/include/openssl/ssl.h ] ;;
     redis-tools) command -v redis-cli >/dev/null && command -v redis-benchmark >/dev/null ;;
     iproute2) command -v ip >/dev/null && command -v tc >/dev/null ;;

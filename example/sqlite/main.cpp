@@ -1,0 +1,20 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// A replicated SQLite database, served over HTTP (doc/sqlite.md).
+#include <cstdlib>
+#include <quorate/serve.hpp>
+#include "database.hpp"
+
+int main(int argc, char** argv) {
+    // SQL's modifiers 'localtime' and 'utc' must mean the same on every node.
+    ::setenv("TZ", "UTC0", 1);  // NOLINT(concurrency-mt-unsafe): there is no other thread yet
+    return quorate::serve<sql::database>(
+        argc, argv,
+        [](quorate::service::process_options const& flags) {
+            return sql::database{flags.directory + "/sqlite"};
+        },
+        {.summary = "a replicated SQLite database",
+         // SQL runs on the threads for the disk, so a slow statement delays no heartbeat.
+         .configure = [](auto& node, auto&) { node.machine = node.disk; }});
+}
