@@ -148,7 +148,8 @@ BOOST_AUTO_TEST_CASE(a_refused_write_does_not_hold_up_the_later_ones) {
     auto book = s.connect();
     auto refused = book.async_propose({99, 1}, asio::use_future);
     BOOST_TEST(book.async_propose({0, 1}, asio::use_future).get() == 1U);
-    BOOST_TEST((error_of(std::move(refused)) == errc::command_refused));
+    auto const why = error_of(std::move(refused));
+    BOOST_TEST((why == errc::command_refused));
 }
 
 BOOST_AUTO_TEST_CASE(other_types_are_refused) {

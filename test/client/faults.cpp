@@ -91,11 +91,12 @@ public:
     void check_end() {
         for (std::uint32_t id = 0; id != clients_.size(); ++id) {
             ++pending_;
-            clients_[id].async_read(order_book::runs_of{id}, [this, id](error_code ec, auto runs) {
-                BOOST_TEST(!ec);
-                check.check_end(id, runs, true);
-                --pending_;
-            });
+            clients_[id].async_read(order_book::runs_of{id},
+                                    [this, id](error_code ec, auto const& runs) {
+                                        BOOST_TEST(!ec);
+                                        check.check_end(id, runs, true);
+                                        --pending_;
+                                    });
         }
         finish();
     }

@@ -24,6 +24,7 @@
 #include <string>
 #include <support/stream_peer.hpp>
 #include <thread>
+#include <utility>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(client_handlers)
@@ -143,9 +144,10 @@ BOOST_AUTO_TEST_CASE(many_threads_call_one_client_whose_context_has_several) {
         });
     for (auto& t : callers) t.join();
     BOOST_TEST(right == 1600);
-    auto watch = c.async_watch(one, 0, asio::use_future);
+    std::promise<error_code> watch;
+    c.async_watch(one, 0, [&watch](error_code ec, std::uint64_t) { watch.set_value(ec); });
     c.async_close(asio::use_future).get();
-    BOOST_CHECK_THROW(watch.get(), boost::system::system_error);
+    BOOST_TEST((watch.get_future().get() == errc::not_running));
     c.async_close(asio::use_future).get();
     io.stop();
     for (auto& t : runners) t.join();

@@ -319,8 +319,8 @@ private:
         if (!m.session) return own.value();
         return quorate::once_in_window<order_book::step>{m.session, m.number, m.lowest, own, {}, 1};
     }
-    void propose(wire& w, std::uint64_t request, machine::command command) {
-        cluster_.write_command(w.node, std::move(command),
+    void propose(wire& w, std::uint64_t request, machine::command const& command) {
+        cluster_.write_command(w.node, command,
                                [this, &w, request](error_code ec, machine::result const& r) {
                                    answer(w, request, ec, r.what, r.outcome, r.session);
                                });
