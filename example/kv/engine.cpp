@@ -6,5 +6,6 @@
 
 template class quorate::driver::engine<kv::policies>;
 
-template int quorate::service::process_main<kv::policies>(int, char**, process_options&,
-                                                          server_program const&);
+template int quorate::service::process_main<kv::policies>(
+    int, char**, process_options&, server_program const&,
+    quorum_choice<kv::policies::quorum> const&);

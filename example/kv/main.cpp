@@ -12,8 +12,9 @@
 #include "service_layer.hpp"
 
 // engine.cpp compiles it.
-extern template int quorate::service::process_main<kv::policies>(int, char**, process_options&,
-                                                                 server_program const&);
+extern template int quorate::service::process_main<kv::policies>(
+    int, char**, process_options&, server_program const&,
+    quorum_choice<kv::policies::quorum> const&);
 
 namespace {
 

@@ -42,14 +42,22 @@ public:
     explicit stopwatch(double seconds)
         : seconds_{seconds}, warm_{after(seconds / 5)}, end_{after(seconds)} {}
 
-    /// A request has ended. Returns whether another one follows, and sets `sent` to now.
+    /// A request has ended. Returns whether another one follows. If the request was timed, `sent`
+    /// is not the epoch, and becomes now.
     bool next(steady::time_point& sent) {
-        auto const now = steady::now();
-        if (warm_ <= now && now < end_) latencies_.push_back(microseconds(now - sent));
-        sent = now;
-        return now < end_;
+        bool const is_timed = sent != steady::time_point{};
+        if (is_timed) now_ = steady::now();
+        bool const counts = warm_ <= now_ && now_ < end_;
+        if (counts) ++done_;
+        if (counts && is_timed) latencies_.push_back(microseconds(now_ - sent));
+        if (is_timed) sent = now_;
+        return now_ < end_;
     }
-    point result(std::uint32_t width) { return summary(width, latencies_, seconds_ * 4 / 5); }
+    point result(std::uint32_t width) {
+        auto p = summary(width, latencies_, 1);
+        p.per_second = static_cast<double>(done_) / (seconds_ * 4 / 5);
+        return p;
+    }
 
 private:
     static steady::time_point after(double seconds) {
@@ -60,6 +68,8 @@ private:
     double seconds_;
     steady::time_point warm_;
     steady::time_point end_;
+    steady::time_point now_;
+    std::uint64_t done_ = 0;
     std::vector<double> latencies_;
 };
 
@@ -75,7 +85,8 @@ void stream(std::string const& address, std::uint32_t width, stopwatch& watch) {
             else if (--running == 0) shop.async_close([](error_code) {});
         });
     };
-    for (std::uint32_t i = 0; i < width; ++i) write(write, steady::now());
+    for (std::uint32_t i = 0; i < width; ++i)  // of many, one in sixteen is timed, as in nodes.hpp
+        write(write, width <= 64 || i % 16 == 0 ? steady::now() : steady::time_point{});
     context.run();
 }
 

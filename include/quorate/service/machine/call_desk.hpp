@@ -110,14 +110,16 @@ public:
         for (auto const& r : of.reads)
             if (!number || r.number == *number) node_.cancel(r.id);
     }
-    /// Ends the requests that have exceeded their time. Call it periodically.
+    /// Ends the requests that have exceeded their time. Call it periodically: the time of a request
+    /// counts from the first call after it, so that no request has to read the clock.
     void expire(clock::time_point now) {
-        while (!by_age_.empty() && by_age_.front().deadline <= now) {
-            auto& c = by_age_.front();
-            by_age_.pop_front();
-            c.is_late = true;
-            if (c.id != 0) node_.cancel(c.id);
-        }
+        for (auto c = by_age_.rbegin(); c != by_age_.rend() && !c->deadline; ++c)
+            c->deadline = now + limits_.request_time;
+        while (!by_age_.empty() && by_age_.front().deadline <= now) end_oldest();
+    }
+    /// Ends all requests.
+    void close() {
+        while (!by_age_.empty()) end_oldest();
     }
 
 private:
@@ -130,7 +132,7 @@ private:
         call() : write_operation{&wrote}, read_operation{&was_asked} {}
 
         receiver_pointer to;
-        clock::time_point deadline;
+        std::optional<clock::time_point> deadline;
         bool is_late = false;
         std::optional<client_write> without_owner;  ///< its command is in `bytes`
         std::string bytes;                          ///< of the query
@@ -149,10 +151,16 @@ private:
         c.number = number;
         c.kind = kind;
         c.to = std::move(to);
-        c.deadline = clock::now() + limits_.request_time;
+        c.deadline = {};
         c.desk = shared_from_this();
         by_age_.push_back(c);
         return c;
+    }
+    void end_oldest() {
+        auto& c = by_age_.front();
+        by_age_.pop_front();
+        c.is_late = true;
+        if (c.id != 0) node_.cancel(c.id);
     }
     void propose(call& c, client_write const& w) {
         failure bad = refuse_write(w, machine_.operations.has_sessions);

@@ -22,7 +22,7 @@ struct server_limits {
     std::size_t memory_bytes_max = service::client_bytes_max;
     std::size_t watches_max = 10'000;
     /// A read or write that takes longer is rejected, or ends with an unknown outcome if it may
-    /// have been appended. Watches have no such limit.
+    /// have been appended. That may be noticed two seconds late. Watches have no such limit.
     std::chrono::milliseconds request_time{30'000};
     /// A connection is closed if it waits for no answer and sends nothing for this long, or if it
     /// reads nothing of an answer.

@@ -82,7 +82,7 @@ private:
         is_closed_ = true;
         timer_.cancel();
         desks_.watches->close();
-        desks_.calls->expire(std::chrono::steady_clock::time_point::max());
+        desks_.calls->close();
     }
 
     std::optional<http_verdict> judge(http_head const& head, http_client const& client,
@@ -178,8 +178,8 @@ private:
 
     view_source views_for(bool is_local) {
         return [this, is_local](callback<view_message> done) {
-            node_.run({}, [self = shared_from_this(), is_local, done = std::move(done)](
-                              cluster_answer answer) {
+            node_.run({}, [self = shared_from_this(), is_local,
+                           done = std::move(done)](cluster_answer answer) {
                 auto view = client_view(self->node_.status(), std::move(answer.view), is_local,
                                         self->machine().has_sessions);
                 boost::asio::post(self->strand_, [done, view = std::move(view)] { done(view); });

@@ -10,6 +10,7 @@
 #include <quorate/node.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/peer_place.hpp>
 #include <string>
@@ -54,7 +55,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
 /// How a process starts and stops its node, as a table of functions, so that `server_process` does
 /// not depend on the state machine. Callbacks run on the node's executor.
 struct node_controls {
-    /// Bootstraps with a majority of the first members, joins or opens, as the options say.
+    /// Bootstraps with `first_quorum`, joins or opens, as the options say.
     std::function<void(process_options const&, callback<error_code, start_report>)> start;
     std::function<void(callback<error_code, node_status>)> when_stopped;
     std::function<void(callback<error_code>)> stop;
@@ -64,17 +65,20 @@ struct node_controls {
 
 /// The node must outlive the calls of the table.
 template <class Policies>
-node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine) {
+node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
+                          quorum_choice<quorum_of<Policies>> choice = {}) {
     using quorum = quorum_of<Policies>;
     namespace requests = driver::requests;
-    auto const start = [engine](process_options const& o, callback<error_code, start_report> done) {
+    auto const start = [engine, choice = std::move(choice)](
+                           process_options const& o, callback<error_code, start_report> done) {
         using enum driver::start_call;
         auto const how = o.mode == start_mode::join   ? join
                          : o.mode == start_mode::open ? open
                                                       : bootstrap;
-        auto first = how == bootstrap ? driver::majority_of<quorum>(o.members) : quorum{};
+        auto first = how == bootstrap ? service::first_quorum(o.members, choice) : quorum{};
+        if (!first) return done(errc::configuration_invalid, {.text = no_first_quorum});
         ask_engine<requests::start<quorum>>(engine, std::move(done), how, o.members,
-                                            std::move(first));
+                                            std::move(*first));
     };
     return {
         start,

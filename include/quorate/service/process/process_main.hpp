@@ -8,6 +8,7 @@
 #include <functional>
 #include <new>
 #include <quorate/backups/restore.hpp>
+#include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
@@ -37,7 +38,8 @@ struct server_program {
 /// into `options`, and prints the help, restores, recovers or runs. Returns the exit code that
 /// `usage_text` describes; an exception becomes one line and the code 1.
 template <class Policies>
-int process_main(int argc, char** argv, process_options& options, server_program const& program) {
+int process_main(int argc, char** argv, process_options& options, server_program const& program,
+                 quorum_choice<quorum_of<Policies>> const& choice = {}) {
     keep_standard_streams();
     outlive_signals();
     server_log log{program.names.program};
@@ -52,11 +54,13 @@ int process_main(int argc, char** argv, process_options& options, server_program
         return 2;
     }
     try {
-        if (options.mode == start_mode::recover)
-            return recover_command<Policies>(options, program.names);
-        if (options.mode == start_mode::restore)
-            return restore_command<Policies>(options, program.names, program.versions);
-        return program.run(log);
+        if (options.mode != start_mode::recover && options.mode != start_mode::restore)
+            return program.run(log);
+        auto const alone = service::first_quorum({{options.id, options.peer}}, choice);
+        if (!alone) log.warn(no_first_quorum);
+        else if (options.mode == start_mode::recover)
+            return recover_command<Policies>(options, program.names, *alone);
+        else return restore_command<Policies>(options, program.names, program.versions, *alone);
     } catch (std::bad_alloc const&) {
         log.warn("the system grants no more memory: see ulimit -v, or the container's limit");
     } catch (std::exception const& e) {

@@ -7,7 +7,6 @@
 #include <quorate/entropy.hpp>
 #include <quorate/node/lost_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/lone_quorum.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/types.hpp>
 
@@ -30,16 +29,15 @@ inline constexpr char const* before_recovery =
 /// Executes `--recover-lost-quorum`, prints the result, and returns the exit code: 0, 1 after an
 /// error, or 3 if it only reported what may be lost because `--yes-lose-data` is missing. Blocks.
 template <class Policies>
-int recover_command(process_options const& o, program_names const& names) {
-    auto const alone = lone_quorum<Policies>(o, names);
-    if (!alone) return 1;
+int recover_command(process_options const& o, program_names const& names,
+                    quorum_of<Policies> const& alone) {
     typename Policies::log_store::options store;
     store.directory = o.directory;
     system_entropy entropy;
     cluster_id const fresh{entropy(), entropy()};
     auto const [report, bad] = o.yes_lose_data
-                                   ? recover_from_lost_quorum<Policies>(store, o.id, *alone, fresh)
-                                   : look_at_lost_quorum<Policies>(store, o.id, *alone);
+                                   ? recover_from_lost_quorum<Policies>(store, o.id, alone, fresh)
+                                   : look_at_lost_quorum<Policies>(store, o.id, alone);
     if (bad) return print_error(names.program, bad.text);
     auto const text = quorate::to_text(report);
     if (o.yes_lose_data) {

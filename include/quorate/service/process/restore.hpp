@@ -8,7 +8,6 @@
 #include <quorate/node/options.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/lone_quorum.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/piped_backup.hpp>
 #include <quorate/service/process/progress_line.hpp>
@@ -36,9 +35,7 @@ inline bool belongs_to_other_user([[maybe_unused]] std::string const& path) {
 /// Blocks.
 template <class Policies>
 int restore_command(process_options const& o, program_names const& names,
-                    backups::state_versions versions) {
-    auto const alone = lone_quorum<Policies>(o, names);
-    if (!alone) return 1;
+                    backups::state_versions versions, quorum_of<Policies> const& alone) {
     auto const address = o.advertise.empty() ? o.peer : o.advertise;
     if (is_everywhere(address))
         return print_error(names.program,
@@ -53,8 +50,8 @@ int restore_command(process_options const& o, program_names const& names,
     auto const [report, bad] = [&] {
         progress_line const line{progress};
         auto pipe = piped_backup(o.backup);
-        return pipe ? backups::restore(versions, *pipe, options, *alone, address, progress)
-                    : backups::restore(versions, o.backup, options, *alone, address, progress);
+        return pipe ? backups::restore(versions, *pipe, options, alone, address, progress)
+                    : backups::restore(versions, o.backup, options, alone, address, progress);
     }();
     if (bad) return print_error(names.program, bad.text);
     std::printf(

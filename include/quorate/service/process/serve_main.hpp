@@ -54,7 +54,7 @@ public:
     /// Runs until the server is stopped, and returns the exit code.
     int run() {
         if (auto const error = open(); !error.empty()) return process_.fail(error);
-        return process_.run(controls_of(node_.engine),
+        return process_.run(controls_of(node_.engine, program_.first_quorum),
                             {.address = port_.address,
                              .rejection = "503",
                              .tick = [this] { watch_certificate(); },
@@ -146,7 +146,8 @@ int serve_main(int argc, char** argv, served_program<Policies> const& program) {
     };
     return process_main<Policies>(
         argc, argv, options,
-        {names, serve_help(flags, names, program.summary), parse, program.versions, run});
+        {names, serve_help(flags, names, program.summary), parse, program.versions, run},
+        program.first_quorum);
 }
 
 }  // namespace quorate::inline v1::service

@@ -25,8 +25,8 @@ struct chosen_policies {
 namespace quorate::inline v1 {
 
 /// What a program adds to `serve`. The functions run on the thread that has called `serve`, after
-/// the flags were read, and not for `--help`, `--restore` or `--recover-lost-quorum`. If one
-/// throws, the text of the exception is logged, and the exit code is 1.
+/// the flags were read; the last two only if a server is started. If one throws, the text of the
+/// exception is logged, and the exit code is 1.
 template <class M, class Choice = serve_policies>
 struct serve_options {
     using policies = typename service::chosen_policies<Choice>::type;
@@ -36,6 +36,9 @@ struct serve_options {
     std::string summary{};  ///< the first line of the help
     /// More flags, such as `{"--limit", "N", "its help", service::number_into(limit)}`.
     std::vector<service::flag> flags{};
+    /// The quorum system for the members of `--bootstrap`, and for the only member after
+    /// `--restore` or `--recover-lost-quorum`. By default a majority, or the type's `of(members)`.
+    std::function<quorum_of<policies>(std::vector<first_member> const&)> first_quorum{};
     /// Changes what the flags have set, before the node and its port are made.
     std::function<void(node_options<policies>&, server_options&)> configure{};
     /// Gets the node before it starts, for work of the program's own on the node's executor. The

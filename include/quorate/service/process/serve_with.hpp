@@ -25,7 +25,8 @@ int serve_with(int argc, char** argv, serve_options<M, Choice> o, Make make) {
     return service::serve_main<policies>(
         argc, argv,
         {std::move(o.name), std::move(o.summary), std::move(o.flags), std::move(o.configure),
-         service::table_of<sessions<M>>(), backups::state_versions::of<sessions<M>>(), make_node});
+         std::move(o.first_quorum), service::table_of<sessions<M>>(),
+         backups::state_versions::of<sessions<M>>(), make_node});
 }
 
 }  // namespace quorate::inline v1::service

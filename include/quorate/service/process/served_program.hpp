@@ -8,6 +8,8 @@
 #include <quorate/backups/state_versions.hpp>
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/node/options.hpp>
+#include <quorate/node/quorum_of.hpp>
+#include <quorate/node/start.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <quorate/service/process/flags.hpp>
@@ -32,6 +34,7 @@ struct served_program {
     std::string summary;
     std::vector<flag> flags;
     std::function<void(node_options<Policies>&, server_options&)> configure;
+    std::function<quorum_of<Policies>(std::vector<first_member> const&)> first_quorum;
     machine_table const& machine;
     backups::state_versions versions;
     std::function<any_node<Policies>(typename Policies::executor const&, node_options<Policies>,

@@ -161,7 +161,7 @@ BOOST_FIXTURE_TEST_CASE(a_read_ends_when_it_is_cancelled_or_late, desks_at_a_nod
     auto const query = query_bytes(tally::total{});
     for (std::uint64_t i = 1; i <= 2; ++i) calls->read({{}, bytes_of(query)}, client, i);
     auto const now = std::chrono::steady_clock::now();
-    calls->expire(now - std::chrono::hours{1});
+    calls->expire(now);
     calls->cancel_reads(*client, 2);
     poll();
     BOOST_TEST((replies == outcomes{{2, errc::cancelled}}));

@@ -1,0 +1,46 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_FIRST_QUORUM_HPP
+#define QUORATE_SERVICE_PROCESS_FIRST_QUORUM_HPP
+
+#include <algorithm>
+#include <concepts>
+#include <functional>
+#include <optional>
+#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/node/start.hpp>
+#include <quorate/quorums/majority.hpp>
+#include <quorate/service/admin/system_text.hpp>
+#include <quorate/types.hpp>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// A program's choice of the quorum system for the members of a new cluster; it may be empty.
+template <class Quorum>
+using quorum_choice = std::function<Quorum(std::vector<first_member> const&)>;
+
+inline constexpr char const* no_first_quorum =
+    "this server's quorum type has no majority of these members: choose their quorum system in "
+    "serve_options::first_quorum";
+
+/// The quorum system of a cluster that is bootstrapped, or restored or recovered with one member.
+/// Without a choice it is a majority or `Quorum::of(members)`, and nothing if the type has neither.
+template <class Quorum>
+std::optional<Quorum> first_quorum(std::vector<first_member> const& members,
+                                   quorum_choice<Quorum> const& choice) {
+    if (choice) return choice(members);
+    if constexpr (std::constructible_from<Quorum, majority>) {
+        return driver::majority_of<Quorum>(members);
+    } else if constexpr (requires { Quorum::of(members); }) {
+        return Quorum::of(members);
+    } else {
+        std::vector<node_id> ids(members.size());
+        std::ranges::transform(members, ids.begin(), &first_member::id);
+        return service::majority_of<Quorum>(ids);
+    }
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

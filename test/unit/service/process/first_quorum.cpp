@@ -1,0 +1,24 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/quorums/tie_break.hpp>
+#include <quorate/quorums/weighted.hpp>
+#include <quorate/service/process/first_quorum.hpp>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_process_first_quorum)
+
+using namespace quorate::service;
+
+BOOST_AUTO_TEST_CASE(a_new_cluster_has_a_majority_unless_the_program_chooses) {
+    using quorate::tie_break;
+    std::vector<quorate::first_member> const all{{{1}, "a:1"}, {{2}, "b:1"}, {{3}, "c:1"}};
+    BOOST_TEST(system_text(first_quorum<quorate::majority>(all, {}).value()) ==
+               "majority of (1,2,3)");
+    BOOST_TEST(is_majority(first_quorum<quorate::weighted>(all, {}).value()));
+    BOOST_TEST((first_quorum<tie_break>(all, {}).value() == tie_break::of(1, 2, 3)));
+    auto const last_breaks = [](auto const& members) { return tie_break::of({3}, members); };
+    BOOST_TEST((first_quorum<tie_break>(all, last_breaks).value() == tie_break::of(3, 1, 2)));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
