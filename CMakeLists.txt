@@ -138,7 +138,7 @@ option(QUORATE_WERROR "Warnings in quorate's own programs are errors" OFF)
 set(QUORATE_SANITIZE "" CACHE STRING
     "Sanitizers for quorate's own programs: address,undefined or thread")
 option(QUORATE_MUTANTS
-    "Build only the tests that notice known bugs, which stand behind switches (doc/testing.md)" OFF)
+    "Build only the tests that notice known bugs, which stand behind switches" OFF)
 
 # The options for our own programs. A user's programs do not get them.
 add_library(quorate_checks INTERFACE)

@@ -1,10 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// The load of service.py: bench_service KIND PLACE WIDTH SECONDS keeps WIDTH requests with values of
-// 256 bytes in flight, and prints their rate, p50 and p99 in microseconds.
+// The load of service.py: bench_service KIND PLACE WIDTH SECONDS keeps WIDTH requests with values
+// of 256 bytes in flight, and prints their rate, p50 and p99 in microseconds.
 //
-//   nodes                    three nodes on disk in the directory PLACE; the leader's process writes
+//   nodes                    three nodes on disk in the directory PLACE; the leader writes
 //   stream                   quorate::client writes to stock at the address PLACE, in a session
 //   http-write, http-read    stock; these and the next three have a connection for each request
 //   set, get                 kv
@@ -141,7 +141,7 @@ void connections(std::string const& address, std::string const& request, std::ui
     context.run();
 }
 
-/// As much of HTTP/2 as KV.Put of etcd needs. The requests in flight stay below the server's window.
+/// As much of HTTP/2 as KV.Put of etcd needs. The requests in flight fit the server's window.
 class grpc_puts {
 public:
     grpc_puts(asio::ip::tcp::socket socket, stopwatch& watch)
@@ -184,7 +184,7 @@ private:
         out_.append(big_endian(body.size(), 3) + type + flags + big_endian(id, 4)).append(body);
     }
     void put(steady::time_point now) {
-        // The first request enters its fields into the table of HPACK, and the others refer to them.
+        // The first request enters its fields into HPACK's table, and the others refer to them.
         auto const literal = [](char name, std::string const& text) {
             return static_cast<char>(0x40 | name) + big_endian(text.size(), 1) + text;
         };

@@ -6,7 +6,7 @@
 // reader never writes, only commands of the machine that the caller may send become entries, and
 // the server's output is well-formed. A client parses the same bytes as views and replies.
 //
-// Input: a byte that seeds the cuts, and whose lowest bit gives the right to write; then the frames.
+// Input: a byte that seeds the cuts, and whose lowest bit gives the right to write; then frames.
 
 #include <cstddef>
 #include <cstdint>

@@ -25,7 +25,7 @@ inline constexpr bool sanitized = false;
 
 // A sanitizer looks for other faults than the tests do, and each case takes ten times as long.
 
-/// The known bug that hides best takes 540 of them, in the median (doc/testing.md).
+/// The known bug that hides best takes 540 of them, in the median (doc/contributing/testing.md).
 inline constexpr std::uint64_t seeds_by_default = sanitized ? 20 : 1000;
 /// Long enumerations try one case of so many. It is odd, so that flipped bytes differ in any bit.
 inline constexpr int stride = sanitized ? 11 : 1;

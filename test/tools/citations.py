@@ -6,8 +6,8 @@
 A comment cites a rule by its name, `(rule: own-term-commits)`, and a case by its number, Z35; what
 else belongs there stands behind the name, `(rule: outsiders-campaign; Z60)`. This fails on
 
- - a rule without an entry in doc/rules.md, and an entry that no header or no test cites: a search
-   for `rule: its-name` leads from the page to both;
+ - a rule without an entry in doc/contributing/rules.md, and an entry that no header or no test
+   cites: a search for `rule: its-name` leads from the page to both;
  - a citation in another form, which a search would miss;
  - a case without a line in test/mutants/cases.txt;
  - a file, or a name in a file, that either names in backticks and that is not there;
@@ -17,7 +17,7 @@ import sys
 
 from tidy import ROOT, without_comments
 
-RULES, CASES = "doc/rules.md", "test/mutants/cases.txt"
+RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
 FOLDERS = ("include", "test", "example", "doc", ".ci")
 NOT_READ = ("test/fuzz/corpus/", "test/tools/citations.py")   # no text; explains what it looks for
 BEFORE_PATHS = ("", "include/quorate/", "test/")              # what a path on the pages leaves out
