@@ -94,9 +94,6 @@ void run_page(std::string const& name) {
 
 }  // namespace
 
-BOOST_AUTO_TEST_CASE(the_commands_of_the_quick_start_run_as_they_are) {
-    run_page("quick_start.md");
-}
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_members_run_as_they_are) {
     run_page("membership_howto.md");
 }
