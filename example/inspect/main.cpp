@@ -33,22 +33,21 @@ namespace fs = std::filesystem;
 enum exit_code { whole = 0, damaged = 1, not_done = 2 };
 
 constexpr char const* usage =
-    "quorate_inspect: shows what a data directory, a snapshot or a backup holds, and changes "
-    "nothing\n"
-    "\n"
-    "  quorate_inspect [--json] [--entries FROM[-TO]] DIRECTORY|FILE\n"
-    "\n"
-    "  --entries  entries of the log, by index, at most 1000; the commands of example/kv are\n"
-    "             decoded, and those of other programs are shown as bytes\n"
-    "  --json     prints one JSON object\n"
-    "  --rehearse FILE  applies the log of a copy of a kv directory: writes FILE if there is "
-    "none,\n"
-    "             and otherwise compares with what another version has written there\n"
-    "  --version, --help\n"
-    "\n"
-    "A node may run on the directory meanwhile. Exit code: 0 all is whole, 1 something is "
-    "damaged,\n"
-    "2 nothing could be read.\n";
+    R"(quorate_inspect: shows what a data directory, a snapshot or a backup holds, without changing it
+
+Usage: quorate_inspect [OPTION]... DIRECTORY|FILE
+
+  --entries FROM[-TO]  show the log entries with these indexes, at most 1000. The commands of
+                       example/kv are decoded; those of other programs are shown as bytes
+  --json               print one JSON object
+  --rehearse FILE      replay the log in a copy of a kv directory. If FILE does not exist, write
+                       checksums of the results to it; otherwise compare the results with those
+                       that another version wrote there
+  --help, --version
+
+You can inspect a directory while its node is running.
+Exit codes: 0 everything is intact; 1 something is damaged; 2 nothing could be read.
+)";
 
 /// Of the first command type of the state machine that this program decodes.
 constexpr auto own_fingerprint = quorate::codecs::fingerprints_upto<kv::store::command>().front();

@@ -26,11 +26,12 @@ inline flag_table flags_of(server_options& o) {
     add_start_flags(t, o, kv_names);
     add_address_flags(t, o, kv_names);
     t.add({"--timeout", "SECONDS",
-           "closes connections of Redis clients that are idle for this long; default 0: never",
+           "closes the connection of a Redis client that is idle for this long; default 0: never",
            number_into(o.client_timeout)});
     t.add({"--users", "FILE",
-           "clients must log in (AUTH) as one of these users; kv_ctl user prints its lines, and "
-           "SIGHUP reloads it. Without it, anybody who reaches the port may do everything",
+           "requires clients to log in (AUTH) as one of the users in FILE. kv_ctl user prints a "
+           "line for the file, and SIGHUP reloads it. Without it, anybody who can reach the port "
+           "has every right",
            text_into(o.users)});
     add_tls_flags(t, o);
     add_admin_port_flags(t, o);
@@ -43,10 +44,11 @@ inline std::string usage() {
     server_options defaults;
     return "kv: a replicated key-value server that speaks the Redis protocol\n\n" +
            usage_text(flags_of(defaults), kv_names) +
-           "Try: redis-cli -p 7379 INFO, SET, GET, INCR, MGET, CLUSTER.MEMBERS; kv_ctl --help\n"
-           "With --client-tls: redis-cli --tls\n"
-           "Replies: -TRYAGAIN: certainly not executed, as after --election-wait.\n"
-           "-UNKNOWN: it may or may not take effect; read to know.\n";
+           "Connect with redis-cli -p 7379 (with --tls if the server has --client-tls), and try\n"
+           "INFO, SET, GET, INCR, MGET or CLUSTER.MEMBERS. Operators: see kv_ctl --help.\n"
+           "The error -TRYAGAIN means that the command was not executed, for example because no\n"
+           "leader was elected within --election-wait. After the error -UNKNOWN, read the key to\n"
+           "see whether the write took effect.\n";
 }
 
 /// Returns one line that says what is wrong with the arguments, or an empty string.

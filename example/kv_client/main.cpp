@@ -31,27 +31,27 @@ using steady = std::chrono::steady_clock;
 using kv_client::redis_connection;
 
 constexpr char const* usage =
-    "kv_client write  --nodes A,B,... --log FILE [--prefix TEXT] [--rate N] [--window N] "
-    "[--seconds N]\n"
-    "kv_client verify --nodes A,B,... --log FILE [--seconds N]\n"
-    "kv_client ports N\n"
-    "\n"
-    "write: sets PREFIX:1, PREFIX:2, ... until SIGTERM or the time is over; N per second, up to "
-    "--window of them\n"
-    "  in flight; goes on with the next node when one fails. FILE gets a line per write when its "
-    "end is known:\n"
-    "  'ack KEY VALUE MILLISECONDS' or 'unknown KEY VALUE MILLISECONDS' (since the epoch). A write "
-    "that was\n"
-    "  answered -TRYAGAIN was certainly not executed: it is sent again. One of unknown outcome "
-    "never is.\n"
-    "verify: reads every key of FILE at each node; exit 0 if no acknowledged write is missing or "
-    "different anywhere\n"
-    "  and no write of unknown outcome, once it was read, is missing at a node that is read "
-    "later.\n"
-    "ports: prints N free ports.\n"
-    "With --user NAME, and the password as REDISCLI_AUTH in the environment, it logs in; with "
-    "--cacert FILE it\n"
-    "  speaks TLS with servers that these authorities vouch for.\n";
+    R"(kv_client: writes to a cluster of kv servers, and checks that no acknowledged write was lost
+
+Usage: kv_client write  --nodes A,B,... --log FILE [--prefix TEXT] [--rate N] [--window N]
+                        [--seconds N]
+       kv_client verify --nodes A,B,... --log FILE [--seconds N]
+       kv_client ports N
+
+write   sets the keys PREFIX:1, PREFIX:2, ... until SIGTERM, or until --seconds have passed. It
+        sends --rate writes a second, with at most --window in flight, and switches to the next
+        node when one fails. FILE gets one line for each write: 'ack KEY VALUE TIME' or 'unknown
+        KEY VALUE TIME', with the Unix time in milliseconds. A write that got -TRYAGAIN was not
+        executed and is sent again. A write whose outcome is unknown is never sent again.
+verify  reads every key of FILE at every node, and waits up to --seconds for an unavailable node.
+        It fails if an acknowledged write is missing or different, or if a write of unknown
+        outcome is present at one node but missing at a node that is read later.
+ports   prints N free ports.
+
+Options of write and verify:
+  --user NAME     log in as NAME with the password in $REDISCLI_AUTH
+  --cacert FILE   use TLS, and trust the authorities in FILE
+)";
 
 struct options {
     std::vector<std::string> nodes;

@@ -2,7 +2,6 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // Shows and changes the members of a running cluster of kv servers: `kv_ctl --help`.
-#include <algorithm>
 #include <cstddef>
 #include <kv_client/redis_connection.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
@@ -24,63 +23,64 @@ using quoratectl::ending;
 using quoratectl::exit_code;
 using quoratectl::options;
 
+constexpr char const* usage_head = R"(kv_ctl: operates a running cluster of kv servers
+
+Usage: kv_ctl --at HOST:PORT[,HOST:PORT]... [OPTION]... COMMAND
+
+Commands (in upper or lower case; host:port is the address for peers):
+)";
+
+constexpr char const* usage_tail = R"(
+Each change is safe by itself, and the cluster keeps running during it. Append FORCE to make a
+change even if the members that answer would no longer be a quorum, or if the member to replace
+still answers.
+
+Options:
+  --at HOST:PORT,...        client addresses of servers, among which kv_ctl looks for the leader.
+                            For REPLACE, include the new server, which reports its store's id
+  --wait SECONDS            wait this long for a change to end (default: 60; at least 10 s apply).
+                            The search for a leader takes as long, but at most 10 s; MEMBERS and
+                            PLAN ask any server after 3 s. A silent address costs up to 2 s a try
+  --rate MIB                fetch a backup at no more than MIB mebibytes a second
+  --user NAME               log in as NAME (default: default) with the password in $REDISCLI_AUTH
+  --cacert FILE             use TLS, and trust the authorities in FILE
+  --cert FILE, --key FILE   present this client certificate
+  --json                    print one JSON object: the details of MEMBERS, or else the field "text",
+                            and the field "error" if the command failed
+  --help, --version
+
+Exit codes: 0 done; 1 refused or failed; 2 wrong arguments; 3 the outcome is unknown: check
+MEMBERS before you repeat the change.
+)";
+
 std::string usage() {
-    std::string out =
-        "kv_ctl: shows and changes the members of a running cluster of kv servers\n"
-        "\n"
-        "  kv_ctl --at host:port[,host:port]... [--wait SECONDS] [--rate MIB] [--json] COMMAND\n"
-        "\n"
-        "  --at     servers, by the addresses that clients use; the leader is found among them. "
-        "For replace, name\n"
-        "           the new server, too: it says which store it is\n"
-        "  --wait   how long the end of a change is waited for; default 60, at least 10: a server "
-        "needs half of that\n"
-        "           to find that a new one does not answer. A leader is looked for as long, but 10 "
-        "s at most;\n"
-        "           MEMBERS and PLAN ask anybody after 3. An address where nobody answers costs up "
-        "to 2 s each time\n"
-        "  --rate   how many MiB a second BACKUP fetches at most\n"
-        "  --user   logs in as this user; default: default. The password is taken from the "
-        "environment: REDISCLI_AUTH\n"
-        "  --cacert a file with the authorities of the servers' certificates: speaks TLS. --cert "
-        "and "
-        "--key: files with a\n"
-        "           certificate of your own, if the servers ask for one\n"
-        "  --json   prints one JSON object: of MEMBERS what is known, else \"text\"; and "
-        "\"error\", "
-        "if it is not done\n"
-        "  --version, --help\n"
-        "\n";
-    auto const line = [&](std::string what, std::string_view does) {
-        what.resize(std::max<std::size_t>(what.size(), 42), ' ');
-        out.append("  ").append(what).append(" ").append(does).append("\n");
+    std::string out = usage_head;
+    auto const line = [&](std::string_view command, std::string_view description) {
+        constexpr std::size_t indent = 28;
+        std::string head = std::string{"  "}.append(command);
+        if (head.size() >= indent) {
+            out.append(head).append("\n");
+            head.clear();
+        }
+        head.resize(indent, ' ');
+        out.append(head).append(description).append("\n");
     };
     for (auto const& c : quorate::service::cluster_words) {
         std::string words{c.word};
         if (!c.arguments.empty()) words.append(" ").append(c.arguments);
         line(words, c.what);
     }
-    line("TOP [--once]", "a table each second: who lags, what clients and disks do; q ends it");
+    line("TOP [--once]", "show the members' activity each second; q quits");
     line("PLAN [ZONE name id,id,...]... COMMAND",
-         "which steps that takes, and what each survives; does nothing");
-    line(std::string{quoratectl::advise_words}, "");
-    line("", "which system and leader fit the measured round trips; does nothing");
-    line("BACKUP file",
-         "all that was acknowledged, in a file; again: goes on where it was cut off");
-    line("BACKUP -", "the same through a pipe: kv_ctl ... backup - | gzip > file");
-    line("USER name right",
-         "a line for kv --users; asks for the password. A right is read, write or admin");
-    line("VERIFY file",
-         "whether a backup is whole, and what it is of; needs no server; - is the standard input");
-    return out +
-           "\n"
-           "Words in capitals may be small. Each change is safe by itself, and the cluster goes on "
-           "meanwhile.\n"
-           "FORCE as the last word of a change: also if the members that answer would not decide "
-           "any more, or if\n"
-           "REPLACE takes the seat of a store that still answers.\n"
-           "Exit code: 0 done; 1 refused, the line says why; 2 wrong words; 3 nobody knows: look "
-           "at members.\n";
+         "only list the steps of a change, and the failures that each survives");
+    line(quoratectl::advise_words,
+         "suggest a quorum system and a leader from measured round trips");
+    line("BACKUP file", "save all acknowledged writes; repeat it to resume a partial file");
+    line("BACKUP -", "write the backup to the standard output");
+    line("VERIFY file", "check a backup (- is the standard input); needs no server");
+    line("USER name right", "ask for a password and print a line for kv --users; the right is");
+    line("", "read, write or admin");
+    return out + usage_tail;
 }
 
 /// Returns what is wrong with the arguments, or an empty string.

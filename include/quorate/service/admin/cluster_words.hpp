@@ -33,21 +33,24 @@ struct cluster_syntax {
 };
 
 inline constexpr cluster_syntax cluster_words[] = {
-    {"MEMBERS", cluster_verb::members, "", "who is a member, who leads, who lags behind"},
+    {"MEMBERS", cluster_verb::members, "", "list the members, their roles and their lag"},
     {"ADD", cluster_verb::add, "id host:port [LEARNER] [PRIORITY n]",
-     "a new member, started with --join there"},
-    {"REMOVE", cluster_verb::remove, "id", "this member goes"},
+     "add a server that was started with --join"},
+    {"REMOVE", cluster_verb::remove, "id", "remove a member"},
     {"REPLACE", cluster_verb::replace, "id host:port [STORE uuid]",
-     "the id comes back with another, empty store"},
-    {"PROMOTE", cluster_verb::promote, "id", "a learner votes from now on"},
-    {"DEMOTE", cluster_verb::demote, "id", "a voter only learns from now on"},
-    {"SYSTEM", cluster_verb::system, "text", "which sets of members decide: majority of (1,2,3)"},
-    {"ADDRESS", cluster_verb::address, "id host:port", "where the others find this member"},
-    {"PRIORITY", cluster_verb::priority, "id n", "who leads, if it can: 0 to 255, more is first"},
+     "give a member's place to a server with an empty directory"},
+    {"PROMOTE", cluster_verb::promote, "id", "make a learner a voter"},
+    {"DEMOTE", cluster_verb::demote, "id", "make a voter a learner"},
+    {"SYSTEM", cluster_verb::system, "text",
+     "set the quorum system, such as 'majority of (1,2,3)'"},
+    {"ADDRESS", cluster_verb::address, "id host:port",
+     "change where the other members reach a member"},
+    {"PRIORITY", cluster_verb::priority, "id n",
+     "prefer a member as the leader: 0 to 255, the highest first"},
     {"UPGRADE", cluster_verb::upgrade, "",
-     "all servers have the new version: use it in full, with no way back"},
+     "enable the new version's features once all servers have it; irreversible"},
     {"TRANSFER", cluster_verb::transfer, "[id]",
-     "leadership goes to this voter, until one of a higher priority asks"},
+     "hand the leadership to a voter; one of higher priority takes it back"},
 };
 inline constexpr std::string_view plan_arguments =
     "[ZONE name id,id,...]... and one of the other commands";
