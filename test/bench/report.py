@@ -27,7 +27,7 @@ LINES = {  # in the picture: name there, colour, dashes
 
 
 def read(text):
-    """The points by subject, then by how many operations were under way."""
+    """The points by subject, then by how many operations were in flight."""
     points = {}
     for p in json.loads(text[text.index("\n[\n"):]):
         points.setdefault(p["what"], {})[p["in_flight"]] = p
@@ -51,8 +51,8 @@ def cells(points, what, width):
 def short_table(points):
     """The one of the README."""
     reads = points["reads at the leader"]
-    rows = ["| Under way | Writes on disk, per second | p50 / p99 | cowsql/raft | "
-            "Reads at the leader |", "|--:|--:|--:|--:|--:|"]
+    rows = ["| In flight | Writes/s on disk | Latency p50 / p99 | cowsql/raft writes/s | "
+            "Reads/s at the leader |", "|--:|--:|--:|--:|--:|"]
     for width in sorted(points[DURABLE])[::2]:
         rate = rounded(reads[width]["per_second"])
         peer = rounded(points[PEER][width]["per_second"])
@@ -61,8 +61,8 @@ def short_table(points):
 
 
 def table(points):
-    rows = ["| Under way | Writes on disk, per second | p50 / p99 | cowsql/raft, on disk "
-            "| p50 / p99 | Writes in memory | p50 / p99 | Reads at the leader | p50 / p99 |",
+    rows = ["| In flight | Writes/s on disk | p50 / p99 | cowsql/raft writes/s on disk "
+            "| p50 / p99 | Writes/s in memory | p50 / p99 | Reads/s at the leader | p50 / p99 |",
             "|--:|--:|--:|--:|--:|--:|--:|--:|--:|"]
     for width in sorted(points[DURABLE]):
         rows.append(f"| {width} | " + " | ".join(
@@ -90,14 +90,14 @@ def picture(points):
     out = ['<svg xmlns="http://www.w3.org/2000/svg" viewBox="-20 0 740 390" '
            'font-family="sans-serif" font-size="13">',
            '<rect x="-20" width="740" height="390" fill="white"/>',
-           text(left, 22, "start", "Operations per second of three nodes on one machine")]
+           text(left, 22, "start", "Operations per second of three nodes on one host")]
     for width in widths:
         out += [f'<path d="M{x(width):.1f} {top}V{bottom}" stroke="#dddddd"/>',
                 text(x(width), bottom + 18, "middle", width)]
     for power in range(low, high + 1):
         out += [f'<path d="M{left} {y(10 ** power):.1f}H{right}" stroke="#dddddd"/>',
                 text(left - 8, y(10 ** power) + 4, "end", f"{10 ** power:,}")]
-    out.append(text((left + right) / 2, bottom + 38, "middle", "operations under way"))
+    out.append(text((left + right) / 2, bottom + 38, "middle", "operations in flight"))
     ends = []
     for name, (words, colour, dashes) in LINES.items():
         way = "L".join(f"{x(w):.1f} {y(p['per_second']):.1f}"
