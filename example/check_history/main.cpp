@@ -15,37 +15,40 @@ namespace {
 
 namespace testing = quorate::testing;
 
-constexpr std::string_view help = R"(Could one machine, doing one operation at a time,
-have told these clients what they were told?
+constexpr std::string_view help = R"(check_history: checks whether a history is linearizable
 
-    check_history FILE        or - for the standard input
+Usage: check_history FILE
 
-One operation a line, in any order:
+A history of client operations is linearizable if a single server that executes one operation at a
+time could have returned the same results. Use - as FILE to read the standard input.
+
+The file has one JSON object per line for each operation, in any order:
 
     {"client":1,"call":10,"ret":14,"f":"write","key":"x","args":7,"result":null}
     {"client":2,"call":11,"ret":null,"f":"cas","key":"x","args":[7,8],"result":null}
     {"client":1,"call":15,"ret":16,"f":"read","key":"x","args":null,"result":8}
 
-All seven fields must be there. "call" and "ret" say when, as integers; only their
-order matters. "client" and "key" are strings or integers. A key is null until it is
-written.
+All seven fields are required. "call" and "ret" are the times at which the operation was called and
+returned. They are integers, and only their order matters. "client" and "key" are strings or
+integers. The value of a key is null until it is written.
 
     f        args              result
     read     null              any value
     write    any value         null
     delete   null              null
     cas      [expected, new]   true or false
-    append   any value         null            to a list; null is an empty one
-    add      an integer        the sum         null counts as 0; what does not fit 64 bits is no sum
+    append   any value         null            Appends to a list; null counts as an empty list.
+    add      an integer        the sum         Null counts as 0. The sum must fit in 64 bits.
 
-"ret" is null where nobody knows whether the operation took effect; "result" is then
-null, too. The client of such an operation does nothing more: a program that goes on
-behind it does so as another client. An operation that certainly had no effect is left
-out. Numbers are equal if they are worth the same: 1 is 1.0. Integers may have 64 bits;
-others must be below 2^53 and are what a double holds; give larger ones as strings. If a
-field stands twice in a line, the last one counts.
+If it is unknown whether an operation took effect, set "ret" and "result" to null. That must be the
+last operation of its client, so record later operations under a new client name. Omit operations
+that certainly had no effect.
 
-Exit code: 0 linearizable, 1 not, 2 not known within the budget, 3 the file is wrong.
+Numbers are compared by value, so 1 equals 1.0. Integers may have up to 64 bits. Other numbers are
+read as doubles and must be below 2^53. Write larger numbers as strings. If a field appears twice in
+a line, the last value is used.
+
+Exit codes: 0 linearizable, 1 not linearizable, 2 undecided within the step limit, 3 invalid input.
 )";
 
 constexpr std::uint64_t steps_most = 50'000'000;
@@ -89,8 +92,8 @@ int judge(check_history::history const& h) {
 
 int main(int argc, char** argv) {
     if (argc != 2) {
-        std::cerr << "usage: check_history FILE (or - for the standard input); --help says what "
-                     "stands in it\n";
+        std::cerr << "usage: check_history FILE (or - for the standard input); --help describes "
+                     "the format\n";
         return 3;
     }
     std::string const path = argv[1];

@@ -44,7 +44,8 @@ asio::awaitable<void> count(quorate::node<counter>& node) {
 
 int main(int argc, char** argv) try {
     if (argc > 2 || (argc == 2 && argv[1][0] == '-')) {
-        std::cerr << "usage: counter [DIRECTORY]: where the log is; default: a temporary directory"
+        std::cerr << "usage: counter [DIRECTORY]\n"
+                     "The log is stored in DIRECTORY, or by default in a temporary directory."
                   << std::endl;
         return argc == 2 && std::string_view{argv[1]} == "--help" ? 0 : 2;
     }

@@ -27,50 +27,69 @@ namespace {
 namespace analysis = quorate::analysis;
 
 constexpr std::string_view usage =
-    R"usage(quorum_lab: what a quorum system is worth, and which one to run
+    R"usage(quorum_lab: analyzes quorum systems and finds the best one for your nodes
 
-  quorum_lab show SYSTEM                  its quorums, failures, partitions, load, laws
-  quorum_lab compare SYSTEM...            some of them side by side
-  quorum_lab change SYSTEM SYSTEM         from the one to the other: in one step, or why not
-  quorum_lab table [SYSTEM...]            their figures in Markdown; default: well-known systems
-  quorum_lab strategy SYSTEM              how often to pick each quorum; load, capacity, latency
-  quorum_lab leaders SYSTEM               under Raft: who should lead, what reads and elections cost
-  quorum_lab search                       the best system for the nodes
-  quorum_lab advise SYSTEM                whether to keep it, or the steps to a better one
-  quorum_lab picture FILE.svg SYSTEM...   availability and failures survived
-  quorum_lab plot load FILE.svg SYSTEM...      load against the read fraction
-  quorum_lab plot latency FILE.svg SYSTEM...   latency against load
+Commands:
+  show SYSTEM                      Print its quorums, fault tolerance, load and safety.
+  compare SYSTEM...                Compare systems side by side.
+  change SYSTEM SYSTEM             Check whether a cluster can change from the first system to
+                                   the second in one step.
+  table [SYSTEM...]                Print a Markdown table (default: well-known systems).
+  leaders SYSTEM                   Print the latencies under Raft for each possible leader.
+  search                           Find the best system for the nodes.
+  advise SYSTEM                    Recommend keeping the system, or print steps to a better one.
+  strategy SYSTEM                  Compute how often a client should pick each quorum, and the
+                                   resulting load, capacity and latency. Not for Raft.
+  picture FILE.svg SYSTEM...       Draw the availability and the failures survived.
+  plot load FILE.svg SYSTEM...     Plot the load against the fraction of reads.
+  plot latency FILE.svg SYSTEM...  Plot the latency against the load.
 
-A SYSTEM is text, with a name for tables if you like, "zones=2 of (2 of (a,b,c), 2 of (d,e,f), g)":
-  2 of (a, b, c)                               any two; also: all of, any of, majority of
-  3 of (a:2, b, c, d)                          a counts twice
-  any of ({a,b}, {b,c}, {a,c})                 explicit sets
-  commit 3 of (a,b,c,d) elect 2 of (a,b,c,d)   two rules
-A node is named by letters, digits, '_', '-' and '.', as in 1, db1.example.com or 10.0.0.1. A colon
-begins a weight, so other addresses need brackets: [::1], [10.0.0.1:7479]. A name is the same node
-in every SYSTEM of a line.
+Write each SYSTEM in quotes. A prefix such as "zones=" gives it a name in tables and plots.
+  2 of (a, b, c)                               Any two nodes. Also: all of, any of, majority of.
+  3 of (a:2, b, c, d)                          Node a has the weight 2.
+  2 of (2 of (a,b,c), 2 of (d,e,f), g)         Rules can be nested.
+  any of ({a,b}, {b,c}, {a,c})                 The quorums are listed explicitly.
+  commit 3 of (a,b,c,d) elect 2 of (a,b,c,d)   Commits and elections have separate rules.
+A node name consists of letters, digits, '_', '-' and '.', as in 1, db1.example.com or 10.0.0.1.
+Put a name that contains a colon in brackets: [::1], [10.0.0.1:7479]. A name means the same node
+in every SYSTEM of a command.
 
-Options stand anywhere.
-  --terms sequential|distinct   how the cluster numbers terms; default sequential
-  --down P                      how often a node is down, from 0 to 1; default 0.01
-  --digits N                    of the figures of strategies and leaders; default 4
-The nodes. A NAME is a node, a zone or "all"; the more specific value wins.
-  --nodes a,b,c                 nodes besides those of the systems; at most 16 together
-  --zone eu=a,b,c               nodes that may fail together; once for each zone, for all nodes
-  --capacity NAME=N,...         requests a second; or --read-capacity and --write-capacity
-  --latency NAME:NAME=MS,...    round trips between nodes, for Raft; inside a zone 0 by default
-  --latency NAME=MS,...         from a client to each node, for strategies
-  --clients NAME=WEIGHT,...     where requests arrive under Raft; default: at all nodes alike
-  --reads 0.9                   the read fraction, or several with weights: 0.9:3,0.5:1; default 0.5
-  --lease                       the leader reads under a lease
-What is wanted.
-  --minimize raft|load|latency|network   default: raft with round trips; latency with latencies
-                                         and no capacities; otherwise load
-  --capacity-min N, --latency-max MS, --network-max NODES   limits of a strategy
-  --resilience F                a strategy picks sets that decide without any F of their nodes
-  --survive N, --survive-zones N   default: 1, or for advise what SYSTEM survives
-  --seed N, --effort N          a search ends after about N seconds of work; defaults 1 and 5
-  --seconds N                   it also ends by the clock; then the answer may vary
+Options may appear anywhere on the command line.
+  --terms sequential|distinct   The term policy of the cluster (default: sequential).
+  --down P                      The probability that a node is down (default: 0.01).
+  --digits N                    Significant digits for strategies and leaders (default: 4).
+
+Options that describe the nodes:
+  --nodes a,b,c                 Nodes in addition to those of the systems; at most 16 in total.
+  --zone eu=a,b,c               Nodes that may fail together. Repeat it for each zone. If you use
+                                zones, every node must be in one.
+  --capacity NAME=N,...         The requests per second that a node can serve. To set reads and
+                                writes separately, use --read-capacity and --write-capacity.
+  --latency NAME:NAME=MS,...    Round-trip times between nodes, for Raft (default in a zone: 0).
+  --latency NAME=MS,...         The latency from a client to each node, for strategies.
+  --clients NAME=WEIGHT,...     Where requests arrive under Raft (default: equally at all nodes).
+                                A zone's nodes share its weight. Nodes not named have no clients.
+  --reads 0.9                   The fraction of requests that are reads (default: 0.5), or several
+                                fractions with weights: 0.9:3,0.5:1.
+  --lease                       Assume that the leader serves lease reads.
+A NAME is a node, a zone or "all". A value for a node overrides one for its zone, which overrides
+one for "all". For round trips the less specific end is compared first, so eu:us overrides a:all.
+Of two equally specific values, the later one applies.
+
+Options that set the goal:
+  --minimize raft|load|latency|network
+                                The default is raft if round trips are given, latency if client
+                                latencies but no capacities are given, and otherwise load.
+  --survive N, --survive-zones N
+                                How many nodes or zones may fail. The default for search is 1 if
+                                there are at least three, and for advise what SYSTEM survives.
+  --capacity-min N, --latency-max MS, --network-max NODES
+                                Limits that a strategy must meet.
+  --resilience F                A strategy picks only sets that remain quorums if F nodes fail.
+  --seed N                      The random seed of a search (default: 1).
+  --effort N                    Stop a search after N billion steps, which take about N seconds
+                                (default: 5).
+  --seconds N                   Also stop it after N seconds. The answer may then vary by run.
 )usage";
 
 int wrong(std::string const& text) {

@@ -87,7 +87,7 @@ inline analysis::result<chart> load_chart(std::vector<design> const& designs,
                                           bool has_capacities) {
     chart c{has_capacities ? "Load: the milliseconds that a request costs the busiest node"
                            : "Load: the share of the requests that reach the busiest node",
-            {"reads among the requests", {}},
+            {"fraction of reads", {}},
             {},
             {}};
     for (int percent = 0; percent <= 100; percent += 25)
@@ -104,13 +104,12 @@ inline analysis::result<chart> load_chart(std::vector<design> const& designs,
 inline analysis::result<chart> latency_chart(std::vector<design> const& designs,
                                              analysis::deployment const& d,
                                              analysis::strategy_goal const& goal) {
-    auto made =
-        with_lines({"The least latency in ms; a line ends where its system is full", {}, {}, {}},
-                   designs, d, [&](auto const& p) { return latency_by_requests(p, goal); });
+    auto made = with_lines({"Lowest latency in ms, up to the capacity of each system", {}, {}, {}},
+                           designs, d, [&](auto const& p) { return latency_by_requests(p, goal); });
     if (auto* const c = std::get_if<chart>(&made)) {
         double most = 0;
         for (auto const& line : c->lines) most = std::max(most, line.points.back().x);
-        c->x = axis_up_to(most, "load: requests a second");
+        c->x = axis_up_to(most, "requests per second");
     }
     return made;
 }

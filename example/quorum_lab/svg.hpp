@@ -35,7 +35,7 @@ public:
             auto const shade = color_of(static_cast<std::size_t>(&d - designs_.data()));
             curves_.push_back({d.name, std::move(a->works), shade, false});
             if (!d.system.symmetric())
-                curves_.push_back({d.name + ": writing", std::move(a->commits), shade, true});
+                curves_.push_back({d.name + ": commits", std::move(a->commits), shade, true});
         }
         auto const rows = static_cast<double>(curves_.size());
         canvas page{out_, matrix_top + 40 + 30 * rows + 20};
@@ -58,8 +58,9 @@ private:
     // It ends where a node is down half of the time: beyond that every line nears "always".
     chart make_chart() const {
         auto const half = std::log10(0.5);
-        chart c{"How often the cluster does not work, if each node is down so often",
-                {"a node is down", {{-3, "0.1 %"}, {-2, "1 %"}, {-1, "10 %"}, {half, "50 %"}}},
+        chart c{"Probability that the cluster is unavailable",
+                {"probability that a node is down",
+                 {{-3, "0.1 %"}, {-2, "1 %"}, {-1, "10 %"}, {half, "50 %"}}},
                 {"", {{-8, "1e-8"}, {-6, "1e-6"}, {-4, "1e-4"}, {-2, "1 %"}, {0, "always"}}},
                 {}};
         for (auto const& of : curves_) {
@@ -76,7 +77,8 @@ private:
     }
 
     void matrix(canvas& page) {
-        page.text(chart::left, matrix_top - 6, "Of the sets of so many failures it survives");
+        page.text(chart::left, matrix_top - 6,
+                  "Share of failure combinations survived, by number of failed nodes");
         auto const cell = std::min(56.0, 480.0 / static_cast<double>(most_ + 1));
         auto const begin = 250.0;
         for (std::size_t f = 1; f <= most_; ++f)

@@ -24,14 +24,20 @@ namespace {
 using namespace quorate;
 
 constexpr std::string_view usage =
-    R"(simulate [--seeds N] [--first N] [--traces]   N clusters (1000), from seed N on (1)
-simulate --run NAME                           one run, named as by a failure: 17, or
-                                              17:3,8:no_loss
-simulate --sessions ...                       the same with clients whose writes count once
+    R"(simulate: runs the state machine of example/kv in simulated clusters with injected faults
 
-Each seed is a cluster of 1 to 7 nodes with the machine of example/kv, and the faults that
-strike it. --traces prints a line for each: two builds that print different lines do not do
-the same.
+Usage: simulate [--sessions] [--traces] [--seeds N] [--first SEED]
+       simulate [--sessions] [--traces] --run NAME
+
+Each seed determines one run: a cluster of 1 to 7 nodes, and its faults.
+
+  --seeds N      The number of runs (default: 1000).
+  --first SEED   The seed of the first run (default: 1).
+  --run NAME     Replay one run. NAME is a seed, such as 17, or the name that a failed run
+                 prints, such as 17:3,8:no_loss.
+  --sessions     Simulate clients that use sessions for exactly-once writes.
+  --traces       Print a hash of the events of each run. If two builds print different hashes,
+                 they behave differently.
 )";
 
 struct options {
