@@ -58,7 +58,7 @@ public:
             (X509_VERIFY_PARAM_set1_host(SSL_get0_param(ssl), name.c_str(), name.size()) != 1 ||
              SSL_set_tlsext_host_name(ssl, name.c_str()) != 1))
             return nullptr;
-        return SSL_set_fd(ssl, socket) == 1 && SSL_connect(ssl) == 1 ? std::move(tls) : nullptr;
+        return SSL_set_fd(ssl, socket) == 1 && tls->shake_hands() ? std::move(tls) : nullptr;
     }
 
     /// Reads the files. Gives one line that says which of them cannot be used, by the option that
@@ -91,6 +91,15 @@ public:
 
 private:
     using certificates = std::vector<quorate::transports::certificate_ptr>;
+
+    /// On a socket with a timeout, SIGSTOP and SIGCONT interrupt a wait even without a handler.
+    bool shake_hands() {
+        for (;;) {
+            errno = 0;
+            if (result(SSL_connect(ssl_.get())) > 0) return true;
+            if (errno != EINTR) return false;
+        }
+    }
 
     std::string load_own(access const& how) {
         certificates own;
