@@ -57,9 +57,9 @@ constexpr char const* usage = R"(live_counter: a replicated counter that quorate
 
 START is one of:
   bootstrap     starts a new cluster with this node as its only member
-  join          waits for quoratectl add or replace
-  open          continues with the data in DIRECTORY
-  restore FILE  makes a new cluster in DIRECTORY from a backup, and opens it
+  join          waits until quoratectl add or replace makes this node a member
+  open          restarts the node from the data in DIRECTORY
+  restore FILE  restores a backup into DIRECTORY, and starts a new cluster from it
 
 --first-release runs the previous version of this program, to try an upgrade.
 The environment variable COUNTER_ACCESS may name an access file. SIGINT or SIGTERM stops the node.

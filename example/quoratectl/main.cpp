@@ -19,56 +19,59 @@ namespace quoratectl {
 namespace {
 
 constexpr char const* usage =
-    R"(quoratectl: operates a cluster of any program that has a quorate::server or admin_server
+    R"(quoratectl: operates a cluster of any program that uses quorate::serve, server or admin_server
 
 Usage: quoratectl [--at HOST:PORT[,HOST:PORT]...] [OPTION]... COMMAND
 
 Commands that change nothing:
-  members                     list the members, their roles and their lag
-  status                      show the own status of each server in --at
-  top [--once]                show the members' activity each second; q quits
+  members                     list the members with their roles and lag
+  status                      show the status of each server in --at, even if it is not a member
+  top [--once]                show the members' activity every second; q quits
   plan [zone NAME ID,...]... CHANGE
-                              list the steps of a change, and the failures that each survives
+                              list the steps of a change, and the failures that each step tolerates
   advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]...
-                              suggest a quorum system and a leader from measured round trips
+                              suggest a quorum system and a leader from measured round-trip times
 
-Changes (the cluster keeps running; HOST:PORT is the address for peers, not the admin port):
+Changes to the running cluster (HOST:PORT is a peer address, not an admin port):
   add ID HOST:PORT [learner] [priority N]
-                              add a server that was started to join
+                              add a server that was started with --join or async_join
   remove ID                   remove a member
   replace ID HOST:PORT [store UUID]
-                              give the place of a member that lost its disk to an empty server;
-                              if that has a new address, put its admin port into --at too
+                              replace a member that lost its disk with an empty server. If the
+                              address is new, add that server to --at, or give the store UUID
+                              that its status shows
   promote ID, demote ID       make a learner a voter, or a voter a learner
   system TEXT                 set the quorum system, such as 'majority of (1,2,3)'
-  address ID HOST:PORT        change where the other members reach a member
-  priority ID N               prefer a member as the leader: 0 to 255, the highest first
-  upgrade                     use the new program in full, once all have it; cannot be undone
-Append 'force' to make a change even if the members that answer would no longer be a quorum, or
-if the member to replace still answers.
+  address ID HOST:PORT        change a member's peer address
+  priority ID N               set a member's priority for leadership, from 0 to 255 (most preferred)
+  upgrade                     enable the features of a new release once all members run it; this
+                              cannot be undone
+Append 'force' to make a change even if the reachable members would no longer be a quorum, or if
+the member to replace is still reachable.
 
-The state machine of a quorate::server (JSON may be - for the standard input, or @FILE):
+Commands and queries of a service (JSON may be - for standard input, or @FILE; the default is {}):
   propose NAME [JSON]         execute a command at most once, and print its result
   query NAME [JSON] [--at-least POSITION | --within MS] [--watch]
-                              print the answer to a query; with --watch also each new answer
-Leave out NAME if the command or query is not a variant. --json also prints the position.
+                              print the answer to a query; --watch also prints each new answer
+Omit NAME if the command or query is not a variant. --json also prints the position.
 
 Other commands:
-  transfer [ID]               hand the leadership to another voter
-  snapshot                    make each server in --at save its state
-  backup FILE|-               save all acknowledged writes; repeat it to resume a partial FILE
+  transfer [ID]               transfer leadership to another voter
+  snapshot                    take a snapshot on each server in --at, one at a time
+  backup FILE|-               back up all acknowledged writes; run it again to resume FILE.part
   verify FILE|-               check a backup; needs no server
-  token NAME read|write|admin print a line with a new token for an access file; needs no server
-A backup is restored by the program itself, into a new directory (doc/admin.md).
+  token NAME read|write|admin print an access file line with a new token; needs no server
+To restore a backup, use the server program itself (doc/backup_howto.md).
 
 Options:
-  --at HOST:PORT,...          admin ports; one is enough to find the others (default: $QUORATE_AT)
+  --at HOST:PORT,...          the admin ports, or a service's client ports; one is enough to find
+                              the others (default: $QUORATE_AT)
   --token-file FILE           read the token from FILE (default: the value of $QUORATE_TOKEN)
-  --cacert FILE               use TLS, and trust the authorities in FILE
+  --cacert FILE               use TLS, and trust the certificate authorities in FILE
   --cert FILE, --key FILE     present this client certificate
-  --trust-network             send the token without TLS also to addresses that are not in --at
-  --wait SECONDS              wait this long for a change to end (default: 60; at least 10 s apply)
-  --rate MIB                  fetch a backup at no more than MIB mebibytes a second
+  --trust-network             without TLS, also send the token to addresses that are not in --at
+  --wait SECONDS              wait this long for a change to complete (default: 60; never under 10)
+  --rate MIB                  limit the download of a backup to MIB mebibytes per second
   --json                      print one JSON object
   --help, --version
 
@@ -80,8 +83,8 @@ Examples:
   quoratectl propose add '{"article": "nail", "count": 5}'
   quoratectl backup - | gzip > today.backup.gz
 
-Exit codes: 0 done; 1 refused or failed; 2 wrong arguments; 3 the outcome is unknown: check
-'members', or query the state, before you repeat the change or the command.
+Exit codes: 0 success; 1 refused or failed; 2 invalid arguments, token file or certificate file;
+3 the outcome is unknown: check 'members', or query the state, before you try again.
 )";
 
 std::string variable(char const* name) {

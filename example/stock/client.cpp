@@ -24,12 +24,12 @@ namespace asio = boost::asio;
 using asio::use_awaitable;
 
 constexpr char const* usage = R"(usage: stock_client HOST:PORT[,HOST:PORT...] COMMAND
-  add ARTICLE COUNT
-  take ARTICLE COUNT
-  left ARTICLE
-  watch ARTICLE             prints the count whenever it changes
-  load [SECONDS [WRITES]]   keeps 64 or WRITES writes in flight, for SECONDS or (with 0) until
-                            SIGINT or SIGTERM; then checks that each counts once
+  add ARTICLE COUNT         adds to the stock of an article
+  take ARTICLE COUNT        takes from the stock; exits with 1 if too few are left
+  left ARTICLE              prints the count
+  watch ARTICLE             prints the count, and again whenever it changes
+  load [SECONDS [WRITES]]   writes for SECONDS (default 0: until SIGINT or SIGTERM) with WRITES
+                            in flight (default 64), then checks that each was applied exactly once
 The environment variable QUORATE_TOKEN may hold a token.
 )";
 

@@ -42,8 +42,9 @@ inline std::string serve_help(flag_table const& flags, program_names const& name
                               std::string const& summary) {
     return names.program + ": " + (summary.empty() ? "a replicated service" : summary) + "\n\n" +
            usage_text(flags, names) +
-           "Try: curl localhost:7379/v1/openapi.json; quoratectl --at localhost:7379 members; the "
-           "status page\nat http://localhost:7379/\n";
+           "Try: curl localhost:7379/v1/openapi.json\n"
+           "     quoratectl --at localhost:7379 members\n"
+           "The status page is at http://localhost:7379/\n";
 }
 
 /// What to do about an unprotected port. `flags` would protect it.

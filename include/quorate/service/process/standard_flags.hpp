@@ -49,91 +49,95 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
         o.mode = start_mode::restore;
         return text_into(o.backup)(name, value);
     };
-    t.add({"--id", "N", "this node's number in the cluster, from 1", read_id});
-    t.add({"--dir", "PATH", "its data directory; created if missing, used by this node alone",
+    t.add({"--id", "N", "this node's ID in the cluster: a number of 1 or more", read_id});
+    t.add({"--dir", "PATH", "this node's own data directory, which is created if it is missing",
            text_into(o.directory)});
     t.add({"--bootstrap", "LIST",
-           "starts a cluster of these first members: 1=127.0.0.1:7479,2=127.0.0.1:7480,... One "
-           "node does this, once; it must be in the list, and may be alone in it. Refused if PATH "
-           "has data",
+           "creates a cluster with these members and peer addresses: "
+           "1=127.0.0.1:7479,2=127.0.0.1:7480,... Use it on one node, at its first start. That "
+           "node must be in the list, and may be the only member. Fails if PATH has data",
            read_members(false), once});
     t.add({"--found", "LIST",
-           "the same, but opens PATH if it has data: for a start command that never changes",
+           "like --bootstrap, but opens PATH if it has data, so that every start can use the same "
+           "command",
            read_members(true), once});
     t.add({"--nobody-else", "",
-           "with --bootstrap of this node alone: start at once. Otherwise it first listens for 3 s "
-           "for an older cluster that calls it as a member that has lost its disk",
+           "bootstraps a single-node cluster immediately. By default the node first waits 3 s, in "
+           "case it is a member that has lost its disk and its cluster contacts it",
            assign_to(o.nobody_else, true)});
     t.add({"--join", "",
-           "waits to be made a member: by the node that bootstraps, or by " + names.tool +
-               " add or replace. Without --bootstrap, --found or --join, the node in PATH is "
-               "opened, as at each later start",
+           "waits to be added to a cluster, by the node that bootstraps it or by " + names.tool +
+               " add or replace. At later starts, omit --bootstrap and --join: the node then opens "
+               "the data in PATH",
            assign_to(o.mode, start_mode::join), once});
     t.add({"--restore", "FILE",
-           "fills PATH, which must be new or empty (it may be a mount point), from a backup (" +
-               names.tool +
-               " backup), and exits; - is the standard input. Then start the node as usual: it is "
-               "the only member of a new cluster",
+           "restores a file from " + names.tool +
+               " backup (- for standard input) into PATH, and exits. PATH must be new or empty, "
+               "and may be a mount point. At its next start, the node is the only member of a new "
+               "cluster",
            read_backup, once});
     t.add({"--recover-lost-quorum", "",
-           "the last resort: makes this node the only member of a new cluster with its data, and "
-           "exits. Without --yes-lose-data it only reports what may be lost",
+           "as a last resort, creates a new single-node cluster from this node's data, and exits. "
+           "Without --yes-lose-data it only reports what may be lost",
            assign_to(o.mode, start_mode::recover), once});
-    t.add({"--yes-lose-data", "", "with --recover-lost-quorum: make the change",
+    t.add({"--yes-lose-data", "", "confirms --recover-lost-quorum",
            assign_to(o.yes_lose_data, true)});
 }
 
 /// Where peers and clients connect.
 inline void add_address_flags(flag_table& t, process_options& o, program_names const& names) {
     t.add({"--peer", "ADDR",
-           "where the other nodes connect; default: the address in LIST, else 127.0.0.1:7479. With "
-           "a host name, the node listens at its address, or on every interface",
+           "the address to listen on for other nodes; default: this node's address in LIST, or "
+           "127.0.0.1:7479. For a host name, the node listens on the address of that name, or else "
+           "on all interfaces",
            text_into(o.peer)});
     t.add({"--advertise", "ADDR",
-           "what the other nodes dial, if that is not --peer (doc/addresses.md)",
+           "the address that other nodes connect to, if it differs from --peer (doc/addresses.md)",
            text_into(o.advertise)});
     t.add({"--peers", "LIST",
-           "where other members are, if they have moved: 2=10.0.0.2:7479,3=... These are tried in "
-           "addition to the addresses that the cluster has. The file PATH/peers does the same for "
-           "every start",
+           "new addresses of members that have moved: 2=10.0.0.2:7479,3=... The node tries them in "
+           "addition to the addresses in the cluster's configuration. To use them at every start, "
+           "put them in the file PATH/peers",
            [&o](auto const& name, auto const& value) {
                return parse_members(name, value, o.peers);
            }});
-    t.add({"--client", "ADDR", "where " + names.clients + " connect; default " + o.client,
+    t.add({"--client", "ADDR",
+           "the address to listen on for " + names.clients + "; default " + o.client,
            text_into(o.client)});
     t.add({"--advertise-client", "ADDR",
-           "the client address that this node announces to the others, if that is not --client",
+           "the client address that this node advertises, if it differs from --client",
            text_into(o.advertise_client)});
     t.add({"--maxclients", "N",
-           "how many " + names.clients +
-               " may be connected; by default, and at most, as many as the limit of open files "
-               "(ulimit -n) leaves beside what the node needs",
+           "the maximum number of connected " + names.clients +
+               ". The default and upper bound is the limit of open files (ulimit -n), minus the "
+               "files that the node needs",
            number_into(o.clients_max)});
 }
 
 /// TLS for clients and peers. Only for a program that has TLS.
 inline void add_tls_flags(flag_table& t, process_options& o) {
     t.add({"--client-tls", "CERTIFICATE,KEY[,AUTHORITIES]",
-           "clients must use TLS. These are PEM files, which SIGHUP reloads. With AUTHORITIES, a "
-           "client needs a certificate from one of them",
+           "requires TLS from clients. SIGHUP reloads these PEM files. With AUTHORITIES, each "
+           "client needs a certificate that one of those authorities has signed",
            files_into(o.client_tls, false)});
     t.add({"--peer-tls", "CERTIFICATE,KEY,AUTHORITIES",
-           "the nodes use TLS with each other, and prove who they are by certificates. These are "
-           "PEM files, which SIGHUP reloads",
+           "uses mutual TLS between the nodes. SIGHUP reloads these PEM files",
            files_into(o.peer_tls, true)});
     t.add({"--plain-peers", "",
-           "with --peer-tls: nodes may also connect without TLS, until all of them have it",
+           "with --peer-tls, also allows connections without TLS. Use it while you enable TLS in a "
+           "running cluster",
            assign_to(o.plain_peers, true)});
 }
 
 /// A separate port for operators. The program must have TLS.
 inline void add_admin_port_flags(flag_table& t, process_options& o) {
     t.add({"--admin", "[HOST:]PORT",
-           "an HTTP port for quoratectl, with a status page and metrics (doc/admin.md). HOST is "
-           "127.0.0.1 unless given; one that other hosts can reach needs --admin-tls and --access, "
-           "or --trust-network",
+           "an HTTP port for quoratectl, with a status page and metrics (doc/admin.md). HOST "
+           "defaults to 127.0.0.1. An address that other hosts can reach requires --admin-tls and "
+           "--access, or --trust-network",
            text_into(o.admin)});
-    t.add({"--advertise-admin", "ADDR", "what tools dial, if that is not --admin",
+    t.add({"--advertise-admin", "ADDR",
+           "the address that tools connect to, if it differs from --admin",
            text_into(o.advertise_admin)});
     t.add({"--admin-tls", "CERTIFICATE,KEY[,AUTHORITIES]",
            "the same as --client-tls, for the admin port", files_into(o.admin_tls, false)});
@@ -157,7 +161,7 @@ inline void add_access_flags(flag_table& t, process_options& o, std::string cons
                "Without it, anybody who reaches the port may do everything",
            read_access_path});
     t.add({"--host", "NAME",
-           "one more host name by which " + port +
+           "an additional host name under which " + port +
                " may be reached without --access; may be repeated",
            read_host});
     t.add({"--trust-network", "",
@@ -168,32 +172,33 @@ inline void add_access_flags(flag_table& t, process_options& o, std::string cons
 /// Timeouts, the disk, and monitoring.
 inline void add_tuning_flags(flag_table& t, process_options& o) {
     t.add({"--election-timeout", "MS",
-           "a node that hears from no leader for this long, or up to twice as long, starts an "
-           "election; default " +
+           "a node starts an election after MS to twice MS milliseconds without a message from a "
+           "leader; default " +
                std::to_string(o.election_timeout) +
-               ". Give all nodes the same. If it is shorter, a dead leader is "
-               "replaced sooner, but a pause of a host or network deposes a live one",
+               ". Use the same value on all nodes. A lower value replaces a failed leader sooner, "
+               "but lets short pauses of a host or the network cause elections",
            number_into(o.election_timeout)});
     t.add({"--heartbeat", "MS",
-           "how often a leader shows that it is alive; default: a tenth of --election-timeout",
+           "the interval between the leader's heartbeats; default: a tenth of --election-timeout",
            number_into(o.heartbeat)});
     t.add({"--election-wait", "MS",
-           "how long a request waits for a leader before it is rejected; 0: not at all; default: "
-           "twice --election-timeout, as most elections take less",
+           "how long a request waits for a leader before it is rejected (0 rejects it "
+           "immediately); default: twice --election-timeout, which covers most elections",
            number_into(o.election_wait)});
     t.add({"--snapshot-log", "MIB",
-           "takes a snapshot, and removes the entries that the previous one covers, whenever the "
-           "log has grown by this much, or by the size of the state if that is more; default " +
+           "takes a snapshot whenever the log has grown by MIB mebibytes, or by the size of the "
+           "state if that is larger. The entries that the previous snapshot covers are then "
+           "removed; default " +
                std::to_string(o.snapshot_log),
            number_into(o.snapshot_log)});
     t.add({"--no-direct-writes", "",
-           "the log is written through the system's cache, and synced by a thread",
+           "writes the log through the page cache, and syncs it on a separate thread",
            assign_to(o.direct_writes, false)});
     t.add({"--metrics", "[HOST:]PORT",
-           "serves Prometheus at http://HOST:PORT/metrics, and tells a load balancer at /ready "
-           "whether this node takes requests; HOST is 127.0.0.1 unless given",
+           "serves Prometheus metrics at http://HOST:PORT/metrics, and a readiness check at "
+           "/ready; HOST defaults to 127.0.0.1",
            text_into(o.metrics)});
-    t.add({"--trace", "FILE", "appends a line of JSON for each event of the node",
+    t.add({"--trace", "FILE", "appends one line of JSON to FILE for each event of the node",
            text_into(o.trace)});
 }
 
@@ -201,13 +206,14 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
 inline std::string usage_text(flag_table const& flags, program_names const& names) {
     auto const start = "  " + names.program + " --id N --dir PATH ";
     return start + "[--client ADDR] [--peer ADDR] [--advertise ADDR]\n" +
-           "  the same with --bootstrap LIST, or with --join: once, for a new node\n" + start +
+           "      at the first start of a node, add --bootstrap LIST or --join\n" + start +
            "--restore FILE [--peer ADDR] [--advertise ADDR]\n" + start +
            "--recover-lost-quorum [--yes-lose-data]\n\n" + flags.help() +
-           "\nExit code: 0 stopped by SIGINT or SIGTERM, or restored, or recovered; 1 could not "
-           "start or\nrestore, or its node had stopped by itself before the signal, or there is "
-           "nothing to recover, with\nthe reason in one line; 2 wrong options; 3 "
-           "--recover-lost-quorum without --yes-lose-data.\n";
+           "\nExit codes:\n"
+           "  0  stopped by SIGINT or SIGTERM, or the restore or recovery succeeded\n"
+           "  1  the start, restore or recovery failed, or the node had failed before the signal\n"
+           "  2  invalid options\n"
+           "  3  --recover-lost-quorum was given without --yes-lose-data\n\n";
 }
 
 }  // namespace quorate::inline v1::service
