@@ -159,6 +159,7 @@ public:
 private:
     friend http_responder;
     static constexpr std::size_t write_bytes_max = 256U << 10U;
+    static constexpr int reads_at_once = 16;
     static constexpr std::size_t kept_bytes_max = 16U << 10U;  ///< of an idle output buffer
 
     bool is_still_admitted() const {
@@ -228,9 +229,17 @@ private:
         upgrade_->receive(conversation_.upgrade(name));
         advance();
     }
-    void receive(std::string_view bytes) {
-        if (upgrade_) upgrade_->receive(bytes);
-        else conversation_.receive(bytes);
+    /// False if TLS has ended. Requests that have arrived together are taken before the node runs,
+    /// so that they share one sync.
+    bool take_input(std::size_t size) {
+        if (!upgrade_)
+            return stream_.open(size, [this](std::string_view s) { conversation_.receive(s); });
+        for (int reads = 1; stream_.open(size, std::ref(upgrade_->receive)); ++reads) {
+            bool const has_more = size == stream_.read_bytes_max() && reads < reads_at_once;
+            if (!has_more || !upgrade_->state().wants_input) return true;
+            size = stream_.read_now();
+        }
+        return false;
     }
     void fetch_body() {
         if (std::exchange(is_.fetching, true)) return;
@@ -278,7 +287,7 @@ private:
             conversation_.refuse(
                 rejection(400, {errc::request_invalid,
                                 "this port needs TLS: use https://, or give quoratectl --cacert"}));
-        } else if (ec || !stream_.open(size, [this](std::string_view s) { receive(s); })) {
+        } else if (ec || !take_input(size)) {
             is_.input_ended = true;
         }
         advance();

@@ -10,6 +10,7 @@
 #include <boost/system/error_code.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/service/http/message.hpp>
@@ -89,6 +90,7 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     auto const copy = [](auto const& text) { return std::string{text.data(), text.size()}; };
     http_head head{copy(request.method_string()), {}};
     split_target(copy(request.target()), head);
+    head.fields.reserve(static_cast<std::size_t>(std::distance(request.begin(), request.end())));
     for (auto const& f : request) head.fields.emplace_back(copy(f.name_string()), copy(f.value()));
     head.content_length = parser.content_length().value_or(0);
     head.is_http_1_0 = request.version() == 10;

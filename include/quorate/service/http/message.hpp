@@ -111,14 +111,17 @@ inline std::string_view reason_phrase(unsigned status) {
 
 /// The status line and the header fields, with the empty line that ends them.
 inline std::string head_text(http_response const& r, bool keep_alive) {
-    auto out = "HTTP/1.1 " + std::to_string(r.status) + " ";
+    std::string out;
+    out.reserve(256 + r.fields.size());
+    out.append("HTTP/1.1 ").append(std::to_string(r.status)).append(" ");
     out.append(reason_phrase(r.status)).append("\r\nContent-Length: ");
     out.append(std::to_string(r.source ? r.source_size : r.body.size()));
     out.append(keep_alive ? "\r\n" : "\r\nConnection: close\r\n");
     out.append("Content-Type: ").append(r.content_type).append("\r\n");
     // A browser must not store an answer, guess its type, or let another site embed it.
     out.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n");
-    return out.append("Cross-Origin-Resource-Policy: same-origin\r\n").append(r.fields) + "\r\n";
+    out.append("Cross-Origin-Resource-Policy: same-origin\r\n").append(r.fields).append("\r\n");
+    return out;
 }
 
 }  // namespace quorate::inline v1::service

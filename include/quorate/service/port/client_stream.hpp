@@ -95,6 +95,13 @@ public:
     void read(Done done) {
         socket_.async_read_some(boost::asio::buffer(input_), std::move(done));
     }
+    /// Reads what has arrived, without waiting, and returns its size for `open`. After an error it
+    /// is 0, and the next `read` fails.
+    std::size_t read_now() {
+        error_code ignored;
+        if (!socket_.non_blocking()) socket_.non_blocking(true, ignored);
+        return socket_.read_some(boost::asio::buffer(input_), ignored);
+    }
     /// The bytes of the last read, as they arrived.
     std::string_view received(std::size_t size) const { return {input_.data(), size}; }
     /// Decrypts the bytes of the last read, and calls `take(std::string_view)` with each piece.
