@@ -39,7 +39,7 @@ constexpr condition applied(log_index at) {
     return {[](node_status const& s, std::uint64_t n) { return n <= s.applied.value; }, at.value};
 }
 /// The newest configuration that this node knows stands in the log at this index or behind it:
-/// `change_report::at` says where that of a change stands.
+/// `change_report::index` is the index of a change's entry.
 constexpr condition configured(log_index at) {
     return {[](node_status const& s, std::uint64_t n) { return n <= s.configured_at.value; },
             at.value};
