@@ -15,9 +15,8 @@ LINK = re.compile(r"(?P<text>!?\[(?:[^\[\]]|\[[^\]]*\])*\])"
                   r"\((?P<target>[^)#:\s]+)(?P<anchor>#[^)\s]+)?\)")
 FROM = re.compile(r"(?m)^(?P<indent> *)<!-- from (?P<source>\S+) -->\n+"
                   r"(?P<code> *```(?:.*\n)*?^ *```)$")
-# The table of the glossary. In the book each word is a heading, so a search finds it first.
-WORDS = re.compile(r"\| Word \| Meaning \|\n\|---\|---\|\n")
-WORD = re.compile(r"(?m)^\| \*\*(?P<word>.+)\*\* \| (?P<meaning>.*) \|$")
+# An entry of the glossary. In the book each word is a heading, so a search finds it first.
+WORD = re.compile(r"(?m)^- \*\*(?P<word>.+)\*\*: ")
 # How a picture darkens itself. In the book the style does that, also for who chose dark by hand.
 DARK = re.compile(rb"(?ms)^@media \(prefers-color-scheme: dark\) \{\n.*?^\}\n")
 
@@ -64,15 +63,17 @@ class Book:
 
         parts = CODE.split(origin.read_text())
         parts[::2] = (LINK.sub(turn_link, part) for part in parts[::2])
-        text = WORD.sub(r"## \g<word>\n\n\g<meaning>\n", WORDS.sub("", "".join(parts)))
+        text = "".join(parts)
+        if page == "glossary.md":
+            text = WORD.sub(r"\n## \g<word>\n\n", text)
         return FROM.sub(name_source, text)
 
 
 def navigation():
-    """The tables of pages in the README, as Sphinx wants them."""
+    """The rows of the README's table of pages, as Sphinx wants them."""
     text = (ROOT / "README.md").read_text()
-    for caption, table in re.findall(r"(?m)^\| (To .*) \| \|\n\|---\|---\|\n((?:\|.*\n)+)", text):
-        pages = re.findall(r"\[([^\]]*)\]\((?:doc/)?([^)\s]*?)(?:\.md)?\)", table)
+    for caption, row in re.findall(r"(?m)^\| ([^|]+) \| (\[.*\]\(doc/.*) \|$", text):
+        pages = re.findall(r"\[([^\]]*)\]\((?:doc/)?([^)\s]*?)(?:\.md)?\)", row)
         lines = (f"{title} <{place}>" for title, place in pages)
         yield f"\n```{{toctree}}\n:hidden:\n:caption: {caption}\n\n" + "\n".join(lines) + "\n```\n"
 

@@ -97,7 +97,11 @@ asio::awaitable<void> tell(tcp::acceptor& port, server_node& node, metrics::numb
 // tls_cluster ID ADDRESS ADDRESS ADDRESS: the one with this number, of three at these addresses.
 int main(int argc, char** argv) try {
     auto const id = argc == 5 ? std::strtoull(argv[1], nullptr, 10) : 0;
-    if (id < 1 || 3 < id) throw std::runtime_error("usage: tls_cluster ID ADDRESS ADDRESS ADDRESS");
+    if (id < 1 || 3 < id)
+        throw std::runtime_error(
+            "usage: tls_cluster ID ADDRESS ADDRESS ADDRESS\n"
+            "Runs node ID (1, 2 or 3) of the cluster whose nodes listen at these addresses.\n"
+            "It reads node-ID.crt, node-ID.key and authority.crt from the directory tls.");
     std::vector<quorate::first_member> members;
     for (std::uint64_t n = 1; n <= 3; ++n) members.push_back({{n}, argv[n + 1]});
 

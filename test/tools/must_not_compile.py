@@ -8,7 +8,9 @@ prints, or a note of it, must have the text that the first line of the file name
   must_not_compile.py [compiler...] [--only word]
 
 All files are one to the compiler, each in a namespace of its own: to read the headers takes longer
-than all that is wrong with them."""
+than all that is wrong with them.
+
+The README shows one file and g++'s message. Only the last line of that file may be refused."""
 import argparse
 import concurrent.futures
 import os
@@ -28,6 +30,8 @@ INCLUDE = re.compile(r"^#include <.*>.*$", re.M)
 ERROR = re.compile(r"^\S.*?: (?:fatal )?error: ")
 NOTE = re.compile(r"^\S.*?: note: ")
 CONTEXT = re.compile(r"^\S.*?: +(?:In instantiation of|required (?:from|by)|in .constexpr. exp)")
+SHOWN = re.compile(r"(?s)<!-- from (test/must_not_compile/\S+) -->.*?"
+                   r"<!-- run by test/tools/must_not_compile.py -->\n```\n(.*?)\n```")
 
 
 def one_source(files):
@@ -70,11 +74,30 @@ def problem_of(compiler, path, errors):
     return None
 
 
+def readme_problems(compiler: str, files: list[pathlib.Path], errors: list[list[str]]) -> list[str]:
+    shown = SHOWN.search((ROOT / "README.md").read_text())
+    if not shown:
+        return ["README.md: shows no file of test/must_not_compile with its message"]
+    path = ROOT / shown[1]
+    if path not in files:
+        return []
+    own = [text for text in map("\n".join, errors) if f"{path}:" in text]
+    last = f"{path}:{len(path.read_text().splitlines())}:"
+    problems = [f"README.md: {compiler} refuses a line that is shown as correct:\n{text}"
+                for text in own if last not in text]
+    printed = "\n".join(own)
+    if "clang" not in compiler and " ".join(shown[2].split()) not in printed:
+        problems.append(f"README.md: shows another message than {compiler} prints:\n{printed}")
+    return problems
+
+
 def check(compiler, files):
     command = [compiler, *FLAGS, NO_LIMIT["clang" in compiler], "-x", "c++", "-"]
-    run = subprocess.run(command, input=one_source(files), capture_output=True, text=True)
+    run = subprocess.run(command, input=one_source(files), capture_output=True, text=True,
+                         env=os.environ | {"LC_ALL": "C"})
     errors = errors_of(run.stderr)
-    return [problem for path in files if (problem := problem_of(compiler, path, errors))]
+    problems = [problem for path in files if (problem := problem_of(compiler, path, errors))]
+    return problems + readme_problems(compiler, files, errors)
 
 
 def main():

@@ -7,8 +7,9 @@ Every block of C++ or Python stands below a line <!-- from PATH --> and is part 
 CI builds: its pieces, divided by lines that hold only `// ...`, are whole lines of it, in this
 order. A piece may be indented otherwise than there, because a block in a list is. Every link to a
 file of the repository leads to one, and to a heading that it has. The README's tables have each
-page once. With --rewrite, a piece that is a definition is
-replaced by that definition as it is now."""
+page once, and each of its other blocks stands below a line <!-- run by PATH --> that names its
+test. doc/examples.md lists each example. With --rewrite, a piece that is a definition is replaced
+by that definition as it is now."""
 import pathlib
 import re
 import sys
@@ -108,6 +109,29 @@ def check_map(problems):
                             "and not once")
 
 
+def check_tested(problems: list[str]) -> None:
+    text = (ROOT / "README.md").read_text()
+    for block in FENCED.finditer(text):
+        if block["language"] in ("cpp", "python"):
+            continue
+        test = re.search(r"<!-- run by (\S+) -->\n\Z", text[:block.start()])
+        script = (ROOT / test[1]).read_text() if test and (ROOT / test[1]).is_file() else ""
+        if test and test[1] == ".ci/run":  # it has the commands themselves
+            is_run = all(line.partition("#")[0].strip() in script.splitlines()
+                         for line in block["code"].splitlines())
+        else:
+            is_run = "README.md" in script
+        if not is_run:
+            problems.append(f"README.md: no test runs this block:\n{block['code']}")
+
+
+def check_examples(problems: list[str]) -> None:
+    index = (ROOT / "doc" / "examples.md").read_text()
+    for name in sorted({path.parent.name for path in ROOT.glob("example/*/*.*")}):
+        if f"](../example/{name})" not in index:
+            problems.append(f"doc/examples.md: does not list example/{name}")
+
+
 def main():
     problems, blocks = [], 0
     for path in [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]:
@@ -118,6 +142,8 @@ def main():
         blocks += check_blocks(path.relative_to(ROOT).as_posix(), text, problems)
         check_links(path, text, problems)
     check_map(problems)
+    check_tested(problems)
+    check_examples(problems)
     if blocks == 0:
         problems.append("README.md: shows no program")
     for problem in problems:
