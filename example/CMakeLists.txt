@@ -3,7 +3,8 @@
 
 # Each folder is one program of the same name.
 set(names backup billing check_history conformance counter grow inspect kv kv_client kv_ctl
-    live_counter own_machine own_quorum quoratectl quorum_lab simulate three_nodes tls_cluster)
+    live_counter own_machine own_quorum quoratectl quorum_lab simulate threads three_nodes
+    tls_cluster)
 set(tools inspect quoratectl quorum_lab)
 if(NOT QUORATE_BUILD_EXAMPLES)
     set(names ${tools})
@@ -41,7 +42,7 @@ foreach(name IN LISTS names)
 endforeach()
 
 # These have the default policies.
-foreach(name backup billing counter grow live_counter three_nodes)
+foreach(name backup billing counter grow live_counter threads three_nodes)
     if(TARGET ${name})
         quorate_calls_only(${name} quorate::compiled)
     endif()
