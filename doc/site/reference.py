@@ -34,7 +34,7 @@ def prose(comment):
     """A comment as Markdown. The rules and the documents that it names become links."""
     def plain(text):
         text = re.sub(r"<|\*(?![\w ]+\*)(?<!\w\*)", r"\\\g<0>", text)
-        text = re.sub(r"rule: ([a-z-]+)", r"rule: [\1](../rules.md#\1)", text)
+        text = re.sub(r"rule: ([a-z-]+)", r"rule: [\1](../contributing/rules.md#\1)", text)
         return re.sub(r"doc/([\w/]+\.md)", r"[\1](../\1)", text)
 
     parts = re.split(r"(`[^`]*`|(?m:^ {4}.*$))", comment)
