@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Three servers of kv with many keys, many clients or large values, each beside a tenth of that.
+"""Measures three kv servers with many keys, many clients or large values, and compares each load
+with a tenth of it.
 
-  test/bench/kv_growth.py BIN [keys] [clients] [values]   BIN has kv and kv_client, release build
+  test/bench/kv_growth.py BIN [keys] [clients] [values]   BIN has release builds of kv and kv_client
 
-Needs Debian's redis-tools, 10 GB of memory and 20 GB of disk. Each size gets new servers. Prints
-the medians of SET and GET and the leader's memory, and for keys how long a snapshot and a restart
-take."""
+It needs Debian's redis-tools, 10 GB of memory and 20 GB of disk space, and starts new servers for
+each size. It prints the medians of SET and GET and the leader's memory. For keys, it also prints
+how long a snapshot and a restart take."""
 import argparse
 import dataclasses
 import pathlib
@@ -99,9 +100,9 @@ def main() -> None:
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
     parser.add_argument("what", nargs="*", help="keys, clients or values; default: all")
-    parser.add_argument("--dir", help="for the data; default: that of temporary files")
+    parser.add_argument("--dir", help="the data directory; default: a temporary one")
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--seconds", type=float, default=1.5, help="of each measurement")
+    parser.add_argument("--seconds", type=float, default=1.5, help="the length of a measurement")
     options = parser.parse_args()
     if unknown := set(options.what) - set(SIZES):
         parser.error(f"{unknown.pop()} is none of {', '.join(SIZES)}")

@@ -1,13 +1,13 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Three servers of kv beside one Redis that replicates nothing and syncs each write.
+"""Compares three kv servers with one unreplicated Redis that syncs each write.
 
-  test/bench/redis.py BIN [--before BIN]   BIN has kv and kv_client of a release build
+  test/bench/redis.py BIN [--before BIN]   BIN has release builds of kv and kv_client
 
-Needs Debian's redis-tools. 64 clients write and read 100 bytes, with 1 and with 16 requests under
-way each. The servers are measured in turn, several times over; the table has the medians, and what
-falls short of its target is listed with the ratio."""
+It needs Debian's redis-tools. 64 clients write and read 100 bytes, each with 1 and then 16 requests
+in flight. The servers are measured in turn, several times. The table shows the medians, and results
+that miss their target are listed with the ratio."""
 import argparse
 import contextlib
 import pathlib
@@ -92,10 +92,10 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
-    parser.add_argument("--before", type=pathlib.Path, help="another build, measured beside it")
-    parser.add_argument("--dir", help="for the data; default: that of temporary files")
+    parser.add_argument("--before", type=pathlib.Path, help="another build to compare with")
+    parser.add_argument("--dir", help="the data directory; default: a temporary one")
     parser.add_argument("--rounds", type=int, default=5)
-    parser.add_argument("--seconds", type=float, default=2, help="of each measurement")
+    parser.add_argument("--seconds", type=float, default=2, help="the length of a measurement")
     options = parser.parse_args()
     servers = {"Redis": (start_redis, options.bin), "before": (start_kv, options.before),
                "kv": (start_kv, options.bin)}

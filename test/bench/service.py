@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Measures three servers of stock beside three nodes without a server, kv, and etcd.
+"""Compares three stock servers with three nodes without a server, with kv, and with etcd.
 
 All clusters have their logs on one disk and sync them. bench_service is the client of each, at the
 leader. The loads take turns within each round, and a ratio is the median of the rounds' ratios."""
@@ -120,11 +120,11 @@ def report(rounds: dict[Load, list[Figures]]) -> None:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("programs", type=pathlib.Path, help="with stock, kv and bench_service")
-    parser.add_argument("--dir", default=tempfile.gettempdir(), help="on the disk for the logs")
-    parser.add_argument("--etcd", help="its program; without it, etcd is left out")
+    parser.add_argument("programs", type=pathlib.Path, help="has stock, kv and bench_service")
+    parser.add_argument("--dir", default=tempfile.gettempdir(), help="the directory for the logs")
+    parser.add_argument("--etcd", help="the etcd binary; without it, etcd is left out")
     parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--seconds", default="1.5", help="of each load in each round")
+    parser.add_argument("--seconds", default="1.5", help="the length of each load in a round")
     given = parser.parse_args()
     with Clusters(given.dir) as clusters:
         places: dict[str, Callable[[], str]] = {"nodes": lambda: clusters.directory}

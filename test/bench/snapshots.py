@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""What snapshots of a large state cost a cluster of kv at work: three servers on this machine, one
-client that writes 100 bytes two hundred times a second.
+"""Measures how snapshots of a large state affect three local kv servers, while one client writes
+100 bytes two hundred times a second.
 
-  test/bench/snapshots.py BIN [--mib N]   BIN has kv, kv_client and kv_ctl of a release build
+  test/bench/snapshots.py BIN [--mib N]   BIN has release builds of kv, kv_client and kv_ctl
 
-Prints how long the writes took undisturbed, while the leader saves its state, while it sends that
-to a new member, and while a backup is taken; what memory each server needed meanwhile; how long a
-restart takes; and the largest data directory while a thousand keys are written again and again."""
+It prints the write latency and each server's memory in four phases: undisturbed, while the leader
+saves a snapshot, while it sends one to a new member, and during a backup. It also prints the time
+of a restart, and the largest data directory while a thousand keys are overwritten repeatedly."""
 import argparse
 import os
 import pathlib
@@ -253,7 +253,7 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", type=pathlib.Path)
-    parser.add_argument("--mib", type=int, default=1024, help="of state")
+    parser.add_argument("--mib", type=int, default=1024, help="the size of the state in MiB")
     options = parser.parse_args()
     data = pathlib.Path(tempfile.mkdtemp(prefix="quorate-snapshots."))
     try:

@@ -5,16 +5,16 @@
 
   amalgamate.py FILE
 
-Each header is in it once, behind those that it includes. What few programs need stands behind a
-macro, because it takes long to read or needs another library:
+The following parts are included only if their macro is defined, because they are slow to compile or
+need another library:
   QUORATE_WITH_TESTING  the simulator and the conformance kits
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
   QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON
-  QUORATE_WITH_SERVE    all that and serve; it compiles Boost.JSON, so only one file may define it
+  QUORATE_WITH_SERVE    those and serve; this compiles Boost.JSON, so only one file may define it
 
-If QUORATE_SEPARATE_COMPILATION is defined, the header declares nodes only. The one file that has
-them defines QUORATE_WITH_ENGINE, too (doc/compile_time.md)."""
+If QUORATE_SEPARATE_COMPILATION is defined, the header only declares the engine. The one file that
+compiles the engine must also define QUORATE_WITH_ENGINE (doc/compile_time.md)."""
 import pathlib
 import re
 import sys

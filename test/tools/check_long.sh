@@ -7,30 +7,30 @@
 # programs start, and that the pages and packages that it needs exist.
 
 long_table="\
-simulation    twenty times the seeds, and other ones
-exhaustive    the larger scopes
-sanitizers    all tests and examples with ASan and UBSan
-bench         the benchmarks build
-fuzz          a minute of each target; the corpora are current
-mutants       the simulator, the search and the crash kit find known bugs by themselves
-servers       a client in Go, Redis, Prometheus, a slow machine, power cuts on more file systems
-clients       a million counted writes under killed leaders, paused servers and cut connections
-upgrade       released servers become today's, one by one and under load
-released      the examples, demos and tutorials of the releases, with today's headers
-manual        the book is built, and the tutorial leads to its end
-install       all ways of doc/vendoring.md, on a bare Debian
-service       doc/running_under_systemd.md, on three machines
-headers       each header compiles alone, and within its budget
-embedding     each group of compiler flags alone, with both compilers
-newest        all tests with the newest g++, Boost and OpenSSL of conda-forge
-windows       programs for Windows, under Wine
-macos         programs for macOS, built only
-arm64         programs for Linux on arm64, under qemu
-b2_units      the unit tests, built by B2 file by file
-b2_nodes      the other tests, built by B2 file by file
-json_schema   the generated schemas agree with from_json and to_json, by Python's jsonschema
-schemathesis  the OpenAPI description is valid, and real servers answer generated requests by it
-quoracle      strategies and searches agree with those of SciPy and quoracle"
+simulation    simulates twenty times as many seeds, all different from those of CI
+exhaustive    checks all interleavings within larger bounds
+sanitizers    runs all tests and examples with ASan and UBSan
+bench         checks that the benchmarks build
+fuzz          fuzzes each target for a minute, and checks that the corpora are current
+mutants       checks that the simulator, exhaustive search and crash tests find known bugs unaided
+servers       tests with a Go client, Redis, Prometheus, a slow host and more file systems
+clients       sends a million exactly-once writes while servers are killed, paused or disconnected
+upgrade       performs a rolling upgrade from the released servers, under load
+released      runs the examples, demos and tutorials of the releases with the current headers
+manual        builds the manual, and follows the tutorial to its end
+install       tries every method of doc/vendoring.md on a bare Debian
+service       follows doc/running_under_systemd.md in three containers
+headers       checks that each header compiles alone and within its budget
+embedding     tries each group of compiler flags separately, with both compilers
+newest        runs all tests with the newest g++, Boost and OpenSSL of conda-forge
+windows       builds programs for Windows, and runs them under Wine
+macos         builds programs for macOS, without running them
+arm64         builds programs for Linux on arm64, and runs them under qemu
+b2_units      builds the unit tests with B2, file by file, and runs them
+b2_nodes      does the same for the other tests
+json_schema   checks the generated schemas against from_json and to_json, with Python's jsonschema
+schemathesis  validates the OpenAPI description, and tests real servers against it
+quoracle      compares strategies and searches with those of SciPy and quoracle"
 mapfile -t long_parts < <(cut -d' ' -f1 <<<"$long_table")
 
 list_long_parts() { echo "$long_table"; }

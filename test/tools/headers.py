@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Compiles each header with a name in namespace quorate itself, or each at all with --all, as if it
-stood alone: it must include what it uses and guard itself. The other supported headers, such as the
-simulator and the conformance kits, are slow to compile and are left to --all.
+"""Checks that headers compile alone: each must include what it uses and have an include guard. By
+default it checks the headers that declare a name directly in namespace quorate. --all adds the
+others, such as the simulator and the conformance kits, which are slow to compile.
 
-A header may stand behind another one in a translation unit if that one can not help it: because it
-includes it, or because it includes all that the other one includes and names nothing that the other
-one declares. So the headers are parted into few chains, and a chain is compiled at once, each
-header of it twice."""
+To save time, headers share a translation unit where an earlier one cannot hide a missing include.
+That is so if the later header includes the earlier one, or includes everything that the earlier one
+includes and uses none of its names. Each header is included twice."""
 import argparse
 import concurrent.futures
 import os

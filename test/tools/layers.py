@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Fails when a header includes what its layer may not know (doc/design.md has the picture), and
-when two classes of driver/ hold each other.
+"""Fails if a header includes a layer that it must not depend on (see doc/design.md), or if two
+classes of driver/ refer to each other.
 
-Reads the #include lines of include/quorate; then asks the compiler which files core/ and quorums/
-pull in."""
+It reads the #include lines of include/quorate, and then asks the compiler which files core/ and
+quorums/ include indirectly."""
 import argparse
 import pathlib
 import re

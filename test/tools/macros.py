@@ -5,7 +5,7 @@
 between includes of quorate/macros/push.hpp and pop.hpp. So is the code of a header with an
 attribute that Visual C++ does not know. test/embedding/foreign_macros.txt lists the macros.
 
-  macros.py                  fails if a header lacks these lines, or push.hpp lacks a name
+  macros.py                  fails if these lines are missing, or a name is missing in push.hpp
   macros.py --fix [FILE...]  adds them, to all headers or to these"""
 import pathlib
 import re

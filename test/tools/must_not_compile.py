@@ -7,8 +7,8 @@ prints, or a note of it, must have the text that the first line of the file name
 
   must_not_compile.py [compiler...] [--only word]
 
-All files are one to the compiler, each in a namespace of its own: to read the headers takes longer
-than all that is wrong with them.
+The files are compiled as one unit, each in its own namespace, because parsing the headers takes
+most of the time.
 
 The README shows one file and g++'s message. Only the last line of that file may be refused."""
 import argparse
@@ -104,7 +104,7 @@ def main():
     arguments = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     arguments.add_argument("compilers", nargs="*", default=["g++"])
-    arguments.add_argument("--only", default="", help="the files whose name has this word")
+    arguments.add_argument("--only", default="", help="only files with this word in their name")
     chosen = arguments.parse_args()
     files = sorted(path for path in FOLDER.glob("*.cpp") if chosen.only in path.name)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
