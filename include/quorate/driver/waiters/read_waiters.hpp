@@ -60,6 +60,7 @@ public:
             if (!c.seen.cluster) return take_aged(read, c.age);
             if (c.seen.cluster != own) return complete(read.op, errc::wrong_cluster, nullptr), true;
             ++size_;
+            is_sorted_ = positions_.empty() || (is_sorted_ && positions_.back().read.id <= read.id);
             positions_.push_back({std::move(read), queue_.now() + doubt_after_, 0});
             return true;
         });
@@ -174,13 +175,12 @@ public:
             --size_;
             return true;
         }
-        for (position& p : positions_)
-            if (p.read.op && p.read.id == id) {
-                --size_;
-                complete(p.read.op, errc::cancelled, nullptr);
-                drop_cancelled();
-                return true;
-            }
+        if (auto* const p = find_position(id)) {
+            --size_;
+            complete(p->read.op, errc::cancelled, nullptr);
+            drop_cancelled();
+            return true;
+        }
         for (std::size_t i = 0; i < batches_.size(); ++i)
             for (auto& read : batches_[i].ops)
                 if (read.op && read.id == id) {
@@ -243,6 +243,17 @@ private:
         ++size_;
         return true;
     }
+    /// Clients that disconnect cancel thousands of reads at once. A linear search for each of them
+    /// would stall the node for longer than an election timeout.
+    position* find_position(std::uint64_t id) {
+        auto at = positions_.begin();
+        if (is_sorted_)
+            at = std::partition_point(at, positions_.end(),
+                                      [id](position const& p) { return p.read.id < id; });
+        for (; at != positions_.end() && (!is_sorted_ || at->read.id == id); ++at)
+            if (at->read.op && at->read.id == id) return &*at;
+        return nullptr;
+    }
     /// Many may end together, by their time limits: to erase each of them would take long.
     void drop_cancelled() {
         if (++cancelled_ <= positions_.size() / 2) return;
@@ -290,6 +301,7 @@ private:
     core::ring<batch> batches_;
     std::vector<position> positions_;  ///< some of them cancelled
     std::size_t cancelled_ = 0;
+    bool is_sorted_ = true;        ///< `positions_` by id, as the reads of one server are
     std::optional<known> newest_;  ///< none since the start: the state may have gone back
     instant asks_{};
     duration doubt_after_{};

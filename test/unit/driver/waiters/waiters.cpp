@@ -210,6 +210,18 @@ BOOST_AUTO_TEST_CASE(a_read_by_position_runs_when_that_entry_is_applied) {
     BOOST_TEST(d.ready_at({4}) == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(a_read_by_position_is_cancelled_in_any_order_of_ids) {
+    for (auto const& ids : {std::vector<std::size_t>{0, 1, 3}, std::vector<std::size_t>{3, 0, 1}}) {
+        fixture d;
+        for (auto const id : ids) BOOST_REQUIRE(d.takes(id, {{{1, 1}, {4}}, {}}));
+        BOOST_TEST(!d.waiters.reads.cancel(2));
+        BOOST_TEST(d.waiters.reads.cancel(3));
+        BOOST_TEST(!d.waiters.reads.cancel(3));
+        BOOST_TEST(d.waiters.reads.cancel(1));
+        BOOST_TEST(d.ready_at({4}) == 1U);
+    }
+}
+
 BOOST_AUTO_TEST_CASE(what_is_cancelled_is_found_wherever_it_waits) {
     fixture d;
     driver::gathered g;
