@@ -97,18 +97,22 @@ public:
         }
         propose(c, w);
     }
-    void read(read_message const& r, receiver_pointer to, std::uint64_t number,
-              request_kind kind = request_kind::read) {
+    /// Returns the id for `node_calls::cancel`, or 0 if the read did not reach the node.
+    std::uint64_t read(read_message const& r, receiver_pointer to, std::uint64_t number,
+                       request_kind kind = request_kind::read) {
         auto& c = begin(std::move(to), number, kind);
-        if (!reserve(c, r.query.size())) return fail(c, lack_of_memory());
+        if (!reserve(c, r.query.size())) return fail(c, lack_of_memory()), 0;
         c.bytes.assign(chars_of(r.query));
         c.to->reads.push_back(c);
         c.id = node_.read(driver::read_operation{&c}, condition_of(r.mode));
+        return c.id;
     }
-    /// Ends the reads of this receiver that have this number, or else all of them.
-    void cancel_reads(reply_receiver const& of, std::optional<std::uint64_t> number = {}) const {
-        for (auto const& r : of.reads)
-            if (!number || r.number == *number) node_.cancel(r.id);
+    /// Ends the reads of this receiver that have this number, or else all of them. Each is
+    /// cancelled only once, because the node has to search for it.
+    void cancel_reads(reply_receiver& of, std::optional<std::uint64_t> number = {}) const {
+        of.reads.remove_and_dispose_if(
+            [&](pending_request const& r) { return !number || r.number == *number; },
+            [this](pending_request const* r) { node_.cancel(r->id); });
     }
     /// Ends the requests that have exceeded their time. Call it periodically: the time of a request
     /// counts from the first call after it, so that no request has to read the clock.

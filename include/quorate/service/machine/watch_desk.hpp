@@ -51,7 +51,7 @@ public:
         query_bytes_ += m.query.size();
         watches_.try_emplace(
             id, watch{std::move(to), number, m.unlike, std::string{chars_of(m.query)}});
-        calls_->read({.query = m.query}, receiver(), id, request_kind::watch);
+        ask(id, {});
         return {};
     }
     /// Ends the watch of this receiver that has this number, or else all of them. It does not call
@@ -73,7 +73,6 @@ public:
     void close() {
         is_closed_ = true;
         end_if(shutting_down(), [](watch const&) { return true; });
-        if (receiver_) calls_->cancel_reads(*receiver_);
         if (stop_awaiting_) std::exchange(stop_awaiting_, {})();
         timer_.cancel();
     }
@@ -84,6 +83,7 @@ private:
         std::uint64_t number;
         std::uint64_t unlike;
         std::string query;
+        std::uint64_t read_id = 0;  ///< of its read in flight, if any
     };
 
     receiver_pointer const& receiver() {
@@ -97,11 +97,16 @@ private:
         };
         return receiver_;
     }
+    void ask(std::uint64_t id, read_mode const& mode) {
+        auto& w = watches_.at(id);
+        w.read_id = calls_->read({mode, bytes_of(w.query)}, receiver(), id, request_kind::watch);
+    }
     void answered(pending_request const& request, reply_message const& reply) {
         auto const id = request.number;
         schedule_.answered(id, request.took, clock::now());
         auto const found = watches_.find(id);
         if (found == watches_.end()) return;
+        found->second.read_id = 0;
         if (reply.error != errc::ok || tag_of(reply.value) != found->second.unlike)
             return end(id, reply);
         cluster_ = reply.position.cluster;
@@ -112,9 +117,7 @@ private:
         if (is_closed_) return;
         auto const step = schedule_.next(clock::now());
         read_mode const mode{read_mode::kind::at_least, {cluster_, schedule_.changed_at()}};
-        for (auto const id : step.ask)
-            calls_->read({mode, bytes_of(watches_.at(id).query)}, receiver(), id,
-                         request_kind::watch);
+        for (auto const id : step.ask) ask(id, mode);
         if (step.await_change_after) await_change({cluster_, *step.await_change_after});
         if (!step.wake_at || std::exchange(is_resting_, true)) return;
         timer_.expires_at(*step.wake_at);
@@ -158,6 +161,8 @@ private:
         auto const& w = entry.mapped();
         ids_.erase({w.to.get(), w.number});
         schedule_.remove(id);
+        // No limit of the port counts this read any more, so it must not stay at the node.
+        if (w.read_id != 0) calls_->node().cancel(w.read_id);
         query_bytes_ -= w.query.size();
         pending_request request;
         request.number = w.number;

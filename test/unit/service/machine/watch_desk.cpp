@@ -38,6 +38,7 @@ struct desks_at_a_node {
             return reads.emplace(++last_id, std::move(op)).first->first;
         };
         node.cancel = [this](std::uint64_t id) {
+            ++cancellations;
             if (auto read = reads.extract(id))
                 driver::complete(read.mapped(), errc::cancelled, nullptr);
         };
@@ -89,6 +90,7 @@ struct desks_at_a_node {
     machine state;
     std::uint64_t applied = 1;
     std::uint64_t last_id = 0;
+    std::size_t cancellations = 0;
     std::deque<std::pair<machine::command, driver::write_operation>> writes;
     std::map<std::uint64_t, driver::read_operation> reads;
     callback<error_code, quorate::log_position> changed;
@@ -168,6 +170,26 @@ BOOST_FIXTURE_TEST_CASE(a_read_ends_when_it_is_cancelled_or_late, desks_at_a_nod
     calls->expire(now + limits.request_time);
     poll();
     BOOST_TEST(replies.size() == 2U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_read_is_cancelled_at_the_node_only_once, desks_at_a_node) {
+    auto const query = query_bytes(tally::total{});
+    for (std::uint64_t i = 1; i <= 2; ++i) calls->read({{}, bytes_of(query)}, client, i);
+    for (int i = 0; i < 3; ++i) calls->cancel_reads(*client, 2);
+    calls->cancel_reads(*client);
+    poll();
+    BOOST_TEST(cancellations == 2U);
+    BOOST_TEST((replies == outcomes{{1, errc::cancelled}, {2, errc::cancelled}}));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_watch_that_has_ended_leaves_no_read_at_the_node, desks_at_a_node) {
+    watch(1, 0);
+    answer_reads();
+    watch(2, 0);
+    watches->cancel(*client);
+    poll();
+    BOOST_TEST(reads.empty());
+    BOOST_TEST(cancellations == 1U);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_owner_is_left_out_only_below_its_level, desks_at_a_node) {
