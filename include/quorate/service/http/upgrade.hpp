@@ -12,7 +12,7 @@ namespace quorate::inline v1::service {
 
 struct upgrade_state {
     bool wants_input = false;
-    bool is_busy = false;    ///< it owes an answer, so the connection is not idle
+    bool is_busy = false;    ///< the client waits for an answer, and need not send anything
     bool has_ended = false;  ///< the connection is closed once the output is written
 };
 

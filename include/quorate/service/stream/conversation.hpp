@@ -91,6 +91,8 @@ public:
                unsent() < small_bytes;
     }
     bool is_busy() const { return requests_ != 0 || watches_ != 0; }
+    /// Whether the client may stay silent. Within a frame it may not, because that holds memory.
+    bool excuses_silence() const { return is_busy() && !(expected_ && wants_input()); }
     bool has_ended() const { return is_finishing_ && !is_busy(); }
     /// The memory that it holds, or has promised to the frame that is arriving.
     std::size_t bytes() const {

@@ -62,7 +62,7 @@ public:
              .state =
                  [this] {
                      auto const& c = *conversation_;
-                     return upgrade_state{c.wants_input(), c.is_busy(), c.has_ended()};
+                     return upgrade_state{c.wants_input(), c.excuses_silence(), c.has_ended()};
                  },
              .finish = [this] { conversation_->finish(); },
              .close = [self = shared_from_this()] { self->close(); }});
@@ -118,8 +118,10 @@ private:
     void on(std::uint64_t number, ping_message) {
         pings_.push_back(number);
         if (pings_.size() > 1) return;
-        views_([self = shared_from_this()](view_message const& view) {
-            if (!self->conversation_) return;
+        // The node's thread may destroy this function last, and must not destroy the stream.
+        views_([weak = weak_from_this()](view_message const& view) {
+            auto const self = weak.lock();
+            if (!self || !self->conversation_) return;
             for (auto const ping : std::exchange(self->pings_, {}))
                 self->conversation_->answer(ping, view);
             self->has_news_ = true;

@@ -92,6 +92,19 @@ BOOST_AUTO_TEST_CASE(the_body_that_is_awaited_counts_as_memory) {
     BOOST_TEST(c.send(large.substr(100)).size() == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(a_watch_does_not_excuse_silence_within_a_frame) {
+    caller_of_stream c;
+    c.greet();
+    BOOST_TEST(!c.server.excuses_silence());
+    c.send(watch_frame(2, 0));
+    BOOST_TEST(c.server.excuses_silence());
+    auto const large = write_of_size(90'000);
+    c.send(large.substr(0, 100));
+    BOOST_TEST(!c.server.excuses_silence());
+    c.send(large.substr(100));
+    BOOST_TEST(c.server.excuses_silence());
+}
+
 // (rule: clients-share-the-types)
 BOOST_AUTO_TEST_CASE(the_types_must_agree_as_far_as_both_sides_have_them) {
     for (auto const list :
