@@ -55,6 +55,17 @@ if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM AND NOT "stock" IN_LIST Q
     quorate_program(stock_client stock/client.cpp)
 endif()
 
+# stock with the flags for TLS, built on request. Its source differs from stock.cpp in two places.
+if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SANITIZE AND NOT "stock" IN_LIST QUORATE_WITHOUT)
+    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS stock/stock.cpp)
+    file(READ stock/stock.cpp source)
+    string(REPLACE "<quorate/serve.hpp>" "<quorate/serve_tls.hpp>" source "${source}")
+    string(REPLACE "serve<stock>" "serve<stock, quorate::with_tls>" source "${source}")
+    file(CONFIGURE OUTPUT stock_tls.cpp CONTENT "@source@" @ONLY)
+    quorate_program(stock_tls EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/stock_tls.cpp")
+    quorate_calls_only(stock_tls quorate::serve_tls)
+endif()
+
 if(TARGET stock AND NOT "sqlite" IN_LIST quorate_servers)
     message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
 elseif(TARGET stock AND NOT "sqlite" IN_LIST QUORATE_WITHOUT)

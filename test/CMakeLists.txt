@@ -76,7 +76,11 @@ endif()
 
 # --- real servers ---------------------------------------------------------------------------------
 # These tests mostly wait, so they start first and run side by side.
-quorate_suite(process 2000 process LINK ${tls} STARTS kv kv_client kv_ctl kv_rocksdb ASAN process)
+set(started kv kv_client kv_ctl kv_rocksdb quoratectl stock)
+if(TARGET stock_tls)
+    list(APPEND started stock_tls)
+endif()
+quorate_suite(process 2000 process LINK ${tls} STARTS ${started} ASAN process)
 quorate_beside(process process_clusters 2000 process_membership process_howto process_sessions
     process_waiting_for_a_leader process_dead_ways process_client_tls process_peer_tls)
 quorate_beside(process process_limits 1200 process_client_limits process_faults_below)
@@ -105,6 +109,10 @@ if(NOT QUORATE_SANITIZE)  # with ASan, what OpenSSL frees counts as memory for a
         ENVIRONMENT QUORATE_CLIENT_TLS=1)
     quorate_check(released_commands 150 "${here}/released/commands"
         "${here}/released/2dab5b9/membership_howto.md" <kv> <kv_ctl> <kv_client>)
+    foreach(page backup_howto monitoring tls_howto)
+        quorate_check(released_${page} 150 "${here}/released/commands"
+            "${here}/released/7067f30f/${page}.md" <kv> <kv_ctl> <kv_client>)
+    endforeach()
     if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
         quorate_preloaded_library(faulty_system devices/faulty_system.cpp)
         quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)

@@ -27,7 +27,7 @@ groups:
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} takes no part in its cluster; kv_ctl top says why"
+          summary: "{{ $labels.instance }} takes no part in its cluster; its status says why"
       - alert: QuorateStalled
         expr: quorate_stalled == 1
         for: 1m

@@ -33,7 +33,7 @@ namespace fs = std::filesystem;
 enum exit_code { whole = 0, damaged = 1, not_done = 2 };
 
 constexpr char const* usage =
-    R"(quorate_inspect: shows what a data directory, a snapshot or a backup holds, without changing it
+    R"(quorate_inspect: shows the contents of a data directory, a snapshot or a backup
 
 Usage: quorate_inspect [OPTION]... DIRECTORY|FILE
 
@@ -45,7 +45,7 @@ Usage: quorate_inspect [OPTION]... DIRECTORY|FILE
                        that another version wrote there
   --help, --version
 
-You can inspect a directory while its node is running.
+It changes nothing, so you can inspect a directory while its node is running.
 Exit codes: 0 everything is intact; 1 something is damaged; 2 nothing could be read.
 )";
 

@@ -111,7 +111,7 @@ tests:
         alertname: QuorateNodeAlone
         exp_alerts:
           - exp_labels: {job: quorate, instance: c, severity: page}
-            exp_annotations: {summary: "c takes no part in its cluster; kv_ctl top says why"}
+            exp_annotations: {summary: "c takes no part in its cluster; its status says why"}
       - eval_time: 29m
         alertname: QuorateStalled
         exp_alerts:

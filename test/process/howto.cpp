@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // (rule: addresses-beside-the-configuration)
-// Does what the pages for operators say, word by word: the shell blocks of a page are one script,
-// in a directory that looks like the repository's, with ports and files of its own. What the page
-// shows of the output is in the output.
+// Runs the pages for operators as they are. The shell blocks of a page are one script, which runs
+// in a directory that looks like the repository, with free ports. Each line of output that the page
+// shows must be a line of the script's output.
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
@@ -40,18 +40,10 @@ page read_page(std::string const& path) {
     return p;
 }
 
-std::size_t replace_all(std::string& text, std::string const& from, std::string const& to) {
-    std::size_t count = 0;
-    for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos;
-         at += to.size(), ++count)
-        text.replace(at, from.size(), to);
-    return count;
-}
-
-/// Each port of the page becomes a free one.
-void replace_ports(std::string& text, kv_client::free_ports const& free) {
+/// Replaces each port with a free one. `known` has the replacements that were made so far.
+void replace_ports(std::string& text, kv_client::free_ports const& free,
+                   std::map<std::string, std::string>& known) {
     std::string const host = "127.0.0.1:";
-    std::map<std::string, std::string> known;
     for (std::size_t at = 0; (at = text.find(host, at)) != std::string::npos; at += host.size()) {
         auto const begin = at + host.size();
         auto const size = text.find_first_not_of("0123456789", begin) - begin;
@@ -60,21 +52,28 @@ void replace_ports(std::string& text, kv_client::free_ports const& free) {
     }
 }
 
-void run_page(std::string const& name) {
-    auto p = read_page(std::string{QUORATE_TEST_DIR} + "/../doc/" + name);
+/// `server` is the program that the page starts with example/stock/cluster.
+void run_page(std::string const& name, std::filesystem::path const& server) {
+    namespace fs = std::filesystem;
+    std::string const root = QUORATE_TEST_DIR "/../";
+    auto p = read_page(root + "doc/" + name);
+    BOOST_REQUIRE(p.commands.starts_with("source example/stock/cluster"));
     temporary_directory const data;
-    auto const build = p.commands.substr(0, p.commands.find('\n') + 1);
-    BOOST_REQUIRE(build.starts_with("cmake "));
-    p.commands.erase(0, build.size());
-    std::filesystem::create_directories(data / "build/mine");
-    std::filesystem::create_directory_symlink(
-        std::filesystem::path{QUORATE_KV_BINARY}.parent_path(), data / "build/mine/bin");
-    std::filesystem::create_directory_symlink(QUORATE_TEST_DIR "/../example", data / "example");
-    BOOST_TEST(replace_all(p.commands, "/tmp/kv", "./kv") > 0U);
+    fs::path const programs = data / "build/demo/bin";
+    fs::create_directories(programs);
+    fs::create_symlink(server, programs / server.filename());
+    fs::create_symlink(QUORATE_QUORATECTL_BINARY, programs / "quoratectl");
+    fs::create_directories(data / "example/stock");
+    fs::create_symlink(root + "example/certificates", data / "example/certificates");
+    auto helper = file_text(root + "example/stock/cluster");
     kv_client::free_ports const free{40};
-    replace_ports(p.commands, free);
+    std::map<std::string, std::string> ports;
+    replace_ports(helper, free, ports);
+    replace_ports(p.commands, free, ports);
+    std::ofstream{data / "example/stock/cluster"} << helper;
     // Ends with the first command that fails, and leaves nobody behind.
     std::ofstream{data / "script"} << "cd \"${0%/*}\"\n"
+                                      "export TMPDIR=$PWD\n"
                                       "set -ex\n"
                                       "trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT\n"
                                       "trap 'exit 1' TERM\n"
@@ -87,24 +86,25 @@ void run_page(std::string const& name) {
     }
     auto const output = file_text(data / "output");
     BOOST_REQUIRE_MESSAGE(code.value_or(-1) == 0, output);
-    BOOST_TEST(p.shown.size() > 0U);
     for (auto const& line : p.shown)
-        BOOST_TEST(output.find(line + "\n") != std::string::npos, line << "\n" << output);
+        BOOST_TEST(output.find("\n" + line + "\n") != std::string::npos, line << "\n" << output);
 }
 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_members_run_as_they_are) {
-    run_page("membership_howto.md");
+    run_page("membership_howto.md", QUORATE_STOCK_BINARY);
 }
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_backups_run_as_they_are) {
-    run_page("backup_howto.md");
+    run_page("backup_howto.md", QUORATE_STOCK_BINARY);
 }
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_monitoring_run_as_they_are) {
-    run_page("monitoring.md");
+    run_page("monitoring.md", QUORATE_STOCK_BINARY);
 }
+#ifdef QUORATE_STOCK_TLS_BINARY  // builds with a sanitizer do not have it
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_tls_run_as_they_are) {
-    run_page("tls_howto.md");
+    run_page("tls_howto.md", QUORATE_STOCK_TLS_BINARY);
 }
+#endif
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -174,7 +174,8 @@ run_install() {
 
 start_service() { test/service/run --check; }
 run_service() {
-    check "packages: containers" packages_install ways service && built demo kv kv_ctl &&
+    check "packages: containers" packages_install ways service &&
+        built demo stock_tls quoratectl kv kv_ctl &&
         check "service: three machines with systemd" test/service/run build/demo/bin
 }
 

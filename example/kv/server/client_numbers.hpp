@@ -16,7 +16,7 @@
 
 namespace kv {
 
-/// What is counted of clients since the start. doc/metrics.md lists it.
+/// What is counted of clients since the start. doc/kv_commands.md lists it.
 struct client_numbers {
     std::uint64_t refused_connections = 0;
     quorate::observers::time_histogram reads;  // those that were executed

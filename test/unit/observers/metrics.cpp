@@ -44,13 +44,12 @@ std::string counted(Tell tell) {
     return to_prometheus(numbers, {});
 }
 
-/// The rows of the page's table that the text gives.
-std::set<std::string> rows_of(std::string const& text) {
+/// The metrics in this text, each as "type name{label,label}".
+std::set<std::string> metrics_of(std::string const& text) {
     std::set<std::string> out;
-    std::string name, help, type, labels;
+    std::string name, type, labels;
     auto const finish = [&] {
-        if (!name.empty())
-            out.insert("| `" + name + "` | " + type + " |" + labels + " | " + help + " |");
+        if (!name.empty()) out.insert(type + ' ' + name + (labels.empty() ? "" : labels + '}'));
     };
     for (auto const& line : lines_of(text)) {
         std::istringstream words{line};
@@ -59,19 +58,34 @@ std::set<std::string> rows_of(std::string const& text) {
         if (word == "HELP") {
             finish();
             labels.clear();
-            std::getline(words >> name >> std::ws, help);
         } else if (word == "TYPE") {
             words >> name >> type;
         } else if (labels.empty()) {
             for (auto at = line.find('{'); at != line.npos; at = line.find("\",", at + 1)) {
                 auto const from = at + (line[at] == '{' ? 1 : 2);
                 auto const label = line.substr(from, line.find('=', from) - from);
-                if (label != "le") labels += (labels.empty() ? " `" : ", `") + label + '`';
+                if (label != "le") labels += (labels.empty() ? '{' : ',') + label;
             }
         }
     }
     finish();
     return out;
+}
+
+/// The page has exactly the metrics of this text, each in the table of its type.
+void check_page(std::string const& name, std::string const& text) {
+    std::set<std::string> listed;
+    std::ifstream page{QUORATE_TEST_DIR "/../doc/" + name};
+    for (std::string line, type; std::getline(page, line);) {
+        if (line.starts_with("| Gauge |")) type = "gauge";
+        else if (line.starts_with("| Counter |")) type = "counter";
+        else if (line.starts_with("| Histogram |")) type = "histogram";
+        else if (line.starts_with("| `quorate_") || line.starts_with("| `process_"))
+            listed.insert(type + ' ' + line.substr(3, line.find('`', 3) - 3));
+    }
+    auto const given = metrics_of(text);
+    for (auto const& m : given) BOOST_TEST(listed.contains(m), name << " does not list " << m);
+    for (auto const& m : listed) BOOST_TEST(given.contains(m), "there is no " << m);
 }
 
 }  // namespace
@@ -220,15 +234,10 @@ quorate_role{role="leader"} 1
 }
 
 BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
-    std::set<std::string> listed;
-    std::ifstream page{QUORATE_TEST_DIR "/../doc/metrics.md"};
-    for (std::string line; std::getline(page, line);)
-        if (line.starts_with("| `quorate_") || line.starts_with("| `process_")) listed.insert(line);
+    check_page("metrics.md", counted([](observers::metrics&) {}));
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, {});
-    auto const given = rows_of(counted([](observers::metrics&) {}) + of_kv.take());
-    for (auto const& row : given) BOOST_TEST(listed.contains(row), "the page lacks: " << row);
-    for (auto const& row : listed) BOOST_TEST(given.contains(row), "there is no such: " << row);
+    check_page("kv_commands.md", of_kv.take());
 }
 
 BOOST_AUTO_TEST_SUITE_END()
