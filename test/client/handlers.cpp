@@ -21,6 +21,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/client.hpp>
+#include <stdexcept>
 #include <string>
 #include <support/stream_peer.hpp>
 #include <thread>
@@ -45,6 +46,20 @@ struct echo {
     std::uint64_t answer(query const&) const;
 };
 using client = quorate::client<echo>;
+
+/// Its result has the bytes of a command, and a decoder that throws.
+struct throwing_echo {
+    using command = std::uint64_t;
+    struct result {
+        std::uint64_t value = 0;
+        void encode(quorate::writer& out) const { out.u64(value); }
+        static std::optional<result> decode(quorate::reader& in) {
+            auto const value = in.u64();
+            if (value == 2) throw std::runtime_error{"two"};
+            return result{value};
+        }
+    };
+};
 
 /// Answers each write and read of one connection with its payload. It never answers the write 0,
 /// and no watch.
@@ -211,6 +226,17 @@ BOOST_AUTO_TEST_CASE(cancellation_and_deadlines_end_single_calls) {
     BOOST_TEST((next_error() == boost::system::errc::timed_out));
     signal.emit(asio::cancellation_type::terminal);
     BOOST_TEST((next_error() == errc::outcome_unknown));
+}
+
+BOOST_AUTO_TEST_CASE(a_decoder_that_throws_fails_its_call_alone) {
+    echo_server const server;
+    asio::io_context io;
+    std::vector<error_code> ended;
+    quorate::client<throwing_echo> c{io.get_executor(), server.options()};
+    for (std::uint64_t n = 1; n <= 3; ++n)
+        c.async_propose(n, [&ended](error_code ec, auto) { ended.push_back(ec); });
+    while (ended.size() < 3) io.run_one();
+    BOOST_TEST((ended == std::vector<error_code>{{}, errc::outcome_unknown, {}}));
 }
 
 BOOST_AUTO_TEST_CASE(a_refused_call_completes_on_the_executor_of_its_handler) {

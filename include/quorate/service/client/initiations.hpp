@@ -5,12 +5,14 @@
 
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/cancellation_type.hpp>
+#include <boost/core/no_exceptions_support.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/driver/calls/encoding_buffer.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
@@ -19,6 +21,7 @@
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
+#include <string>
 #include <tuple>
 #include <type_traits>
 #include <utility>
@@ -40,9 +43,16 @@ struct reply_map {
         if constexpr (std::is_void_v<Value>) {
             return driver::with_code(why);
         } else {
-            Value value{};
-            if (why || decode_value(bytes, value)) return driver::with_code(why, std::move(value));
-            constexpr auto text = "the reply does not decode; the server may have newer types";
+            std::string text;
+            // An exception would take the other calls of this batch with it.
+            BOOST_TRY {
+                Value value{};
+                if (why || decode_value(bytes, value))
+                    return driver::with_code(why, std::move(value));
+                text = "the reply does not decode; the server may have newer types";
+            }
+            BOOST_CATCH(...) { text = "decoding the reply threw: " + driver::what_was_thrown(); }
+            BOOST_CATCH_END
             return driver::with_code(driver::as_error_code(IfMalformed, text), Value{});
         }
     }
