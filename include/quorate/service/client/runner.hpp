@@ -115,11 +115,13 @@ private:
           protocol_{o, types, static_cast<std::uint64_t>(clock_.now().time_since_epoch().count())} {
     }
 
-    /// Releases the lock.
+    /// Releases the lock. From then on another thread may complete the call, and its handler may
+    /// destroy the client, so this object is not used without a share of it.
     void post_step(std::unique_lock<std::mutex>& lock) {
-        bool const is_needed = !is_finished_ && !std::exchange(is_step_posted_, true);
+        if (is_finished_ || std::exchange(is_step_posted_, true)) return lock.unlock();
+        pointer self{this};
         lock.unlock();
-        if (is_needed) link_.post([self = pointer{this}] { self->step(true); });
+        link_.post([self = std::move(self)] { self->step(true); });
     }
 
     void take_output(link_id id, std::string& out, std::size_t bytes_max) {
