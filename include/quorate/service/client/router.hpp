@@ -72,6 +72,7 @@ public:
     /// The current server could not execute a request for now.
     void rejected(instant now) {
         if (rejections_++ == 0) rejecting_since_ = now;
+        doubted_until_ = now + doubt;
         if (rejections_ < 3 || now < rejecting_since_ + rejecting_max) return;
         std::erase_if(avoided_until_, [now](auto const& a) { return a.second <= now; });
         avoided_until_[find(current_)->view()->node] = now + avoidance;
@@ -118,7 +119,8 @@ public:
         if (has_calls) dial(time);
         for (auto& link : links_) {
             if (!link.view() || link.silent_since()) continue;
-            bool const is_doubtful = rank_of(&link, time) < rank::ready || rejections_ != 0;
+            bool const has_rejected = rejections_ != 0 && time.now() < doubted_until_;
+            bool const is_doubtful = rank_of(&link, time) < rank::ready || has_rejected;
             auto const pause = !has_calls ? idle_ping : is_doubtful ? doubtful_ping : busy_ping;
             if (!time.has_come(link.answered() + pause)) continue;
             link.ping(time.now());
@@ -152,6 +154,8 @@ private:
     static constexpr duration unfit_kept = milliseconds{2000};
     static constexpr duration rejecting_max = milliseconds{1000};
     static constexpr duration avoidance = milliseconds{5000};
+    /// How long a rejection makes pings frequent. A repeated watch may get no answer for days.
+    static constexpr duration doubt = milliseconds{2000};
     static constexpr duration doubtful_ping = milliseconds{100};
     static constexpr duration busy_ping = milliseconds{500};
     static constexpr duration idle_ping = milliseconds{10'000};  ///< a server waits for 30 s
@@ -266,6 +270,7 @@ private:
     std::optional<instant> moving_since_;
     std::uint64_t rejections_ = 0;  ///< by the current server, since it last executed a request
     instant rejecting_since_{};
+    instant doubted_until_{};
     std::map<node_id, instant> avoided_until_;  ///< the servers that kept rejecting
 };
 

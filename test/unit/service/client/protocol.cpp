@@ -350,6 +350,19 @@ BOOST_AUTO_TEST_CASE(a_leader_that_keeps_rejecting_is_left) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_watch_that_was_rejected_once_causes_no_lasting_load) {
+    rig r{{.servers = {"a:1"}}};
+    r.a.rejects = errc::no_leader;
+    auto const watch = r.call(call_kind::watch, "q", 1h);
+    r.settle();
+    r.a.is = mode::holds;
+    r.pass(10s);
+    r.kinds.clear();
+    r.pass(10s);
+    BOOST_TEST(r.is_pending(watch));
+    BOOST_TEST(std::ranges::count(r.kinds, frame_kind::ping) == 20);
+}
+
 // (rule: unknown-needs-a-session)
 BOOST_AUTO_TEST_CASE(without_a_session_only_a_rejected_write_is_repeated) {
     for (bool const by_option : {true, false}) {
