@@ -10,6 +10,7 @@ import json
 import os
 import sys
 import time
+import urllib.parse
 from collections.abc import Iterator, Sequence
 from typing import Any
 
@@ -37,7 +38,7 @@ class Client:
         self.session = ""
         self.number = 1
 
-    def write(self, command: str, **fields: Value) -> Value:
+    def write(self, command: str, /, **fields: Value) -> Value:
         """Applies a command exactly once and returns its result, or raises Rejected or Unknown."""
         if not self.session:
             self.session, self.number = self._call("sessions", {})["result"]["session"], 1
@@ -52,11 +53,11 @@ class Client:
         self.session, self.number = session, self.number + 1
         return answer["result"]
 
-    def read(self, query: str, **fields: Value) -> Value:
+    def read(self, query: str, /, **fields: Value) -> Value:
         """Returns an answer that reflects every completed write, or raises Rejected."""
         return self._call(f"queries/{query}", fields)["result"]
 
-    def watch(self, query: str, **fields: Value) -> Iterator[Value]:
+    def watch(self, query: str, /, **fields: Value) -> Iterator[Value]:
         """Yields the present answer, and then each new one. It may skip short-lived ones."""
         answer = self._call(f"queries/{query}", fields)
         while True:
@@ -93,6 +94,7 @@ class Client:
 
     def _post(self, route: str, body: Json, headers: dict[str, str]) -> tuple[int, Json]:
         """One try. If no answer came, the status is 0, or 503 if nothing was sent."""
+        path = urllib.parse.quote(f"/v1/{route}", safe="/?=")  # a name need not be ASCII
         data = json.dumps(body).encode()
         server = http.client.HTTPConnection(self.addresses[0], timeout=5)
         with contextlib.closing(server):
@@ -101,7 +103,7 @@ class Client:
             except OSError as error:
                 return 503, {"outcome": "rejected", "text": str(error)}
             try:
-                server.request("POST", f"/v1/{route}", data, self.headers | headers)
+                server.request("POST", path, data, self.headers | headers)
                 response = server.getresponse()
                 answer = json.load(response)
             except (OSError, http.client.HTTPException, ValueError) as error:
