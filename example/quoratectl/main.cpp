@@ -19,7 +19,7 @@ namespace quoratectl {
 namespace {
 
 constexpr char const* usage =
-    R"(quoratectl: operates a cluster of any program that uses quorate::serve, server or admin_server
+    R"(quoratectl: operates a cluster of a program that uses quorate::serve, server or admin_server
 
 Usage: quoratectl [--at HOST:PORT[,HOST:PORT]...] [OPTION]... COMMAND
 

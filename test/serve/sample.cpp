@@ -50,21 +50,33 @@ struct tickets {
     std::uint64_t leader_count = 0;
 };
 
-#ifdef OWN_POLICIES
-struct choice : quorate::serve_tls_policies {
-    using quorum = quorate::majority;
-};
-#else
-using choice = quorate::with_tls;
-#endif
-
 }  // namespace serve_sample
+
+#ifdef OWN_POLICIES  // this compiles a node engine of its own
+
+using serve_sample::tickets;
+
+#include <quorate/quorums/weighted.hpp>
+
+struct policies : quorate::serve_policies {
+    using quorum = quorate::weighted;
+};
+
+int main(int argc, char** argv) {
+    auto const first = [](auto const& members) {
+        if (members.size() == 1) return quorate::weighted::of(members);
+        return quorate::weighted::of({{1, 2}, {2, 1}, {3, 1}});  // {id, weight}
+    };
+    return quorate::serve<tickets, policies>(argc, argv, {.first_quorum = first});
+}
+
+#else
 
 int main(int argc, char** argv) {
     using namespace serve_sample;
     std::uint32_t seats = 100;
     auto const make = [&](quorate::service::process_options const&) { return tickets{seats}; };
-    return quorate::serve<tickets, choice>(
+    return quorate::serve<tickets, quorate::with_tls>(
         argc, argv, make,
         {.name = "tickets",
          .summary = "sells each seat once",
@@ -78,3 +90,5 @@ int main(int argc, char** argv) {
                  });
              }});
 }
+
+#endif
