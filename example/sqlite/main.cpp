@@ -15,6 +15,10 @@ int main(int argc, char** argv) {
             return sql::database{flags.directory + "/sqlite"};
         },
         {.summary = "a replicated SQLite database",
-         // SQL runs on the threads for the disk, so a slow statement delays no heartbeat.
-         .configure = [](auto& node, auto&) { node.machine = node.disk; }});
+         .configure = [](auto& node, quorate::server_options& port) {
+             // SQL runs on the threads for the disk, so a slow statement delays no heartbeat.
+             node.machine = node.disk;
+             // A NULL parameter has one byte in a command, and about 48 in memory.
+             port.limits.command_bytes_max = port.limits.body_bytes_max;
+         }});
 }

@@ -43,9 +43,9 @@ def free_addresses(count: int) -> list[str]:
         return [f"127.0.0.1:{probe.getsockname()[1]}" for probe in probes]
 
 
-def fetch(url: str, body: bytes | None = None) -> Any:
+def fetch(url: str, body: bytes | None = None) -> dict[str, Any]:
     with urllib.request.urlopen(url, body, timeout=5) as response:
-        return json.load(response)
+        return dict(json.load(response))
 
 
 def leader_among(addresses: list[str], leads: Callable[[str], bool]) -> str:

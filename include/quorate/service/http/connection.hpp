@@ -196,7 +196,9 @@ private:
     }
     void take_request() {
         auto request = conversation_.advance([this](http_head const& head) { return admit(head); });
-        if (request) service_.run(std::move(*request), client_, http_responder{weak_from_this()});
+        if (!request) return;
+        hold(0);  // the body is gone after this call, however long the answer takes
+        service_.run(std::move(*request), client_, http_responder{weak_from_this()});
     }
     http_verdict admit(http_head const& head) {
         if (stream_.tls()) client_.certificate_names = stream_.tls()->client_names();
