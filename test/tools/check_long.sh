@@ -15,6 +15,7 @@ fuzz          fuzzes each target for a minute, and checks that the corpora are c
 mutants       checks that the simulator, exhaustive search and crash tests find known bugs unaided
 servers       tests with a Go client, Redis, Prometheus, a slow host and more file systems
 clients       sends a million exactly-once writes while servers are killed, paused or disconnected
+policies      builds and runs the service of doc/serve.md that has its own quorum policy
 upgrade       performs a rolling upgrade from the released servers, under load
 released      runs the examples, demos and tutorials of the releases with the current headers
 manual        builds the manual, and follows the tutorial to its end
@@ -144,6 +145,16 @@ run_clients() {
     built demo servers && built gcc client &&
         check "clients: a million writes run once and in order" env QUORATE_CLIENT_WRITES=1000000 \
             build/gcc/bin/client '--run_test=client_faults/counted_writes*' "${boost_test[@]}"
+}
+
+start_policies() {
+    clang++-16 -std=c++20 -fsyntax-only -Iinclude -DOWN_POLICIES \
+        -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/serve/sample.cpp
+}
+run_policies() {
+    built demo quoratectl && built gcc serve_weighted &&
+        check "policies: a service with weights" \
+            test/serve/run --weighted build/gcc/bin/serve_weighted build/demo/bin/quoratectl
 }
 
 start_upgrade() { test/released/upgrade --check; }

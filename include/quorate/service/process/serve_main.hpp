@@ -7,10 +7,13 @@
 #include <chrono>
 #include <concepts>
 #include <cstddef>
+#include <cstdint>
+#include <quorate/observers/exposition.hpp>
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/machine/open_server.hpp>
 #include <quorate/service/process/client_limit.hpp>
 #include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/host_facts.hpp>
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/operator_ports.hpp>
 #include <quorate/service/process/process_main.hpp>
@@ -97,6 +100,12 @@ private:
             of_port.tls = typename Policies::port_tls{f.certificate, f.key, f.authorities};
     }
     failure open_ports(server_options options) {
+        options.more_metrics = [own = std::move(options.more_metrics), started = unix_seconds()] {
+            observers::exposition out;
+            out.gauge("process_start_time_seconds", "When the server was started, in Unix time.",
+                      static_cast<std::uint64_t>(started));
+            return out.take() + (own ? own() : "");
+        };
         auto const status = [engine = node_.engine] { return engine->status(); };
         if (auto bad = monitors_.open_for_monitors(process_, network_.get_executor(), status,
                                                    options.more_metrics))
