@@ -141,7 +141,7 @@ asio::awaitable<void> send_bills(shop_node& n, printer& p) {
 asio::awaitable<void> use_all_commands(shop_node& leader) {
     auto const now = co_await leader.async_membership();
     auto wanted = now.wanted();
-    wanted.level = now.level_known;  // an error names a node that is away, or has the old program
+    wanted.level = now.level_known;  // fails if a member is unreachable or runs the old program
     co_await leader.async_change_membership(wanted);
 }
 

@@ -45,7 +45,7 @@ asio::awaitable<void> grow(counter_node& leader, std::vector<wanted_member> cons
     // Everything as it is, to be changed here. If another change is faster, this one is refused.
     auto wanted = now.wanted();
     for (wanted_member const& m : newcomers) wanted.members.push_back(m);
-    wanted.quorum = majority::of(wanted.members);  // a member that is not in here learns
+    wanted.quorum = majority::of(wanted.members);  // members left out are learners
     auto const steps = membership::make_plan<default_policies::terms>(now, wanted);
     if (auto const* refused = std::get_if<failure>(&steps)) throw std::runtime_error(refused->text);
     std::cout << membership::describe(std::get<0>(steps), now.configuration);  // what is to come

@@ -26,7 +26,7 @@ namespace {
 
 struct regional : quorate::default_policies {
     using quorum = quorate::leased<quorate::majority>;
-    using clock = quorate::clocks::boottime;  // it goes on while the machine sleeps
+    using clock = quorate::clocks::boottime;  // keeps running while the host is suspended
 };
 
 struct lease_clock : test_clock {
