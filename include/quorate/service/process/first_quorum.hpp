@@ -12,6 +12,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <vector>
 
 namespace quorate::inline v1::service {
@@ -23,6 +24,13 @@ using quorum_choice = std::function<Quorum(std::vector<first_member> const&)>;
 inline constexpr char const* no_first_quorum =
     "this server's quorum type has no majority of these members: choose their quorum system in "
     "serve_options::first_quorum";
+
+/// The last line after a restore or a recovery.
+inline std::string first_quorum_warning(std::string const& tool) {
+    return "The old cluster's quorum system is not kept. If it was not a majority, set it again "
+           "with " +
+           tool + " system.\n";
+}
 
 /// The quorum system of a cluster that is bootstrapped, or restored or recovered with one member.
 /// Without a choice it is a majority or `Quorum::of(members)`, and nothing if the type has neither.

@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <quorate/entropy.hpp>
 #include <quorate/node/lost_quorum.hpp>
+#include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/types.hpp>
@@ -46,6 +47,7 @@ int recover_command(process_options const& o, program_names const& names,
             "members. They, or any others,\nbecome members like new ones: start them with %s "
             "--join, and name them to %s add.\n",
             text.c_str(), names.program.c_str(), names.tool.c_str());
+        std::fputs(first_quorum_warning(names.tool).c_str(), stdout);
         return 0;
     }
     std::printf(

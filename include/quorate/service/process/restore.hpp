@@ -7,6 +7,7 @@
 #include <quorate/backups/restore.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/piped_backup.hpp>
@@ -58,6 +59,7 @@ int restore_command(process_options const& o, program_names const& names,
         "%snext: start it, without --restore. Others become members like new ones: start "
         "them with %s --join, and name\nthem to %s add\n",
         backups::to_text(report).c_str(), names.program.c_str(), names.tool.c_str());
+    std::fputs(first_quorum_warning(names.tool).c_str(), stdout);
     return 0;
 }
 
