@@ -54,6 +54,10 @@ quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
          unit/service unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
+if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
+    quorate_check(error_texts 60 <unit> ${quorate_report}
+        --run_test=driver_waiters_told_error/the_sentences_are_bounded*)
+endif()
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
     ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)

@@ -35,8 +35,10 @@ BOOST_AUTO_TEST_CASE(equal_errors_are_equal_as_std_error_code) {
     BOOST_TEST(one != std::error_code{make_error_code(errc::store_full)});
 }
 
-// A program that tries for ever must not fill the memory.
-BOOST_AUTO_TEST_CASE(the_sentences_are_bounded_and_those_that_are_kept_stay) {
+// A program that tries for ever must not fill the memory. This fills the table for the whole
+// process, so ctest runs it in a process of its own.
+BOOST_AUTO_TEST_CASE(the_sentences_are_bounded_and_those_that_are_kept_stay,
+                     *boost::unit_test::disabled()) {
     auto const first = driver::as_error_code(errc::store_io, "sentence 0");
     for (int i = 1; i < 2000; ++i)
         driver::as_error_code(errc::store_io, "sentence " + std::to_string(i));
