@@ -89,10 +89,11 @@ struct stream_caller {
         std::string value{};
     };
 
-    explicit stream_caller(std::string const& address, std::string const& fields = "")
+    explicit stream_caller(std::string const& address, std::string const& fields = "",
+                           std::string const& frames = "")
         : socket{address} {
         socket.send(http_test::request("GET", "/v1/stream", "", fields + "Upgrade: quorate/1\r\n") +
-                    hello_frame());
+                    hello_frame() + frames);
         std::string head;
         while (head.find("\r\n\r\n") == std::string::npos) head += more();
         BOOST_REQUIRE(head.starts_with("HTTP/1.1 101 "));
@@ -239,8 +240,7 @@ BOOST_AUTO_TEST_CASE(a_watch_outlasts_the_idle_time_and_ends_with_its_client) {
     BOOST_TEST(!has_room());
     first.reset();
     BOOST_TEST(eventually(has_room));
-    stream_caller second{s.address};
-    second.submit(watch_frame(1, 0));
+    stream_caller second{s.address, "", watch_frame(1, 0)};
     BOOST_TEST(stream_caller{s.address}.is_closed());
     s.post("commands/add", R"({"amount":4})");
     BOOST_TEST(second.next().value == total_of(4));
@@ -251,10 +251,11 @@ BOOST_AUTO_TEST_CASE(a_client_that_does_not_read_cannot_take_all_memory) {
     stream_caller c{s.address};
     std::string frames;
     for (std::uint64_t i = 0; i < 200; ++i) frames += read_frame(i, tally::filler{1U << 20U});
-    c.socket.send(frames);
-    BOOST_TEST(s.post("commands/add", R"({"amount":1})").status == 200);
+    // Once another client sees this write, the node has answered the reads before it.
+    c.socket.send(frames + write_frame(200, tally::add{1}));
+    BOOST_TEST(eventually([&] { return s.post("queries/total", "").has(R"("result":1,)"); }));
     int refused = 0;
-    for (int i = 0; i < 200; ++i) refused += c.next().error == errc::queue_full ? 1 : 0;
+    for (int i = 0; i <= 200; ++i) refused += c.next().error == errc::queue_full ? 1 : 0;
     BOOST_TEST((100 < refused && refused < 200), refused);
     BOOST_TEST((c.call(read_frame(1, tally::filler{8U << 20U})).error == errc::ok));
 }
