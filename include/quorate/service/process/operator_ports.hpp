@@ -11,6 +11,7 @@
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/server_process.hpp>
+#include <quorate/service/process/standard_flags.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -21,19 +22,11 @@ namespace quorate::inline v1::service {
 /// `Tls` is `with_tls`; the program names it, so that this header needs no OpenSSL.
 template <class Tls>
 admin_options admin_options_of(process_options const& o, program_names const& names) {
-    admin_options a;
+    auto a = port_options_of<admin_options>(o, names, "--admin");
     a.listen = o.admin;
     a.advertise = o.advertise_admin;
-    a.access = o.access;
     if (auto const& f = o.admin_tls; !f.certificate.empty())
         a.tls = Tls{f.certificate, f.key, f.authorities};
-    a.trust_network = o.trust_network;
-    a.hosts = o.hosts;
-    a.outlive_node = true;
-    a.hints.program = names.program;
-    a.hints.join = "--join";
-    a.hints.client_port = a.hints.listen_option = "--admin";
-    a.hints.peer_port = "--peer";
     a.hints.open_port_remedy =
         "give --admin-tls and --access, or --trust-network if every host that can reach it may "
         "administer the cluster";

@@ -67,17 +67,9 @@ inline std::string refuse_open_peer_port(process_options const& o, std::string c
 /// The options of the port of `--client`, without its TLS and its limits.
 inline server_options server_options_of(process_options const& o, program_names const& names,
                                         bool has_tls) {
-    server_options s;
+    auto s = port_options_of<server_options>(o, names, "--client");
     s.listen = o.client;
     s.advertise = o.advertise_client;
-    s.access = o.access;
-    s.trust_network = o.trust_network;
-    s.hosts = o.hosts;
-    s.outlive_node = true;
-    s.hints.program = names.program;
-    s.hints.join = "--join";
-    s.hints.client_port = s.hints.listen_option = "--client";
-    s.hints.peer_port = "--peer";
     s.hints.open_port_remedy = open_port_remedy("--client-tls and --access", has_tls);
     return s;
 }

@@ -169,6 +169,23 @@ inline void add_access_flags(flag_table& t, process_options& o, std::string cons
            assign_to(o.trust_network, true)});
 }
 
+/// The `admin_options` or `server_options` of that port, as far as both get them from the same
+/// flags. `port` is its own flag, which the hints name.
+template <class Options>
+Options port_options_of(process_options const& o, program_names const& names,
+                        std::string const& port) {
+    Options out;
+    out.access = o.access;
+    out.trust_network = o.trust_network;
+    out.hosts = o.hosts;
+    out.outlive_node = true;
+    out.hints.program = names.program;
+    out.hints.join = "--join";
+    out.hints.client_port = out.hints.listen_option = port;
+    out.hints.peer_port = "--peer";
+    return out;
+}
+
 /// Timeouts, the disk, and monitoring.
 inline void add_tuning_flags(flag_table& t, process_options& o) {
     t.add({"--election-timeout", "MS",
