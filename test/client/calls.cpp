@@ -21,6 +21,7 @@
 #include <quorate/with_tls.hpp>
 #include <string>
 #include <support/authority.hpp>
+#include <support/lone_node.hpp>
 #include <support/order_book.hpp>
 #include <support/temporary_directory.hpp>
 #include <thread>
@@ -42,12 +43,7 @@ using client = quorate::client<order_book>;
 /// One node and its server, on a thread of their own. The clients use that thread, too.
 struct served {
     explicit served(quorate::server_options o = {}) {
-        quorate::node_options options;
-        options.id = {1};
-        options.store.directory = directory.path() + "/node";
-        options.nobody_else = true;
-        options.disk = disk.get_executor();
-        node.emplace(io.get_executor(), options);
+        node.emplace(io.get_executor(), quorate_test::lone_node_options(directory.path(), disk));
         o.listen = "127.0.0.1:0";
         server.emplace(*node, std::move(o));
         address = server->local_address();

@@ -15,6 +15,7 @@
 #include <quorate/backups/stream.hpp>
 #include <string>
 #include <support/http_caller.hpp>
+#include <support/lone_node.hpp>
 #include <thread>
 #include "three_nodes.hpp"
 
@@ -41,12 +42,8 @@ struct large {
 /// One node whose context has two threads. The test is the client, on a third one.
 struct operated {
     explicit operated(quorate::admin_options o = {}) {
-        quorate::node_options options;
-        options.id = {1};
-        options.store.directory = directory.path() + "/node";
-        options.nobody_else = true;
-        options.disk = disk.get_executor();
-        node.emplace(context.get_executor(), options);
+        node.emplace(context.get_executor(),
+                     quorate_test::lone_node_options(directory.path(), disk));
         o.listen = "0";
         o.log = [this](std::string_view line) {
             std::lock_guard const lock{guard};

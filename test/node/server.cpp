@@ -14,6 +14,7 @@
 #include <set>
 #include <string>
 #include <support/http_caller.hpp>
+#include <support/lone_node.hpp>
 #include <support/served_machine.hpp>
 #include "three_nodes.hpp"
 
@@ -33,12 +34,8 @@ namespace {
 template <class Machine = quorate::sessions<tally>>
 struct served_node {
     explicit served_node(quorate::server_options o = {}, std::string const& access = "") {
-        quorate::node_options options;
-        options.id = {1};
-        options.store.directory = directory.path() + "/node";
-        options.nobody_else = true;
-        options.disk = disk.get_executor();
-        node.emplace(context.get_executor(), options);
+        node.emplace(context.get_executor(),
+                     quorate_test::lone_node_options(directory.path(), disk));
         o.listen = "0";
         o.log = [](std::string_view) {};
         if (!access.empty()) o.access = write_access(access);
