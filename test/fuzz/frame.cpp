@@ -16,6 +16,7 @@
 #include <fuzz/input.hpp>
 #include <fuzz/require.hpp>
 #include <quorate/transports/frame.hpp>
+#include <quorate/transports/joining_reader.hpp>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -125,15 +126,28 @@ void check_entries(parcel const& p, messages::append const& a) {
 }
 
 /// The same bytes as pieces of a large frame: they are its first frame, or an error.
-void check_pieces(bytes_view stream, frame_reader::bounds const& bounds, fuzz::cuts& cuts,
+void check_pieces(bytes_view stream, frame_reader::bounds bounds, fuzz::cuts& cuts,
                   reading const& whole) {
-    piece_joiner pieces{bounds};
+    bytes pieces;
+    while (!stream.empty()) {
+        auto const part = stream.first(cuts.next(stream.size()));
+        frame_head head;
+        encode_piece(head, group, part.size());
+        pieces.insert(pieces.end(), head.view().begin(), head.view().end());
+        pieces.insert(pieces.end(), part.begin(), part.end());
+        stream = stream.subspan(part.size());
+    }
+    bounds.read_bytes *= 2;
+    joining_reader reader{bounds};
     std::optional<frame> joined;
-    while (!stream.empty() && !joined && pieces.error() == errc::ok) {
-        auto const size = cuts.next(stream.size());
-        joined = pieces.add(
-            {protocol_version, piece_kind, {}, shared_bytes::copy_of(stream.first(size))});
-        stream = stream.subspan(size);
+    for (bytes_view rest{pieces}; !rest.empty() && !joined && reader.error() == errc::ok;) {
+        auto const room = reader.prepare();
+        require(!room.empty(), "joining_reader::prepare gave no room");
+        auto const size = std::min(room.size(), cuts.next(rest.size()));
+        std::memcpy(room.data(), rest.data(), size);
+        reader.commit(size);
+        rest = rest.subspan(size);
+        joined = reader.next();
     }
     if (!joined) return;
     require(!whole.frames.empty(), "pieces make a frame where there is none");

@@ -168,13 +168,20 @@ inline std::optional<cluster_id> to_cluster(frame const& f) {
     return c;
 }
 
+/// The part of a piece's attachment that has arrived.
+struct piece_start {
+    bytes_view bytes;         ///< valid until the reader is next touched
+    std::size_t missing = 0;  ///< how many bytes of the attachment are still to come
+};
+
 /// Cuts a byte stream into frames. The caller reads into `prepare()`, says how much with `commit`,
 /// and takes frames with `next` until there is none.
 ///
 /// What lies beside a message shares the receive buffer and is not copied, unless it is small. When
 /// the buffer is used up, only the incomplete tail moves to a new one. A frame larger than the
-/// buffer gets buffers of its own, each at most twice as large as what has arrived. So a length
-/// that is only announced costs nothing (rule: strangers-cost-little).
+/// buffer gets a buffer of its own, at most twice as large as all that the reader has received. So
+/// a length that is only announced costs nothing (rule: strangers-cost-little), and only the first
+/// large frames of a stream move to larger buffers as they arrive.
 class frame_reader {
 public:
     struct bounds {
@@ -196,14 +203,32 @@ public:
         if (pending == 0 && buffer_.unique() && begin_ != 0)
             begin_ = end_ = 0;  // no slice is held: start over
         auto const worth_a_read = pending + std::min(bounds_.read_bytes / 4, read_least);
-        auto const useful = wanted_ == 0
-                                ? worth_a_read
+        auto const useful = wanted_ == 0 ? worth_a_read
+                            : affordable() == wanted_
+                                ? wanted_
                                 : std::min(wanted_, std::max(bounds_.read_bytes, worth_a_read));
         if (buffer_.size() - begin_ < useful || end_ == buffer_.size()) move_to_new_buffer(pending);
         return {data_ + end_, buffer_.size() - end_};
     }
     /// So many bytes were read into `prepare()`.
-    void commit(std::size_t size) { end_ += size; }
+    void commit(std::size_t size) {
+        end_ += size;
+        received_ += size;
+    }
+    /// Copies as many of these bytes as fit into `prepare()`, commits them, and returns the rest.
+    bytes_view copy_from(bytes_view bytes) {
+        auto const room = prepare();
+        auto const size = std::min(room.size(), bytes.size());
+        std::memcpy(room.data(), bytes.data(), size);
+        commit(size);
+        return bytes.subspan(size);
+    }
+    /// Gives up the buffer. Precondition: `is_empty()`.
+    void release_buffer() {
+        buffer_ = {};
+        data_ = nullptr;
+        begin_ = end_ = 0;
+    }
 
     /// The next frame. If there is none, `error()` says why: `ok` means that more bytes are needed,
     /// and anything else that the stream is broken for good.
@@ -227,14 +252,26 @@ public:
         }
         // The entries of an append and the frame in a piece have checksums of their own.
         bool const is_sealed = p[10] == wire::kind_of<messages::append>() || p[10] == piece_kind;
-        auto const summed = is_sealed ? frame_header_size + message : size;
-        if (codecs::crc32c(0, seen.subspan(4, summed - 4)) != boost::endian::load_little_u32(p))
-            return fail(errc::frame_corrupt);
-        if (boost::endian::load_little_u64(p + 16) != bounds_.group) return fail(errc::wrong_group);
+        if (auto const code = verify(seen.first(is_sealed ? frame_header_size + message : size));
+            code != errc::ok)
+            return fail(code);
         frame f{version, p[10], seen.subspan(frame_header_size, message),
                 beside_bytes(message, length - message)};
         begin_ += size;
         return f;
+    }
+
+    /// If `next` has just stopped at an incomplete piece, removes it from the stream and returns
+    /// what has arrived of it. The caller must then read its missing bytes to another place.
+    std::optional<piece_start> take_incomplete_piece() {
+        bytes_view const seen{data_ + begin_, end_ - begin_};
+        if (wanted_ == 0 || seen[10] != std::byte{piece_kind}) return std::nullopt;
+        auto const* p = reinterpret_cast<unsigned char const*>(seen.data());
+        auto const head = frame_header_size + boost::endian::load_little_u32(p + 12);
+        if (seen.size() < head) return std::nullopt;
+        if (auto const code = verify(seen.first(head)); code != errc::ok) return fail(code);
+        begin_ = end_;
+        return piece_start{seen.subspan(head), std::exchange(wanted_, 0) - seen.size()};
     }
 
     errc error() const { return error_; }
@@ -251,6 +288,18 @@ private:
         if (size < bounds_.read_bytes / 8) return shared_bytes::copy_of({data_ + at, size});
         return buffer_.slice(at, size);
     }
+    /// Checks a frame's checksum and group. `summed` ends where the checksum's range ends.
+    errc verify(bytes_view summed) const {
+        auto const* p = reinterpret_cast<unsigned char const*>(summed.data());
+        if (codecs::crc32c(0, summed.subspan(4)) != boost::endian::load_little_u32(p))
+            return errc::frame_corrupt;
+        bool const is_ours = boost::endian::load_little_u64(p + 16) == bounds_.group;
+        return is_ours ? errc::ok : errc::wrong_group;
+    }
+    /// How much memory the incomplete frame may have now, in bytes.
+    std::size_t affordable() const {
+        return static_cast<std::size_t>(std::min<std::uint64_t>(wanted_, 2 * received_));
+    }
     std::nullopt_t fail(errc code) {
         error_ = code;
         return std::nullopt;
@@ -259,8 +308,7 @@ private:
     // `data_` is taken while the buffer has one owner, as mutable_data demands. Later, writes
     // through it touch only bytes that no slice covers yet, so what a slice shows never changes.
     void move_to_new_buffer(std::size_t pending) {
-        auto fresh =
-            shared_bytes::allocate(std::max(bounds_.read_bytes, std::min(wanted_, 2 * pending)));
+        auto fresh = shared_bytes::allocate(std::max(bounds_.read_bytes, affordable()));
         auto* const data = fresh.mutable_data();
         if (pending != 0) std::memcpy(data, data_ + begin_, pending);
         buffer_ = std::move(fresh);
@@ -271,44 +319,12 @@ private:
 
     bounds bounds_;
     shared_bytes buffer_;
-    std::byte* data_ = nullptr;  ///< the buffer's first byte
-    std::size_t begin_ = 0;      ///< where the bytes begin that are in no frame yet
-    std::size_t end_ = 0;        ///< where the received bytes end
-    std::size_t wanted_ = 0;     ///< size of the frame that is incomplete, once known
+    std::byte* data_ = nullptr;   ///< the buffer's first byte
+    std::size_t begin_ = 0;       ///< where the bytes begin that are in no frame yet
+    std::size_t end_ = 0;         ///< where the received bytes end
+    std::size_t wanted_ = 0;      ///< size of the frame that is incomplete, once known
+    std::uint64_t received_ = 0;  ///< all bytes that were ever committed
     errc error_ = errc::ok;
-};
-
-/// Puts the pieces of large frames together.
-class piece_joiner {
-public:
-    explicit piece_joiner(frame_reader::bounds const& b) : frames_{b} {}
-
-    /// The frame that ends with this piece. If there is none, `error()` says why, as that of
-    /// frame_reader. Its message is valid until the next call.
-    std::optional<frame> add(frame const& piece) {
-        if (is_whole_) frames_ = frame_reader{frames_.bounded_by()};  // gives a large buffer back
-        is_whole_ = false;
-        std::optional<frame> whole;
-        for (auto rest = piece.beside.view(); !rest.empty() && !whole && error() == errc::ok;) {
-            auto const room = frames_.prepare();
-            auto const size = std::min(room.size(), rest.size());
-            std::memcpy(room.data(), rest.data(), size);
-            frames_.commit(size);
-            rest = rest.subspan(size);
-            whole = frames_.next();
-            has_more_ = whole && !(rest.empty() && frames_.is_empty());
-        }
-        if (has_more_) return std::nullopt;
-        is_whole_ = whole.has_value();
-        return whole;
-    }
-    errc error() const { return has_more_ ? errc::frame_corrupt : frames_.error(); }
-    void set_bounds(frame_reader::bounds const& b) { frames_.set_bounds(b); }
-
-private:
-    frame_reader frames_;
-    bool is_whole_ = false;  ///< the frame of the last piece
-    bool has_more_ = false;  ///< a piece went on behind the end of its frame
 };
 
 }  // namespace quorate::inline v1::transports

@@ -17,6 +17,7 @@
 #include <quorate/transports/connection.hpp>
 #include <quorate/transports/frame.hpp>
 #include <quorate/transports/handshake.hpp>
+#include <quorate/transports/joining_reader.hpp>
 #include <quorate/transports/tcp_socket.hpp>
 #include <string>
 #include <utility>
@@ -42,7 +43,6 @@ public:
           stream_{std::move(socket), owner_->options()},
           timer_{owner_->executor()},
           frames_{{owner_->options().group, stranger_frame_bytes_max, stranger_frame_bytes_max}},
-          pieces_{frames_.bounded_by()},
           state_{name_of_remote()} {
         boost::system::error_code ignored;
         machine_ = machine_of(stream_.socket().remote_endpoint(ignored).address());
@@ -131,7 +131,6 @@ private:
     void meet() {
         auto const& options = owner_->options();
         frames_.set_bounds({options.group, options.frame_bytes_max, options.read_bytes});
-        pieces_.set_bounds(frames_.bounded_by());
         auto const owner = owner_;  // the receiver may close everything
         owner->incoming_met(*this);
     }
@@ -165,12 +164,6 @@ private:
     }
 
     failure take(frame&& f) {
-        if (f.kind != piece_kind) return take_whole(std::move(f));
-        auto whole = pieces_.add(f);
-        if (whole) return take_whole(std::move(*whole));
-        return pieces_.error() == errc::ok ? failure{} : broken(pieces_.error());
-    }
-    failure take_whole(frame&& f) {
         if (f.kind == cluster_bound_kind) {
             auto bad = state_.bind_peer(to_cluster(f), owner_->self().cluster);
             if (!bad) bad = stream_.vouch({peer().who.id, peer().cluster});
@@ -197,8 +190,7 @@ private:
     boost::intrusive_ptr<Owner> owner_;  ///< none once closed
     typename Owner::stream_type stream_;
     typename Owner::timer_type timer_;
-    frame_reader frames_;
-    piece_joiner pieces_;
+    joining_reader frames_;
     std::vector<std::byte> in_;   ///< of the handshake
     std::vector<std::byte> out_;  ///< of the handshake
     connection state_;

@@ -2,9 +2,11 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
+#include <cstdint>
 #include <cstring>
 #include <optional>
 #include <quorate/transports/frame.hpp>
+#include <quorate/transports/joining_reader.hpp>
 #include <quorate/transports/outbox.hpp>
 #include <support/random_messages.hpp>
 #include <vector>
@@ -41,7 +43,8 @@ std::vector<std::byte> beside_of(parcel const& p) {
 }
 
 /// Feeds `stream` in pieces of at most `piece` bytes; what comes out.
-std::vector<parcel> feed(frame_reader& reader, bytes_view stream, std::size_t piece) {
+template <class Reader>
+std::vector<parcel> feed(Reader& reader, bytes_view stream, std::size_t piece) {
     std::vector<parcel> out;
     while (!stream.empty()) {
         auto const room = reader.prepare();
@@ -287,28 +290,113 @@ BOOST_AUTO_TEST_CASE(memory_is_taken_as_the_bytes_arrive) {
 
 namespace {
 
-/// What comes out if these bytes come as pieces of such a size.
-errc join(bytes_view whole, std::size_t piece_size, std::optional<frame>& out) {
-    piece_joiner pieces{{.group = group}};
-    while (!whole.empty() && pieces.error() == errc::ok) {
-        auto const size = std::min(piece_size, whole.size());
-        out = pieces.add(
-            {protocol_version, piece_kind, {}, shared_bytes::copy_of(whole.first(size))});
-        whole = whole.subspan(size);
+/// These bytes as pieces of such a size, with `between` after each.
+std::vector<std::byte> in_pieces(bytes_view whole, std::size_t piece_size,
+                                 bytes_view between = {}) {
+    std::vector<std::byte> out;
+    while (!whole.empty()) {
+        auto const part = whole.first(std::min(piece_size, whole.size()));
+        frame_head head;
+        encode_piece(head, group, part.size());
+        for (auto const bytes : {head.view(), part, between})
+            out.insert(out.end(), bytes.begin(), bytes.end());
+        whole = whole.subspan(part.size());
     }
-    return pieces.error();
+    return out;
+}
+
+/// Feeds an append in pieces, as fast as the reader takes it. Returns how many bytes of its entries
+/// are not where the read put them.
+std::size_t bytes_moved(joining_reader& reader, entry_run const& run) {
+    auto const whole = bytes_of(append_of(run));
+    auto const stream = in_pieces(whole, outbox::piece_max);
+    struct read {
+        std::size_t from;
+        std::size_t size;
+        std::uintptr_t to;
+    };
+    std::vector<read> reads;
+    std::optional<frame> f;
+    for (std::size_t at = 0; !f; at += reads.back().size) {
+        BOOST_REQUIRE(at < stream.size());
+        auto const room = reader.prepare();
+        auto const size = std::min(room.size(), stream.size() - at);
+        std::memcpy(room.data(), stream.data() + at, size);
+        reader.commit(size);
+        reads.push_back({at, size, reinterpret_cast<std::uintptr_t>(room.data())});
+        f = reader.next();
+    }
+    BOOST_REQUIRE(!reader.next());
+    BOOST_TEST(same_bytes(f->beside.view(), run.bytes.view()));
+    BOOST_TEST(f->beside.unique());  // the reader does not keep the buffer
+    auto const head = whole.size() - run.bytes.size();
+    auto const first = reinterpret_cast<std::uintptr_t>(f->beside.data()) - head;
+    std::size_t in_place = 0;
+    for (auto const& r : reads) {
+        auto const headers = r.from / (frame_header_size + outbox::piece_max) + 1;
+        if (r.to == first + r.from - headers * frame_header_size) in_place += r.size;
+    }
+    return whole.size() - std::min(whole.size(), in_place);
 }
 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(pieces_of_any_size_make_the_frame_again) {
-    auto const whole = bytes_of(append_of(make_run(5, 1, 700000)));
-    for (std::size_t const size : {64U << 10U, 200U << 10U, 700000U, 800000U}) {
-        std::optional<frame> out;
-        BOOST_TEST((join(whole, size, out) == errc::ok), size);
-        BOOST_REQUIRE(out.has_value());
-        BOOST_TEST(to_parcel(std::move(*out)).has_value());
+    auto const run = make_run(5, 1, 5000);
+    parcel heartbeat;
+    heartbeat.message.body = messages::heartbeat{{1}, 2, {3}};
+    auto const is_append = [](parcel const& p) { return !p.entries.empty(); };
+    for (auto const& between : {std::vector<std::byte>{}, bytes_of(heartbeat)})
+        for (std::size_t const size : {7U, 100U, 1000U, 4096U, 6000U}) {
+            auto const stream = in_pieces(bytes_of(append_of(run)), size, between);
+            auto const pieces = (bytes_of(append_of(run)).size() + size - 1) / size;
+            joining_reader reader{{.group = group, .read_bytes = 4096}};
+            for (std::size_t const read : {100'000U, 1U, 23U, 90U, 1050U, 100'000U}) {
+                BOOST_TEST_INFO_SCOPE("pieces of " << size << ", reads of " << read);
+                auto const got = feed(reader, stream, read);
+                BOOST_TEST(got.size() == 1 + (between.empty() ? 0 : pieces));
+                BOOST_REQUIRE(std::ranges::count_if(got, is_append) == 1);
+                BOOST_TEST(
+                    same_bytes(beside_of(*std::ranges::find_if(got, is_append)), run.bytes.view()));
+            }
+        }
+}
+
+BOOST_AUTO_TEST_CASE(after_the_first_large_frame_pieces_are_read_in_place) {
+    joining_reader reader{{.group = group}};
+    BOOST_TEST(bytes_moved(reader, make_run(1, 1, 1U << 20U)) >= (1U << 19U));
+    for (auto const& run : {make_run(2, 1, 1U << 20U), make_run(3, 1024, 256)})
+        BOOST_TEST(bytes_moved(reader, run) < 100U);
+}
+
+// (rule: strangers-cost-little)
+BOOST_AUTO_TEST_CASE(a_length_in_a_piece_takes_memory_as_the_bytes_arrive) {
+    auto const whole = bytes_of(append_of(make_run(5, 1, 300'000)));
+    auto const stream = in_pieces(whole, whole.size());
+    joining_reader reader{{.group = group, .read_bytes = 4096}};
+    for (std::size_t arrived = 0; arrived < stream.size(); arrived += 100) {
+        BOOST_REQUIRE(reader.prepare().size() <= std::max<std::size_t>(arrived, 4096));
+        feed(reader,
+             bytes_view{stream}.subspan(arrived).first(
+                 std::min<std::size_t>(100, stream.size() - arrived)),
+             100);
     }
+}
+
+BOOST_AUTO_TEST_CASE(a_bad_piece_ends_the_stream_before_its_attachment_arrives) {
+    auto const whole = bytes_of(append_of(make_run(5, 1, 5000)));
+    auto const error_after = [](bytes_view bytes, frame_reader::bounds const& b) {
+        joining_reader reader{b};
+        BOOST_TEST(feed(reader, bytes.first(2 * frame_header_size), 100).empty());
+        return reader.error();
+    };
+    auto stream = in_pieces(whole, 1000);
+    BOOST_TEST((error_after(stream, {.group = group}) == errc::ok));
+    BOOST_TEST((error_after(stream, {.group = group + 1}) == errc::wrong_group));
+    // The piece is within this bound, and its frame is not.
+    BOOST_TEST((error_after(stream, {group, stranger_frame_bytes_max}) == errc::frame_too_large));
+    stream[4] ^= std::byte{1};
+    BOOST_TEST((error_after(stream, {.group = group}) == errc::frame_corrupt));
 }
 
 // Such a piece made the node wait for ever for room in a full buffer.
@@ -318,9 +406,11 @@ BOOST_AUTO_TEST_CASE(a_piece_with_more_than_its_frame_ends_the_stream) {
         for (std::size_t const more : {1U, 100U, 300000U}) {
             auto bytes = whole;
             bytes.resize(whole.size() + more);
-            std::optional<frame> out;
-            BOOST_TEST((join(bytes, bytes.size(), out) == errc::frame_corrupt), more);
-            BOOST_TEST(!out);
+            for (std::size_t const read : {50U, 1U << 20U}) {
+                joining_reader reader{{.group = group}};
+                BOOST_TEST(feed(reader, in_pieces(bytes, bytes.size()), read).empty());
+                BOOST_TEST((reader.error() == errc::frame_corrupt), more);
+            }
         }
     }
 }

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <quorate/transports/joining_reader.hpp>
 #include <quorate/transports/lane.hpp>
 #include <quorate/transports/outbox.hpp>
 #include <support/random_messages.hpp>
@@ -40,9 +41,7 @@ std::vector<std::byte> joined(std::span<bytes_view const> parts) {
 
 /// What a peer makes of these bytes.
 std::vector<parcel> received(bytes_view sent) {
-    frame_reader::bounds const bounds{.group = 1};
-    frame_reader reader{bounds};
-    piece_joiner pieces{bounds};
+    joining_reader reader{{.group = 1}};
     std::vector<parcel> out;
     while (!sent.empty()) {
         auto const room = reader.prepare();
@@ -51,9 +50,6 @@ std::vector<parcel> received(bytes_view sent) {
         reader.commit(size);
         sent = sent.subspan(size);
         while (auto f = reader.next()) {
-            if (f->kind == piece_kind) f = pieces.add(*f);
-            BOOST_REQUIRE((pieces.error() == errc::ok));
-            if (!f) continue;
             auto p = to_parcel(std::move(*f));
             BOOST_REQUIRE(p.has_value());
             out.push_back(std::move(*p));
