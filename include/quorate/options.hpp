@@ -34,6 +34,10 @@ struct core_options {
     /// Requests for a read index that wait: at a leader for their round, at a follower for the
     /// leader. What is beyond it ends as queue_full.
     std::uint32_t pending_reads_max = 1024;
+    /// A follower campaigns without waiting for the election timeout if its leader has restarted,
+    /// or has closed its connection and refuses a new one. Resetting all connections of a healthy
+    /// leader can then cause an election, at most once per leader in ten election timeouts.
+    bool fast_failover = true;
 };
 
 /// Names the option that is out of its bounds, or succeeds.

@@ -65,6 +65,8 @@ struct local_identity {
 
 /// What an endpoint calls. (An endpoint is a template on its receiver, so no message passes through
 /// an indirect call.)
+///
+/// A node's receiver also has `on_down(node_id)`, which an endpoint may call through `report_down`.
 template <class R>
 concept transport_receiver = requires(R& r, parcel&& p, cluster_id c, peer_identity const& peer,
                                       node_id id, bool dialled, failure const& why,
@@ -120,6 +122,15 @@ concept transport_endpoint = requires(E& e, local_identity const& self, node_id 
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::transports {
+
+/// Reports that an attempt to connect found no process at that node's address: the other host
+/// refused it, or closed it before the handshake. Do not call it for a timeout or a local error.
+/// After `on_lost(id, false)` it lets a follower replace its leader early. Without it, a dead
+/// leader is found by the election timeout. Does nothing if the receiver has no `on_down`.
+template <class Receiver>
+void report_down([[maybe_unused]] Receiver& receiver, [[maybe_unused]] node_id id) {
+    if constexpr (requires { receiver.on_down(id); }) receiver.on_down(id);
+}
 
 /// The smallest receiver, with which `check_transport` tries an endpoint.
 struct archetype_receiver {

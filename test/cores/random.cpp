@@ -150,10 +150,20 @@ private:
         else if (what < 90 && n.core) world_.propose(n, 1 + static_cast<std::uint32_t>(below(3)));
         else if (what < 94 && n.core) world_.read(n, ++token_);
         else if (what < 95 && n.core) world_.transfer(n, {1 + below(size_)});
-        else if (what < 96 && n.core) world_.unreachable(n, {1 + below(size_)});
+        else if (what < 96 && n.core) break_link(n, any());
         else if (what < 97 && n.core && below(frailty_) == 0)
             ++crashes, world_.crash(n, below(n.staged.size() + 1));
         else if (!n.core) world_.restart(n);
+    }
+
+    /// Whatever the transport reports, true or not.
+    void break_link(typename world::node& n, typename world::node const& other) {
+        world_.unreachable(n, other.self.id);
+        auto const what = below(4);
+        if (what == 0) world_.suspect(n);
+        else if (what == 1) world_.peer_hung_up(n, other.self.id);
+        else if (what == 2) world_.peer_down(n, other.self.id);
+        else world_.peer_answered(n, other);
     }
 
     void step_of_snapshots(typename world::node& n) {

@@ -51,6 +51,16 @@ BOOST_AUTO_TEST_CASE(three_nodes) {
     all_is_lawful("cluster 3", three, {.campaigns = 2, .proposals = 1, .crashes = 1, .drops = 1});
 }
 
+// The followers suspect their leader, whether it is dead or not.
+BOOST_AUTO_TEST_CASE(early_campaigns) {
+    search::scope<> sc{"cluster 3", three};
+    sc.led_by = 1;
+    sc.disks_at_once = true;
+    all_is_lawful(sc, {.campaigns = 0, .beats = 2, .proposals = 1, .suspicions = 2});
+    if (!long_run()) return;
+    all_is_lawful(sc, {.campaigns = 0, .beats = 3, .proposals = 1, .crashes = 1, .suspicions = 2});
+}
+
 BOOST_AUTO_TEST_CASE(sets_that_all_hold_the_first) {
     all_is_lawful("cluster sets 1,2|1,3", sets_of_nodes,
                   {.campaigns = 1, .proposals = 1, .crashes = 1, .drops = 1});

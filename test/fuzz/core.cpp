@@ -377,8 +377,15 @@ private:
         });
     }
     void unreachable() {
-        node_id const who{in_.u8() % 8U};
-        input([&](effects& out) { core_->unreachable(who, out); });
+        auto const bits = in_.u8();
+        node_id const who{bits % 8U};
+        input([&](effects& out) {
+            core_->unreachable(who, out);
+            if (bits & fuzz::link_hung_up) core_->peer_hung_up(who);
+            if (bits & fuzz::link_down) core_->peer_down(who, now_, out);
+            if (bits & fuzz::link_restarted)
+                core_->peer_answered(core_->leader(), start_number{bits}, now_, out);
+        });
     }
 
     void check_load(load_request const& l) const {

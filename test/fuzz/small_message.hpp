@@ -179,12 +179,17 @@ enum class core_input : std::uint8_t {
     propose,
     read,
     transfer,     ///< to whom
-    unreachable,  ///< who
+    unreachable,  ///< who, and in the high bits what else the transport reports of that node
     loaded,       ///< which request, how many entries fewer than asked for
     crash,        ///< how many of the writes that wait survive
     spoil,        ///< a crash, and the disk has lost so many entries
     count
 };
+
+/// The high bits of the byte after `unreachable`.
+inline constexpr std::uint8_t link_hung_up = 0x10;
+inline constexpr std::uint8_t link_down = 0x20;
+inline constexpr std::uint8_t link_restarted = 0x40;  ///< the leader answers from a later run
 
 /// The bits of an entry's byte.
 inline constexpr std::uint8_t entry_term_step = 3;      ///< added to the term before

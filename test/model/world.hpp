@@ -200,6 +200,23 @@ public:
     void unreachable(node& n, quorate::node_id other) {
         act(n).input({}, [&](auto& core, auto& out) { core.unreachable(other, out); });
     }
+    void peer_hung_up(node& n, quorate::node_id other) {
+        act(n).input({}, [&](auto& core, auto&) { core.peer_hung_up(other); });
+    }
+    void peer_down(node& n, quorate::node_id other) {
+        act(n).input({}, [&](auto& core, auto& out) { core.peer_down(other, time_of(n), out); });
+    }
+    void peer_answered(node& n, node const& other) {
+        act(n).input({}, [&](auto& core, auto& out) {
+            core.peer_answered(other.self, other.start, time_of(n), out);
+        });
+    }
+    /// Both connections of `n` with its leader fail, whether or not that leader is dead.
+    void suspect(node& n) {
+        auto const leader = n.core->leader().id;
+        peer_hung_up(n, leader);
+        peer_down(n, leader);
+    }
     /// Staged writes up to `limit` (all, if none) reach the disk in one sync.
     void sync(node& n, std::optional<quorate::core::sequence> limit = {}) {
         quorate::core::sequence done;

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
+#include <boost/asio/error.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
@@ -50,6 +51,45 @@ BOOST_AUTO_TEST_CASE(a_peer_that_no_entry_reaches_hears_no_heartbeat_and_is_dial
         send_entry();
         return std::ranges::any_of(b.seen.parcels, [](auto& p) { return !p.entries.empty(); });
     }));
+}
+
+// The backoff is an hour, so only an attempt that skips it can find that out.
+// (rule: dead-leader-is-not-awaited)
+BOOST_AUTO_TEST_CASE(a_peer_that_hangs_up_is_dialled_at_once_and_reported_down) {
+    auto o = quick();
+    o.backoff_min = o.backoff_max = 1h;
+    o.handshake_timeout = 1h;
+    two_of<tcp> both{o};
+    both.b.end.close();
+    BOOST_TEST(run_until(both.ctx, [&] { return !both.a.seen.down.empty(); }));
+}
+
+BOOST_AUTO_TEST_CASE(a_proxy_that_accepts_and_closes_counts_as_a_peer_that_is_down) {
+    io_context ctx;
+    boost::asio::ip::tcp::acceptor proxy{ctx, {boost::asio::ip::address_v4::loopback(), 0}};
+    proxy.async_accept([](boost::system::error_code const&, raw_socket) {});
+    auto o = quick();
+    o.handshake_timeout = 1h;
+    station a{ctx, identity(1), o};
+    a.end.connect({2}, to_text(proxy.local_endpoint()));
+    BOOST_REQUIRE(run_until(ctx, [&] { return !a.seen.down.empty(); }));
+    BOOST_TEST(a.seen.down.front().value == 2U);
+}
+
+// The kernel of a paused process still accepts connections.
+BOOST_AUTO_TEST_CASE(a_silent_peer_and_local_errors_do_not_count_as_down) {
+    io_context ctx;
+    boost::asio::ip::tcp::acceptor paused{ctx, {boost::asio::ip::address_v4::loopback(), 0}};
+    auto o = quick();
+    o.handshake_timeout = 10ms;
+    station a{ctx, identity(1), o};
+    a.end.connect({2}, to_text(paused.local_endpoint()));
+    BOOST_REQUIRE(run_until(ctx, [&] { return !a.seen.refused.empty(); }));
+    BOOST_TEST(a.seen.down.empty());
+    namespace error = boost::asio::error;
+    for (auto const local : {error::no_descriptors, error::no_memory, error::no_buffer_space,
+                             error::network_unreachable, error::access_denied, error::timed_out})
+        BOOST_TEST(!is_refused_by_host(local));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

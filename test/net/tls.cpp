@@ -312,4 +312,16 @@ BOOST_AUTO_TEST_CASE(strangers_learn_nothing_change_nothing_and_lock_nobody_out)
     BOOST_TEST(a.seen.peers.size() == peers + 1);
 }
 
+BOOST_AUTO_TEST_CASE(a_peer_that_closes_before_the_tls_handshake_counts_as_down) {
+    io_context ctx;
+    authority const ours;
+    boost::asio::ip::tcp::acceptor proxy{ctx, {boost::asio::ip::address_v4::loopback(), 0}};
+    proxy.async_accept([](boost::system::error_code const&, raw_socket) {});
+    auto o = secure(ours.of_node(1));
+    o.handshake_timeout = 1h;
+    tls_station a{ctx, identity(1), o};
+    a.end.connect({2}, to_text(proxy.local_endpoint()));
+    BOOST_TEST(run_until(ctx, [&] { return !a.seen.down.empty(); }));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

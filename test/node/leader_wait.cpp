@@ -89,6 +89,35 @@ BOOST_AUTO_TEST_CASE(while_a_dead_leader_is_named_writes_wait_for_its_successor)
     BOOST_TEST(write.value == 5);
 }
 
+// 30 ms cover the delay of the second survivor. The pause of a write that could not be forwarded is
+// longer, and must end with the election. (rule: dead-leader-is-not-awaited)
+BOOST_AUTO_TEST_CASE(after_a_leader_is_gone_writes_and_reads_continue_at_once) {
+    cluster c;
+    BOOST_REQUIRE(c.start());
+    c.pass(3s);
+    auto const dead = c.leader();
+    auto const left = c.follower();
+    auto const other = 6 - dead - left;
+    c.hub.cut({dead}, {left});
+    outcome_of_call<std::int64_t> early, late, read;
+    c.settle();
+    c[left].async_propose(5, early.handler());
+    c.hub.cut({left}, {other});  // the election waits until this heals
+    c.destroy(dead);
+    c.settle();
+    c.hub.heal({dead}, {left});
+    c.pass(30ms);
+    BOOST_REQUIRE(!c[other].status().leader);
+    c[other].async_propose(6, late.handler());
+    c[other].async_read(value_of, read.handler());
+    c.settle();
+    BOOST_TEST(early.calls + late.calls + read.calls == 0);
+    c.hub.heal({left}, {other});
+    c.pass(30ms);
+    for (auto const* call : {&early, &late, &read})
+        BOOST_TEST((call->calls == 1 && !call->ec), call->ec.message());
+}
+
 BOOST_AUTO_TEST_CASE(writes_and_reads_wait_through_an_election) {
     patient c;
     auto const left = c.orphan();

@@ -63,6 +63,10 @@ private:
             entry{"transfer", &commands::transfer},
             entry{"change", &commands::change},
             entry{"unreachable", &commands::unreachable},
+            entry{"hung-up", &commands::hung_up},
+            entry{"down", &commands::down},
+            entry{"answered", &commands::answered},
+            entry{"suspect", &commands::suspect},
             entry{"hang", &commands::hang},
             entry{"compact", &commands::compact},
             entry{"install", &commands::install},
@@ -189,6 +193,27 @@ private:
     void unreachable(words& w) {
         auto& n = next_running(w);
         world_.unreachable(n, next_node(w).self.id);
+    }
+
+    /// hung-up 2 1: the connection on which 1 sends to 2 ends.
+    void hung_up(words& w) {
+        auto& n = next_running(w);
+        world_.peer_hung_up(n, next_node(w).self.id);
+    }
+    /// down 2 1: 2 dials 1, and finds no process there.
+    void down(words& w) {
+        auto& n = next_running(w);
+        world_.peer_down(n, next_node(w).self.id);
+    }
+    /// answered 2 1: 2 dials 1, whose current run answers.
+    void answered(words& w) {
+        auto& n = next_running(w);
+        world_.peer_answered(n, next_running(w));
+    }
+    /// suspect 2 3: `hung-up` and `down` at each of these nodes, for its leader.
+    void suspect(words& w) {
+        do world_.suspect(next_running(w));
+        while (!w.empty());
     }
 
     /// alone 1: asks 1 until when no other node leads, which it then keeps to.

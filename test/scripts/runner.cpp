@@ -164,6 +164,7 @@ private:
         else if (name == "message_entries_max") narrow(o.message_entries_max);
         else if (name == "message_bytes_max") o.message_bytes_max = script::words::to_number(value);
         else if (name == "pending_reads_max") narrow(o.pending_reads_max);
+        else if (name == "fast_failover") o.fast_failover = value == "yes";
         else throw script::error{"there is no option '" + name + "'"};
         if (auto const bad = validate(o)) throw script::error{bad.text};
     }

@@ -53,6 +53,12 @@ quorate::instant time_to_campaign(Core const& core, quorate::instant now) {
     return std::max(now + 10 * core.state().options.election_timeout, core.state().election_at);
 }
 
+/// `now` may be later than the node's last input.
+template <class State>
+bool fails_over(State const& s, quorate::instant now) {
+    return quorate::core::is_failing_over(s) && now < s.failover->until;
+}
+
 /// What node i is called: names[i]; 0 stays 0.
 using renaming = std::vector<std::uint64_t>;
 
@@ -264,6 +270,7 @@ private:
         add(s.commit);
         add(static_cast<bool>(s.joined));
         add_snapshots(s);
+        add_failover(s);
         add_voters(s);
         add(s.campaigns);
         add(s.transfer.has_value());
@@ -302,6 +309,25 @@ private:
     void add_age(quorate::instant t) {
         auto const most = without_.lease + quorate::core::lease_margin(without_.lease);
         add(static_cast<std::uint64_t>((t < now_ - most ? most : now_ - t).count()));
+    }
+    template <class State>
+    void add_failover(State const& s) {
+        auto const add_time = [&](quorate::instant t) {
+            add(static_cast<std::uint64_t>((std::max(t, now_) - now_).count()));
+        };
+        for (auto const& old : s.suspicions) {
+            auto const ends =
+                old.at + quorate::core::suspicion_timeouts * s.options.election_timeout;
+            if (ends <= now_) continue;
+            add(old.leader);
+            add(old.start == s.leader_link.start);
+        }
+        if (!fails_over(s, now_)) return;
+        add(s.failover->leader);
+        add(s.failover->supports);
+        add_time(s.failover->until);
+        add_time(s.failover->supports_until);
+        if (auto const* c = std::get_if<quorate::core::candidate>(&s.office)) add_time(c->ask_at);
     }
     template <class State>
     void add_snapshots(State const& s) {

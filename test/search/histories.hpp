@@ -36,15 +36,17 @@ struct bounds {
     std::uint8_t changes = 0;
     std::uint8_t compactions = 0;
     std::uint8_t passes = 0;  ///< time passes, and nobody campaigns
+    /// A follower suspects its leader. Each timer of its early campaign then uses up a beat.
+    std::uint8_t suspicions = 0;
 
     /// In one number, if none is above 31.
     std::uint64_t packed() const {
         std::uint64_t all = 0;
-        for (auto n : std::bit_cast<std::array<std::uint8_t, 11>>(*this)) all = all << 5U | n;
+        for (auto n : std::bit_cast<std::array<std::uint8_t, 12>>(*this)) all = all << 5U | n;
         return all;
     }
     static bounds unpacked(std::uint64_t all) {
-        std::array<std::uint8_t, 11> b;
+        std::array<std::uint8_t, 12> b;
         for (auto i = b.size(); i != 0; all >>= 5U) b[--i] = all & 31U;
         return std::bit_cast<bounds>(b);
     }
@@ -75,6 +77,7 @@ inline std::uint8_t bounds::*cost_of(act what) {
         case act::change: return &bounds::changes;
         case act::compact: return &bounds::compactions;
         case act::pass: return &bounds::passes;
+        case act::suspect: return &bounds::suspicions;
         default: return nullptr;
     }
 }
@@ -128,6 +131,7 @@ void take_alone(core_world<Terms>& w, step const& s) {
         case act::sync: w.sync(n, n.staged.front().asked.number); break;
         case act::compact: w.compact(n); break;
         case act::install: w.install(n); break;
+        case act::suspect: w.suspect(n); break;
         case act::pass: w.now += 10 * w.options.election_timeout; break;
         default: break;
     }
@@ -162,6 +166,7 @@ std::vector<std::string> words_for(core_world<Terms>& w, step const& s) {
         case act::sync: return {"sync " + a + " up-to " + text(n.staged.front().asked.number)};
         case act::compact: return {"compact " + a};
         case act::install: return {"install " + a};
+        case act::suspect: return {"suspect " + a};
         case act::pass: return {"wait 10T"};
         case act::deliver: return {"deliver" + link};
         case act::drop: return {"drop" + link};

@@ -43,7 +43,8 @@ enum class act : std::uint8_t {
     look,  ///< and a leader notices, upon an input that says nothing
     compact,
     install,
-    pass,  ///< time passes for all; no input of a node
+    suspect,  ///< its connections with its leader fail
+    pass,     ///< time passes for all; no input of a node
 };
 
 /// A refusal of an earlier term from somebody else.
@@ -132,8 +133,9 @@ public:
         bool const up = n.core.has_value();
         bool const leads = up && n.core->current_role() == quorate::role::leader;
         bool const may_cut = up && n.written.base.at.index < n.core->stable_index();
-        facts_.push_back({up, leads, up && n.core->leader(), leads && teaches(*n.core), may_cut,
-                          up && n.wanted, static_cast<std::uint8_t>(n.staged.size())});
+        facts_.push_back({up, leads, up && n.core->leader(), up && fails_over(n.core->state(), now),
+                          leads && teaches(*n.core), may_cut, up && n.wanted,
+                          static_cast<std::uint8_t>(n.staged.size())});
         return at->second;
     }
     part keep(packet const& p) {
@@ -166,6 +168,7 @@ public:
         bool up = false;
         bool leads = false;
         bool knows_leader = false;
+        bool fails_over = false;
         bool teaches = false;  ///< new voters, and may go on when it notices how late it is
         bool may_cut = false;  ///< its log, at the front
         bool fetches = false;  ///< a snapshot
@@ -200,7 +203,7 @@ public:
 
     /// What this node does upon this input; `with` is a packet, a token, a count or a node.
     outcome const& of(part n, act what, part with) {
-        auto const key = (std::uint64_t{n} << 32U) | (std::uint64_t(what) << 28U) | with;
+        auto const key = (std::uint64_t{n} << 32U) | (std::uint64_t(what) << 27U) | with;
         auto const [at, is_new] =
             outcome_by_.try_emplace(key, static_cast<std::uint32_t>(outcomes_.size()));
         auto const number = at->second;
@@ -261,8 +264,8 @@ public:
         std::vector<std::pair<std::uint64_t, std::uint32_t>> const inputs(outcome_by_.begin(),
                                                                           outcome_by_.end());
         for (auto const& [key, number] : inputs)
-            f(static_cast<part>(key >> 32U), static_cast<act>((key >> 28U) & 15U),
-              static_cast<part>(key & 0xFFFFFFFU));
+            f(static_cast<part>(key >> 32U), static_cast<act>((key >> 27U) & 31U),
+              static_cast<part>(key & 0x7FFFFFFU));
     }
 
     /// Will the node `to` never react to this packet, which is for it?
@@ -339,6 +342,12 @@ private:
             case act::deliver: acts.receive(packets_[with], now); break;
             case act::compact: acts.compact({}, now); break;
             case act::install: acts.install(now); break;
+            case act::suspect:
+                acts.input({}, [&](auto& core, auto& out) {
+                    core.peer_hung_up(core.leader().id);
+                    core.peer_down(core.leader().id, now, out);
+                });
+                break;
             default: break;
         }
         while (disks_at_once_ && n.core && !n.staged.empty()) {

@@ -120,6 +120,7 @@ search<Terms> search_of(scope<Terms> const& sc, bounds const& b, bool reduced = 
     for (auto const& t : sc.targets) start.targets.push_back(start.electorate(t));
     start.disks_at_once = sc.disks_at_once;
     auto names = symmetries(start);
+    if (b.suspicions != 0) names.resize(1);  // the order of early campaigns depends on the ids
     return {std::move(begin), start, std::move(names), b, reduced};
 }
 
@@ -137,6 +138,7 @@ inline std::string told(bounds const& b) {
     say(b.drops, "drop");
     say(b.duplicates, "duplicate");
     say(b.changes, "change");
+    say(b.suspicions, "suspicion");
     say(b.compactions, "compaction");
     say(b.passes, b.passes == 1 ? "pass" : "passe");
     return out;

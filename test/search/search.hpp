@@ -184,7 +184,9 @@ private:
                 continue;
             }
             if (!n.leads && l.campaigns) f(step{act::campaign, i, 0});
-            if (n.leads && l.beats) f(step{act::beat, i, 0});
+            if ((n.leads || n.fails_over) && l.beats) f(step{act::beat, i, 0});
+            if (n.knows_leader && !n.leads && !n.fails_over && l.suspicions)
+                f(step{act::suspect, i, 0});
             if (n.leads && l.proposals) f(step{act::propose, i, 0});
             if (n.knows_leader && l.reads) f(step{act::read, i, l.reads});
             for (std::uint8_t to = 1; n.leads && l.transfers && to <= count_; ++to)

@@ -478,4 +478,45 @@ BOOST_AUTO_TEST_CASE(a_stranger_who_speaks_as_a_member_is_not_heard) {
     }
 }
 
+// A killed process has its connections reset. A host without power is silent, so the timeout finds
+// it, unless it restarts first. (rule: dead-leader-is-not-awaited)
+BOOST_AUTO_TEST_CASE(a_leader_is_replaced_early_only_if_it_is_known_to_be_dead) {
+    auto const is_replaced_early = [](sim::cluster_options const& o, crash kind, bool restarts) {
+        scene s{1, o};
+        s.c.run_for(seconds{1});
+        auto const dead = s.leader();
+        s.c.crash_now(dead, kind);
+        if (restarts) s.c.start(dead);
+        return s.c.run_while(milliseconds{200}, [&] { return s.c.leader() != 0; });
+    };
+    for (std::size_t const nodes : {3U, 5U}) {
+        auto o = options(nodes);
+        BOOST_TEST(is_replaced_early(o, crash::process, false));
+        BOOST_TEST(!is_replaced_early(o, crash::power, false));
+        BOOST_TEST(is_replaced_early(o, crash::power, true));
+        o.core.fast_failover = false;
+        BOOST_TEST(!is_replaced_early(o, crash::process, false));
+    }
+}
+
+// (rule: flapping-is-bounded)
+BOOST_AUTO_TEST_CASE(flapping_links_depose_each_leader_at_most_once_in_ten_timeouts) {
+    for (bool const all_links : {false, true}) {
+        scene s{1};
+        s.c.run_for(seconds{1});
+        auto const before = s.c.oracle().elections();
+        auto const follower = s.follower();
+        for (int i = 0; i < 11; ++i) {  // for less than ten election timeouts
+            auto const leader = s.c.leader();
+            for (std::size_t n = 1; leader != 0 && n <= 3; ++n)
+                if (n != leader && (all_links || n == follower))
+                    s.c.net().reject(leader, n, s.c.world().now() + milliseconds{40});
+            s.c.run_for(milliseconds{250});
+        }
+        auto const elections = s.c.oracle().elections() - before;
+        BOOST_TEST((all_links ? 1 <= elections && elections <= 3 : elections == 0), elections);
+        s.settle();
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

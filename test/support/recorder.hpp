@@ -18,6 +18,7 @@ struct recorder {
     std::vector<cluster_id> clusters;
     std::vector<peer_identity> peers;
     std::vector<node_id> lost;
+    std::vector<node_id> down;
     std::vector<failure> refused;
     std::vector<node_id> refused_ids;
     std::vector<std::pair<peer_identity, failure>> answers;
@@ -29,6 +30,7 @@ struct recorder {
     }
     void on_peer(peer_identity const& p) { peers.push_back(p); }
     void on_lost(node_id id, bool) { lost.push_back(id); }
+    void on_down(node_id id) { down.push_back(id); }
     void on_refused(node_id id, failure const& why) {
         refused_ids.push_back(id);
         refused.push_back(why);

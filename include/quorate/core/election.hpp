@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <quorate/core/failover.hpp>
 #include <quorate/core/office.hpp>
 #include <quorate/core/state.hpp>
 #include <utility>
@@ -21,12 +22,14 @@ namespace quorate::inline v1::core {
 /// Asks each other voter of the newest configuration that has not answered in this campaign. A
 /// request or its answer may be lost, so this is repeated as often as a leader sends heartbeats
 /// (Raft 5.5). Otherwise one lost message would cost an election timeout. The campaign itself lasts
-/// as long as before.
+/// as long as before. During a failover it asks all voters again, and sooner: one that refused may
+/// have noticed the loss since, and one that agreed renews its support.
 template <class Rules>
 void ask_for_votes(state<Rules>& s, candidate& c, effects& out) {
-    c.ask_at = s.now + s.options.heartbeat_interval;
+    bool const is_early = is_failing_over(s);
+    c.ask_at = is_early ? early_retry_at(s) : s.now + s.options.heartbeat_interval;
     for (std::size_t at = 0; at < s.voters.members().size(); ++at) {
-        bool const answered = c.answers[at] != candidate::answer::none;
+        bool const answered = !is_early && c.answers[at] != candidate::answer::none;
         if (!s.voters.is_voter(at) || s.is_self(at) || answered) continue;
         auto const who = s.voters.members()[at];
         auto const last = s.log.last_id();
@@ -186,14 +189,15 @@ log_id removal_of(state<Rules> const& s, member_id asker) {
     return knows && !s.voters.position(asker) ? s.configuration_id() : log_id{};
 }
 
-/// Answers whether this node would vote for the asker. Nothing changes here by that.
+/// Answers whether this node would vote for the asker. The term and the vote do not change.
 template <class Rules>
 void on(state<Rules>& s, message const& m, messages::pre_vote const& ask, effects& out) {
     bool const term_fits =
         s.ballot.term < m.term || (m.term == s.ballot.term && may_vote_for(s, m.from));
     bool const wanted = ask.transfer && leader_wants(s, m.from);
     bool const content = !wanted && follows_a_living_leader(s, m.from);
-    bool const granted = term_fits && is_up_to_date(s, ask.last) && !content && !s.is_repairing();
+    bool const may_win = term_fits && is_up_to_date(s, ask.last) && !content && !s.is_repairing();
+    bool const granted = may_win && support_pre_vote(s, m.from, ask.last, out);
     out.messages.push_back(reply(
         s, m,
         messages::vote_reply{s.ballot.term, ask.round, true, granted, removal_of(s, m.from)}));

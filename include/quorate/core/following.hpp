@@ -55,6 +55,8 @@ bool follow(state<Rules>& s, message const& m, effects& out) {
         return false;
     }
     if (!f || !f->leader) become_follower(s, m.from, out);
+    s.leader_link = {m.start};
+    s.failover.reset();
     if (auto* c = std::get_if<candidate>(&s.office)) {
         // The leader wanted this pre-vote and goes on leading meanwhile. If its heartbeats ended
         // the pre-vote, the answers would be thrown away (rule: preferred-asks-first).

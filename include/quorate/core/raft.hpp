@@ -13,6 +13,7 @@
 #include <quorate/core/compaction.hpp>
 #include <quorate/core/effects.hpp>
 #include <quorate/core/election.hpp>
+#include <quorate/core/failover.hpp>
 #include <quorate/core/following.hpp>
 #include <quorate/core/installation.hpp>
 #include <quorate/core/invariants.hpp>
@@ -122,7 +123,7 @@ public:
             if (l->heartbeat_at <= now) on_heartbeat_timer(s_, *l, out);
             if (l->check_at <= now) check_quorum(s_, *l, out);
             go_on_after_wait(s_, out);
-        } else if (s_.election_at <= now) {
+        } else if (campaign_at() <= now) {
             on_election_timer(s_, out);
         }
         if (auto* c = std::get_if<candidate>(&s_.office); c && c->ask_at <= now)
@@ -290,6 +291,23 @@ public:
         }
     }
 
+    // Evidence that the leader is dead (failover.hpp).
+
+    /// The connection on which `node` sends to this node has ended.
+    void peer_hung_up(node_id node) { on_peer_hung_up(s_, node); }
+    /// An attempt to connect to `node` found no process at its address.
+    void peer_down(node_id node, instant now, effects& out) {
+        checked_step const step{s_};
+        s_.now = now;
+        on_peer_down(s_, node, out);
+    }
+    /// This run of `who` has completed a handshake at the address where this node dials it.
+    void peer_answered(member_id who, start_number start, instant now, effects& out) {
+        checked_step const step{s_};
+        s_.now = now;
+        on_peer_answered(s_, who, start, out);
+    }
+
     /// Answers a load_request: the driver has `count` entries from load.first on, `bytes` large in
     /// all; 0 if there were none. Gives the append to send with them, or nothing if they are not
     /// wanted any more.
@@ -369,6 +387,9 @@ public:
         auto const* f = s_.following();
         return f ? f->leader : member_id{};
     }
+    /// Whether this node began to suspect its leader less than an election timeout before `now`,
+    /// and has heard from no leader since.
+    bool has_just_lost_leader(instant now) const { return s_.failover && now < s_.failover->until; }
     /// Does this node not lead in a term that it may have led before, in an earlier run or in this
     /// one? It voted for itself then.
     bool may_have_led() const {
@@ -443,7 +464,7 @@ public:
     /// When `tick` must be called, unless another input comes first.
     instant deadline() const {
         auto const* l = std::get_if<core::leader>(&s_.office);
-        auto at = l ? std::min(l->heartbeat_at, l->check_at) : s_.election_at;
+        auto at = l ? std::min(l->heartbeat_at, l->check_at) : campaign_at();
         if constexpr (has_leases<rules_type>)
             if (l && s_.now < s_.leases.commits_from) at = std::min(at, s_.leases.commits_from);
         if (auto const* c = std::get_if<candidate>(&s_.office)) at = std::min(at, c->ask_at);
@@ -457,6 +478,8 @@ public:
     friend bool operator==(raft const&, raft const&) = default;
 
 private:
+    instant campaign_at() const { return std::min(s_.election_at, early_campaign_at(s_)); }
+
     void dispatch(message const& m, received_entries<Quorum> const& entries, effects& out) {
         codecs::match(m.body, [&]<class Body>(Body const& body) {
             if constexpr (std::is_same_v<Body, messages::append>)

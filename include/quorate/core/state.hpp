@@ -35,9 +35,37 @@ namespace quorate::inline v1::core {
 
 /// Follows a leader, or waits for one.
 struct follower {
-    member_id leader;              ///< none if unknown
-    std::optional<instant> heard;  ///< when that leader was last heard of; none with no leader
+    member_id leader;  ///< none if unknown
+    /// When that leader was last heard of; none with no leader, or with a suspected one.
+    std::optional<instant> heard;
     friend bool operator==(follower const&, follower const&) = default;
+};
+
+/// The connection that carried the leader's latest message.
+struct leader_link {
+    start_number start;  ///< of the leader's run
+    bool has_ended = false;
+    friend bool operator==(leader_link const&, leader_link const&) = default;
+};
+
+/// The replacement of a leader that this node suspects to be dead (failover.hpp).
+struct failover {
+    member_id leader;
+    quorate::term term;  ///< of that leader
+    instant since;
+    instant until;
+    member_id supports{};  ///< the last node that was granted a pre-vote
+    /// Until then this node grants no other pre-vote, and starts none early.
+    instant supports_until = instant::min();
+    friend bool operator==(failover const&, failover const&) = default;
+};
+
+/// When failed connections last made this node suspect a run of a leader.
+struct suspicion {
+    member_id leader;
+    start_number start;
+    instant at;
+    friend bool operator==(suspicion const&, suspicion const&) = default;
 };
 
 /// Campaigns: first the pre-vote, which changes nothing anywhere, then the vote.
@@ -206,6 +234,9 @@ struct state {
     /// Where a committed configuration without this node stands, as a voter said; none: no voter
     /// did. It counts as long as this node's own log has none that is newer.
     log_id removed;
+    core::leader_link leader_link;
+    std::optional<core::failover> failover;  ///< any message of a leader clears it
+    std::vector<suspicion> suspicions;       ///< at most one for each leader
     [[no_unique_address]] lease_notes_of<Rules> leases;
 
     friend bool operator==(state const&, state const&) = default;

@@ -171,6 +171,7 @@ public:
         if (m.peer.answered_at.empty() && !m.peer.cluster) return;
         says_.tell(events::peer_met{m.peer});
         tell(network_.meet(m.peer));
+        pump_.on_met(m.peer);
         if (life_.at() == stage::meeting) meet(&m.peer);
     }
     void on(mail::lost& l) {

@@ -46,6 +46,9 @@ public:
         node_id id;  ///< none if nobody said it
         failure why;
     };
+    struct down {
+        node_id id;
+    };
     struct answered {
         node_id id;
         peer_identity peer;
@@ -54,7 +57,7 @@ public:
     struct aged {
         certificate_status certificate;  ///< this node's own
     };
-    using letter = std::variant<delivered, met, lost, refused, answered, aged>;
+    using letter = std::variant<delivered, met, lost, refused, down, answered, aged>;
 
     mail(void (*wake)(void*), void* node) : wake_{wake}, node_{node} {}
 
@@ -62,6 +65,7 @@ public:
     void on_peer(peer_identity const& peer) { put(met{peer}); }
     void on_lost(node_id id, bool dialled) { put(lost{id, dialled}); }
     void on_refused(node_id id, failure const& why) { put(refused{id, why}); }
+    void on_down(node_id id) { put(down{id}); }
     void on_answer(node_id id, peer_identity const& peer, failure const& why) {
         put(answered{id, peer, why});
     }

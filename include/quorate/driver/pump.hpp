@@ -134,8 +134,19 @@ public:
         note_leader_commit(p.message);
     }
 
-    void on_lost(node_id id) {
+    void on_lost(node_id id, bool dialled) {
+        if (!dialled) raft_->peer_hung_up(id);
         step([&](auto& raft, auto& effects) { raft.unreachable(id, effects); });
+    }
+    void on_down(node_id id) {
+        if (works()) step([&](auto& raft, auto& effects) { raft.peer_down(id, now(), effects); });
+    }
+    /// Only a dialled peer counts, because a caller may claim any identity.
+    void on_met(peer_identity const& peer) {
+        if (!works() || peer.answered_at.empty()) return;
+        step([&](auto& raft, auto& effects) {
+            raft.peer_answered(peer.who, peer.start, now(), effects);
+        });
     }
 
     /// `for_watcher`: a watcher has asked the leader in this batch.

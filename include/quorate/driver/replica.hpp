@@ -231,11 +231,12 @@ private:
     }
     void on_letter(mail::met& m) { conductor_.on(m); }
     void on_letter(mail::refused& r) { conductor_.on(r); }
+    void on_letter(mail::down& d) { pump_.on_down(d.id); }
     void on_letter(mail::lost& l) {
         says_.tell(events::peer_lost{l.id});
         if (pump_.works()) {
             if (pump_.raft()->leader().id == l.id) waiters_.writes.lose_leader();
-            pump_.on_lost(l.id);
+            pump_.on_lost(l.id, l.dialled);
         }
         conductor_.on(l);
     }

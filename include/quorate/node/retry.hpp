@@ -52,14 +52,15 @@ inline std::optional<duration> pause_before_retry(error_code const& why,
         // Until another leader is known, or this one is ready.
         case errc::no_leader:
         case errc::not_leader:
-        case errc::leadership_lost:
         case errc::transfer_in_progress:
         case errc::leader_not_ready:
         case errc::no_configuration:
         case errc::change_in_progress: return growing(std::chrono::milliseconds{50});
+        // The leader may just have died. The node then holds the retry until there is a new one.
         case errc::outcome_unknown:
-            if (r == repeatable::counts_once) return growing(std::chrono::milliseconds{50});
-            return std::nullopt;
+            if (r == repeatable::counts_twice) return std::nullopt;
+            [[fallthrough]];
+        case errc::leadership_lost: return growing(std::chrono::milliseconds{4});
         default: return std::nullopt;
     }
 }

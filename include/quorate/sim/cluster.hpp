@@ -197,6 +197,7 @@ public:
         // If the process is dead already, a loss of power can still take what it wrote.
         if (!hosts_[n].process && kind == crash::process) return;
         ++crashes_[static_cast<std::size_t>(kind)];
+        if (kind == crash::power) network_.power_lost(n);
         end_process(n);
         if (kind == crash::power) hosts_[n].disk.lose_power(world_.dice());
         inspect(n);

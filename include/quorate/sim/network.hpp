@@ -88,7 +88,8 @@ public:
     struct hooks {
         void (*on_parcel)(void*, parcel&&, cluster_id);
         void (*on_peer)(void*, peer_identity const&);
-        void (*on_lost)(void*, node_id);
+        void (*on_lost)(void*, node_id, bool dialled);
+        void (*on_down)(void*, node_id);
         void (*on_refused)(void*, node_id, failure const&);
         void (*on_answer)(void*, node_id, peer_identity const&, failure const&);
         void (*on_certificate)(void*, bool is_expired);
@@ -121,8 +122,7 @@ public:
         calm_ = among;
         for (std::size_t a = 1; a <= nodes_max; ++a)
             for (std::size_t b = 1; b <= nodes_max; ++b)
-                if (is_calm(a, b))
-                    at(a, b).cuts = 0, at(a, b).stalled_until = {}, at(a, b).found_at = {};
+                if (is_calm(a, b)) at(a, b).calm();
         for (std::size_t n = 1; n <= nodes_max; ++n)
             if (among.contains(n - 1) && is_expired(n)) expire(n, world_.now());
     }
@@ -143,6 +143,12 @@ public:
         at(a, b).found_at = at(b, a).found_at = until;
         disconnect(a, b);
     }
+    /// Resets the connection of two nodes, and refuses their dials until `until`, as a firewall or
+    /// a restarting proxy does. To each of them, the other one looks dead.
+    void reject(std::size_t a, std::size_t b, instant until) {
+        at(a, b).rejects_until = at(b, a).rejects_until = until;
+        disconnect(a, b);
+    }
     /// Until `renewed`, the certificate of that node is of no use. Its connections stay, and it
     /// makes no new one (rule: certificates-name-nodes).
     void expire(std::size_t node, instant renewed) {
@@ -150,14 +156,25 @@ public:
         tell_expiry(node);
         world_.at(renewed, nullptr, [this, node] { tell_expiry(node); });
     }
-    /// The process of that node died.
+    /// The host of that node lost power. It resets no connection and refuses no dial, so its peers
+    /// notice only when their connections time out, or when the node is back.
+    void power_lost(std::size_t node) {
+        ports_[node] = {};
+        auto const noticed = dark_until_[node] = world_.now() + stall_timeout;
+        world_.at(noticed, nullptr, [this, node, noticed] {
+            if (dark_until_[node] == noticed) disconnect_all(node);
+        });
+    }
+    /// The process of that node died. Its host resets the connections, if it has power.
     void process_ended(std::size_t node) {
         ports_[node] = {};
-        for (std::size_t peer = 1; peer <= nodes_max; ++peer) disconnect(node, peer);
+        if (has_power(node)) disconnect_all(node);
     }
 
     // What endpoints call.
     void attach(process& owner, void* endpoint, hooks const& how) {
+        if (!has_power(owner.node)) disconnect_all(owner.node);
+        dark_until_[owner.node] = {};
         auto& p = ports_[owner.node];
         p = {};
         p.owner = &owner;
@@ -241,6 +258,9 @@ public:
     }
 
 private:
+    /// A connection to a host without power breaks after this time.
+    static constexpr duration stall_timeout = std::chrono::seconds{1};
+
     struct port {
         process* owner = nullptr;
         void* endpoint = nullptr;
@@ -262,7 +282,18 @@ private:
         std::array<instant, 2> last_arrival{};
         instant stalled_until{};
         instant found_at{};  ///< when the look-up of the other one's name ends
+        instant rejects_until{};
+
+        void calm() {
+            cuts = 0;
+            stalled_until = found_at = rejects_until = {};
+        }
     };
+
+    bool has_power(std::size_t node) const { return dark_until_[node] == instant{}; }
+    void disconnect_all(std::size_t node) {
+        for (std::size_t peer = 1; peer <= nodes_max; ++peer) disconnect(node, peer);
+    }
 
     bool is_calm(std::size_t a, std::size_t b) const {
         return calm_.contains(a - 1) && calm_.contains(b - 1);
@@ -333,8 +364,13 @@ private:
         world_.after(delay, p.owner, [this, node, peer, endpoint = p.endpoint] {
             auto& self = ports_[node];
             if (self.endpoint != endpoint) return;
-            self.how->on_lost(endpoint, node_id{peer});
-            if (self.wants[peer] != 0) dial_later(node, node_id{peer}, backoff());
+            // One connection stands for the two of TCP, which end in either order.
+            bool const dialled_first = dice_.chance(1, 2);
+            self.how->on_lost(endpoint, node_id{peer}, dialled_first);
+            self.how->on_lost(endpoint, node_id{peer}, !dialled_first);
+            self.answered[peer] = false;
+            if (self.wants[peer] == 0) return;
+            dial_later(node, node_id{peer}, dice_.between(faults.delay_least, faults.delay_most));
         });
     }
     duration backoff() {
@@ -363,15 +399,24 @@ private:
         p.how->on_peer(p.endpoint,
                        transports::to_peer(ports_[who].self, answers ? address_of(who) : ""));
     }
+    bool reaches_host(std::size_t node, std::size_t target) const {
+        return has_power(target) && !is_cut(node, target) && !is_cut(target, node);
+    }
     bool answers(std::size_t node, std::size_t target) const {
-        return ports_[target].alive() && !is_cut(node, target) && !is_cut(target, node);
+        return reaches_host(node, target) && ports_[target].alive() &&
+               at(node, target).rejects_until <= world_.now();
     }
     void dial(std::size_t node, node_id to) {
         auto& from = ports_[node];
         auto const target = from.wants[to.value];
         auto& dest = ports_[target];
-        bool const reachable = answers(node, target) && at(node, target).found_at <= world_.now();
-        if (!reachable || !from.alive()) return dial_later(node, to, backoff());
+        bool const arrives =
+            reaches_host(node, target) && at(node, target).found_at <= world_.now();
+        if (!arrives || !from.alive()) return dial_later(node, to, backoff());
+        if (!answers(node, target)) {
+            from.how->on_down(from.endpoint, to);
+            return dial_later(node, to, backoff());
+        }
         if (auto const why = shake_hands(from, dest, to); why) {
             ++counts_.refused;
             from.how->on_refused(from.endpoint, to, why);
@@ -417,6 +462,8 @@ private:
     network_counts counts_;
     std::array<port, nodes_max + 1> ports_;
     std::array<instant, nodes_max + 1> renewed_{};  ///< when its last expired certificate was
+    /// Of a host without power: when its connections time out. Zero once its node has started.
+    std::array<instant, nodes_max + 1> dark_until_{};
     std::array<std::array<link, nodes_max + 1>, nodes_max + 1> links_;
 };
 

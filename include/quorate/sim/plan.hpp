@@ -42,6 +42,7 @@ private:
     void draw_faults(random& dice, std::size_t first_members);
     void draw_apart(fault what, random dice);
     void draw_direct_writes(random dice);
+    void draw_failover(random dice);
     template <class... T>
     static auto pick(random& dice, T... choices) {
         std::common_type_t<T...> const all[] = {choices...};
@@ -67,6 +68,7 @@ inline plan plan::draw(std::uint64_t seed, std::size_t nodes) {
         p.draw_apart(fault::expire, random{seed ^ 0xCE47U});
     p.has_services = random{seed ^ 0x0FF1CEU}.chance(1, 3);
     p.draw_direct_writes(random{seed ^ 0xD1EC7U});
+    p.draw_failover(random{seed ^ 0xFA110U});
     return p;
 }
 
@@ -157,6 +159,16 @@ inline void plan::draw_direct_writes(random dice) {
         draw_apart(what, dice.split());
 }
 
+/// Most runs use fast failover, as a node does by default. Some of them get false alarms.
+inline void plan::draw_failover(random dice) {
+    cluster.core.fast_failover = dice.chance(3, 4);
+    // Few changes would reach their end with these faults on top.
+    if (weights[static_cast<std::size_t>(fault::change)] == changes_only) return;
+    if (dice.chance(1, 2)) return;
+    for (auto const what : {fault::reject_link, fault::reject_node, fault::flap})
+        draw_apart(what, dice.split());
+}
+
 /// Clocks that run up to a tenth too fast or too slow, and in steps, and processes that stop
 /// between two looks at them. Where the clocks are right, they stay so.
 inline void strain_clocks(plan& p) {
@@ -240,6 +252,7 @@ inline std::string describe(plan const& p) {
                std::to_string(c.core.inflight_bytes_max >> 10U) + " KiB under way, " +
                std::to_string(c.core.message_bytes_max >> 10U) + " a message";
     if (c.direct_writes) out += "; direct writes";
+    if (!c.core.fast_failover) out += "; no fast failover";
     if (!c.has_disk_executor) out += "; no executor for the disk";
     out += "\nfaults:";
     for (std::size_t i = 0; i < fault_kinds; ++i)

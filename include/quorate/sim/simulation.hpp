@@ -103,6 +103,7 @@ private:
     void arm_direct_write(strike const& s);
     bool change(strike const& s);
     bool intrude(strike const& s);
+    bool reject(strike const& s);
     void cut_for(duration d, bool (*cuts)(std::size_t from, std::size_t to, strike const&),
                  strike const& s) {
         auto const each = [this, cuts, &s](void (network::*act)(std::size_t, std::size_t)) {
@@ -298,8 +299,27 @@ bool basic_simulation<Subject>::intrude(strike const& s) {
 }
 
 template <class Subject>
+bool basic_simulation<Subject>::reject(strike const& s) {
+    auto const reject_leader = [this, &s](duration lasts) {
+        auto const n = cluster_.leader() != 0 ? cluster_.leader() : s.a;
+        for (std::size_t other = 1; !over_ && other <= cluster_.size(); ++other)
+            if (other != n) cluster_.net().reject(n, other, cluster_.world().now() + lasts);
+    };
+    if (s.what == fault::reject_link) {
+        if (s.a != s.b) cluster_.net().reject(s.a, s.b, cluster_.world().now() + s.lasts);
+        return s.a != s.b;
+    }
+    if (s.what == fault::reject_node) reject_leader(s.lasts);
+    else
+        for (duration at{}; at < s.lasts; at += ms(250))
+            later(at, [reject_leader] { reject_leader(ms(80)); });
+    return cluster_.size() != 1;
+}
+
+template <class Subject>
 bool basic_simulation<Subject>::hit(strike const& s) {
     auto& c = cluster_;
+    if (fault::reject_link <= s.what) return reject(s);
     if (s.what == fault::intrude) return intrude(s);
     if (s.what == fault::expire) {
         c.net().expire(s.a, c.world().now() + s.lasts);

@@ -55,8 +55,12 @@ enum class fault : std::uint8_t {
     crash_in_write,  ///< the process dies, or the host loses power, while a write is in flight
     break_write,     ///< a write fails with an input/output error
     break_signal,    ///< the wait for the signal of a write fails
+    // connections that are reset and then refused, as if a process had died
+    reject_link,  ///< one connection
+    reject_node,  ///< all connections of the leader
+    flap,         ///< the same again and again, each time for the current leader
 };
-inline constexpr std::size_t fault_kinds = static_cast<std::size_t>(fault::break_signal) + 1;
+inline constexpr std::size_t fault_kinds = static_cast<std::size_t>(fault::flap) + 1;
 
 struct fault_name {
     std::string_view name;   ///< in a plan
@@ -96,6 +100,9 @@ inline constexpr std::array<fault_name, fault_kinds> fault_names{{
     {"crash_in_write", "node A crashes during its next direct write"},
     {"break_write", "a direct write of node A will fail"},
     {"break_signal", "a wait of node A for a direct write will fail"},
+    {"reject_link", "the connection of A and B is reset and refused"},
+    {"reject_node", "the connections of the leader, or else node A, are reset and refused"},
+    {"flap", "the connections of each leader are reset again and again"},
 }};
 constexpr std::string_view to_string(fault f) {
     return fault_names[static_cast<std::size_t>(f)].name;

@@ -102,8 +102,12 @@ private:
         [](void* self, peer_identity const& who) {
             tell(self, [who](Receiver& r) { r.on_peer(who); });
         },
-        // One connection serves both directions.
-        [](void* self, node_id id) { tell(self, [id](Receiver& r) { r.on_lost(id, true); }); },
+        [](void* self, node_id id, bool dialled) {
+            tell(self, [id, dialled](Receiver& r) { r.on_lost(id, dialled); });
+        },
+        [](void* self, node_id id) {
+            tell(self, [id](Receiver& r) { transports::report_down(r, id); });
+        },
         [](void* self, node_id id, failure const& why) {
             tell(self, [id, why](Receiver& r) { r.on_refused(id, why); });
         },

@@ -109,17 +109,24 @@ public:
     /// Why it ended, if that is worth telling.
     failure const& why() const { return why_; }
 
+    /// Whether a dialled connection ended because no process is at the address: the other host
+    /// refused it, or closed it without a byte, as a proxy does whose server is gone.
+    bool found_peer_down() const { return found_peer_down_; }
+
     // ---- dialled
 
     action dial() { return on(event::dial); }
     action connected() { return on(event::connected); }
-    action not_connected(std::string const& error) {
+    /// `by_other_host` is false for a local error, such as a lack of file descriptors.
+    action not_connected(std::string const& error, bool by_other_host = false) {
+        found_peer_down_ = by_other_host;
         return fail({errc::node_not_found, codecs::concat({name(), " does not answer: ", error})});
     }
     /// The bytes that came, as `async_read_handshake` says, and the answer in them.
     action answered(errc code, std::optional<hello_reply> const& reply, local_identity const& self,
                     std::uint64_t group) {
-        if (code == errc::not_running) return fail({});
+        found_peer_down_ = code == errc::not_running;
+        if (found_peer_down_) return fail({});
         if (!reply)
             return fail({code == errc::ok ? errc::frame_corrupt : code,
                          codecs::concat({name(), ": the answer is no handshake of quorate"})});
@@ -177,8 +184,11 @@ public:
     // ---- either
 
     /// The stream has ended. `why` says what was wrong with the other side, if anything was, but
-    /// does not name it.
-    action lost(failure why) { return fail(why ? named(std::move(why)) : failure{}); }
+    /// does not name it. It is node_not_found if the other side closed the stream without a byte.
+    action lost(failure why) {
+        found_peer_down_ = !was_established_ && why.code == errc::node_not_found;
+        return fail(why ? named(std::move(why)) : failure{});
+    }
     /// Whom `stream` trusts has changed. A handshake that is under way can begin again: the other
     /// side may have been judged by what counted before.
     template <class Stream>
@@ -231,6 +241,7 @@ private:
     peer_identity peer_;
     failure why_;
     bool was_established_ = false;
+    bool found_peer_down_ = false;
     bool only_asked_ = false;  ///< the dialler only wanted to know who answers
 };
 

@@ -171,6 +171,7 @@ private:
     }
     void on(in_process_hub::refused& r) { state_->receiver.on_refused(r.id, r.why); }
     void on(in_process_hub::answered& a) { state_->receiver.on_answer(a.id, a.peer, a.why); }
+    void on(in_process_hub::down& d) { transports::report_down(state_->receiver, d.id); }
     void on(in_process_hub::dial_again&) {
         for (auto const& [id, l] : links_)
             if (!l.channel) options_.hub->dial(address_, id, l.address);

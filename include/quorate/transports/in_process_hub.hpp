@@ -74,8 +74,11 @@ public:
         peer_identity peer;
         failure why;
     };
+    struct down {
+        node_id id;
+    };
     struct dial_again {};
-    using event = std::variant<delivery, met, connected, lost, refused, answered, dial_again>;
+    using event = std::variant<delivery, met, connected, lost, refused, answered, down, dial_again>;
 
     /// What an endpoint receives, in order. Posting to its executor goes through a function
     /// pointer, since endpoints of several types may share a hub.
@@ -198,14 +201,19 @@ public:
         all_dial_again();
     }
 
-    /// The handshake: both sides are told how it ended. Nothing happens while no endpoint is at the
-    /// address, or while the link is cut.
+    /// The handshake: both sides are told how it ended. If no endpoint is at the address, the
+    /// dialler is told that the node is down. Nothing happens while the link is cut.
     void dial(std::string const& from, node_id expected, std::string const& to) {
         std::lock_guard const lock{guard_};
         auto const a = places_.find(from);
         auto const b = find_one_of(to);
-        if (a == places_.end() || b == places_.end()) return;
+        if (a == places_.end()) return;
         auto const& dialler = a->second;
+        if (b == places_.end()) {
+            if (!cuts_.contains(std::minmax(dialler.self.self.id, expected)))
+                dialler.box->push(down{expected});
+            return;
+        }
         auto const& dialled = b->second;
         if (cuts_.contains(std::minmax(dialler.self.self.id, dialled.self.self.id))) return;
         bool const joined = std::ranges::any_of(channels_, [&](channel_ptr const& c) {

@@ -127,8 +127,8 @@ public:
         }
     }
 
-    /// The peer is up, so it is dialled at once: the rest of its backoff would only cost time.
-    void is_up(node_id id) {
+    /// Skips the rest of the backoff, because the peer has just connected or hung up.
+    void dial_now(node_id id) {
         auto const at = links_.find(id);
         if (at != links_.end() && !at->second.connection) dial_after(id, at->second, {});
     }
@@ -157,7 +157,12 @@ public:
         if (l.connection.get() != &c) return;
         l.connection.reset();
         if (!state.has_lost_peer()) l.way.failed(c.endpoint());
-        dial_again(at->first, l);
+        // The first attempt after a loss shows whether the peer is dead, so it does not wait. A
+        // peer that keeps closing new connections gets one such attempt per `backoff_min`.
+        auto const now = std::chrono::steady_clock::now();
+        if (!state.has_lost_peer() || now < l.skips_backoff_from) return dial_again(at->first, l);
+        l.skips_backoff_from = now + owner_.options().backoff_min;
+        dial_now(at->first);
     }
 
 private:
@@ -177,6 +182,7 @@ private:
         std::uint64_t arming = 0;
         route<boost::asio::ip::tcp::endpoint> way{};
         member_id reached{};  ///< the store that answered there last
+        std::chrono::steady_clock::time_point skips_backoff_from{};
 
         void close() {
             if (connection) connection->close();

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <boost/asio/buffer.hpp>
+#include <boost/asio/error.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
@@ -32,6 +33,13 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::transports {
+
+/// Whether the other host caused this error of a dial. A local error or a timeout is no evidence
+/// that the peer is dead (rule: dead-leader-is-not-awaited).
+inline bool is_refused_by_host(socket_error const& ec) {
+    return ec == boost::asio::error::connection_refused ||
+           ec == boost::asio::error::connection_reset;
+}
 
 /// One attempt to reach a node, and the connection that the attempt becomes. It says hello, and
 /// from then on it only sends. A read stays pending, only to notice the end of the connection: the
@@ -139,9 +147,11 @@ private:
                             on_time{share(), [](tcp_outgoing& self, socket_error const& ec) {
                                         if (auto why = self.stream_.why())
                                             return self.obey(self.state_.lost(std::move(why)));
-                                        self.obey(ec ? self.state_.not_connected(ec.message())
-                                                     : self.state_.connected());
+                                        self.on_connected(ec);
                                     }});
+    }
+    void on_connected(socket_error const& ec) {
+        obey(ec ? state_.not_connected(ec.message(), is_refused_by_host(ec)) : state_.connected());
     }
 
     void greet() {

@@ -259,7 +259,7 @@ template <class Transport, class Executor, class Receiver>
 void tcp_state<Transport, Executor, Receiver>::incoming_met(incoming& c) {
     if (c.state().carries() == lane::snapshots) return;
     auto const peer = c.peer();
-    dialler_.is_up(peer.who.id);
+    dialler_.dial_now(peer.who.id);
     if (receiver_) receiver_->on_peer(peer);
 }
 
@@ -272,7 +272,9 @@ void tcp_state<Transport, Executor, Receiver>::incoming_ended(incoming& c) {
     bool const is_ours = state.has_lost_peer() && dialler_.reaches(who);
     if (state.why() && (is_ours || complaints_.allows(now)))
         refuse(state.has_lost_peer() ? who.id : node_id{}, state.why());
-    if (was_first) lose(who.id, false);
+    if (!was_first) return;
+    if (is_ours) dialler_.dial_now(who.id);
+    lose(who.id, false);
 }
 
 template <class Transport, class Executor, class Receiver>
@@ -299,6 +301,7 @@ void tcp_state<Transport, Executor, Receiver>::outgoing_ended(outgoing& c,
     dialler_.on_ended(c, state);
     if (c.carries() == lane::snapshots) return;
     if (state.why()) refuse(id, state.why());
+    if (receiver_ && state.found_peer_down()) transports::report_down(*receiver_, id);
     if (state.has_lost_peer()) lose(id, true);
 }
 

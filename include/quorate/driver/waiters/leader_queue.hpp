@@ -53,6 +53,8 @@ public:
         resumes_ = now_ + pause;
         add(std::move(r));
     }
+    /// Ends that pause, because there is another leader.
+    void end_pause() { resumes_ = {}; }
     /// A leader can be asked: gives all that wait, unless it is too early to ask again.
     std::vector<Request> resume() { return now_ < resumes_ ? std::vector<Request>{} : take_all(); }
 

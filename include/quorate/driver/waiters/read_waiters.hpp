@@ -140,6 +140,7 @@ public:
     // ---- while no leader can be asked
 
     bool awaits_leader() const { return !queue_.empty(); }
+    void end_pause() { queue_.end_pause(); }
     /// Keeps the reads that may wait.
     void await_leader(batch_type& from) {
         std::erase_if(from, [&](pending_read& read) {

@@ -170,6 +170,8 @@ public:
             writes.lose_leader();
             reads.lose_leader(raft.commit());
             if (!now.leader) watchers.lose_leader();
+            writes.end_pause();
+            reads.end_pause();
         }
         office_ = now;
         office_since_ = now_;
@@ -248,13 +250,16 @@ private:
         // too. The status names it already, so callers must not be refused. Of a leader that is
         // known for longer the endpoint knows best whether a message can leave.
         bool const is_new = now_ < office_since_ + options_.core.election_timeout;
-        if (raft.current_role() == role::leader || (leader && !is_new) ||
-            network_.reaches(leader)) {
+        bool const is_lost = raft.has_just_lost_leader(now_);
+        bool const can_ask = !is_lost && ((leader && !is_new) || network_.reaches(leader));
+        if (raft.current_role() == role::leader || can_ask) {
             writes.resume(g);
             return reads.resume(g.reads);
         }
-        if (leader && options_.leader_wait < options_.core.election_timeout)
-            give_time(g, now_ + options_.core.election_timeout);
+        // After a leader's death, callers wait for the election, even if it is not an early one.
+        auto const wait = (is_lost ? 2 : 1) * options_.core.election_timeout;
+        if ((leader || is_lost) && options_.leader_wait < options_.core.election_timeout)
+            give_time(g, now_ + wait);
         if (!raft.is_removed()) {
             writes.await_leader(g);
             bound(g.reads);

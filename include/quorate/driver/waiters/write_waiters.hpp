@@ -245,6 +245,7 @@ public:
     // ---- while no leader can be asked
 
     bool awaits_leader() const { return !queue_.empty(); }
+    void end_pause() { queue_.end_pause(); }
     /// Keeps the writes that may wait.
     void await_leader(gathered& own) {
         for (auto& w : own.writes)

@@ -121,7 +121,9 @@ public:
             if (!link.view() || link.silent_since()) continue;
             bool const has_rejected = rejections_ != 0 && time.now() < doubted_until_;
             bool const is_doubtful = rank_of(&link, time) < rank::ready || has_rejected;
-            auto const pause = !has_calls ? idle_ping : is_doubtful ? doubtful_ping : busy_ping;
+            // A new connection often follows a leader's death, and that election is short.
+            auto const soon = std::clamp(link.answered() - link.began(), first_ping, doubtful_ping);
+            auto const pause = !has_calls ? idle_ping : is_doubtful ? soon : busy_ping;
             if (!time.has_come(link.answered() + pause)) continue;
             link.ping(time.now());
             time.has_come(time.now() + silence_);
@@ -156,6 +158,7 @@ private:
     static constexpr duration avoidance = milliseconds{5000};
     /// How long a rejection makes pings frequent. A repeated watch may get no answer for days.
     static constexpr duration doubt = milliseconds{2000};
+    static constexpr duration first_ping = milliseconds{4};
     static constexpr duration doubtful_ping = milliseconds{100};
     static constexpr duration busy_ping = milliseconds{500};
     static constexpr duration idle_ping = milliseconds{10'000};  ///< a server waits for 30 s

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_OPTIONS_HPP
 
 #include <cstdint>
+#include <optional>
 #include <quorate/node/start.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -69,6 +70,7 @@ struct process_options {
     std::uint32_t heartbeat = not_given;
     std::uint32_t election_wait = not_given;
     bool help = false;
+    std::optional<bool> fast_failover{};  ///< none: the default of `core_options`
 };
 
 }  // namespace quorate::inline v1::service

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_STANDARD_FLAGS_HPP
 
 #include <algorithm>
+#include <optional>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
@@ -194,7 +195,20 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
                std::to_string(o.election_timeout) +
                ". Use the same value on all nodes. A lower value replaces a failed leader sooner, "
                "but lets short pauses of a host or the network cause elections",
-           number_into(o.election_timeout)});
+           [&o](std::string const& name, std::string const& value) {
+               // An explicit timeout promises that no election starts sooner.
+               o.fast_failover = o.fast_failover.value_or(false);
+               return number_into(o.election_timeout)(name, value);
+           }});
+    std::string const both = "--fast-failover and --no-fast-failover: give only one, once";
+    t.add({"--fast-failover", "",
+           "starts an election immediately if the leader's process has died. This is the default, "
+           "unless --election-timeout is given",
+           assign_to(o.fast_failover, std::optional{true}), both});
+    t.add({"--no-fast-failover", "",
+           "always waits for the election timeout. Use it on all nodes if a proxy or firewall "
+           "sometimes resets all connections of a node",
+           assign_to(o.fast_failover, std::optional{false}), both});
     t.add({"--heartbeat", "MS",
            "the interval between the leader's heartbeats; default: a tenth of --election-timeout",
            number_into(o.heartbeat)});
