@@ -462,6 +462,29 @@ BOOST_FIXTURE_TEST_CASE(who_is_stopped_while_it_loads_its_state_loads_no_further
     BOOST_TEST((node->status().state == quorate::run_state::stopped));
 }
 
+BOOST_AUTO_TEST_CASE(a_stop_finishes_the_snapshot_whose_state_is_already_written) {
+    boost::asio::io_context disk;
+    cluster c{1};
+    auto const run_until = [&](auto holds) {
+        return c.until([&] { return disk.restart(), disk.poll(), holds(); });
+    };
+    auto o = cluster::options(1, c);
+    o.disk = disk.get_executor();
+    c.make(1, std::move(o));
+    c[1].async_bootstrap(c.list(), c.everyone(), [](error_code, quorate::start_report const&) {});
+    BOOST_REQUIRE(run_until([&] { return c[1].status().applied.value != 0; }));
+    c[1].async_take_snapshot([](error_code, snapshot_report const&) {});
+    c.settle();
+
+    outcome_of_call<void> stop;
+    c[1].async_stop(stop.handler());
+    disk.restart();
+    disk.poll();  // writes the state; the node learns of that after the request to stop
+    BOOST_REQUIRE(c.disk(1).snapshots.list().empty());
+    BOOST_REQUIRE(run_until([&] { return stop.calls != 0; }));
+    BOOST_TEST(c.disk(1).snapshots.list().size() == 1U);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_long_start_says_how_far_it_is, large_node) {
     machine::on_load = [&] {
         if (machine::loaded % 25 != 0) return;

@@ -5,6 +5,7 @@
 
 #include <cassert>
 #include <cstdint>
+#include <optional>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
@@ -20,7 +21,8 @@ namespace quorate::inline v1::driver {
 
 /// Saves the state of this node's machine. What blocks is a job, as in snapshot_receiver. There are
 /// two: the first freezes the state, and the second saves what was frozen while commands are
-/// applied. Without `freeze` there is only the second, and the machine rests meanwhile.
+/// applied. Without `freeze`, the first writes the state while the machine is paused, and the
+/// second makes it durable while commands are applied.
 template <class Policies>
 class snapshot_maker {
     using store_type = typename Policies::snapshot_store;
@@ -33,6 +35,8 @@ public:
     bool is_busy() const { return job_ != job::none; }
     /// Is a job under way? Between two jobs the maker is busy, and none is.
     bool runs() const { return runs_; }
+    /// Whether the next job must run even if the node stops, because the snapshot's file is open.
+    bool must_finish() const { return job_ == job::finish; }
     /// Must the machine rest?
     bool uses_machine() const { return job_ == job::freeze || (job_ == job::save && !freezes_); }
 
@@ -50,18 +54,22 @@ public:
     bool start_job() { return is_busy() && !std::exchange(runs_, true); }
     /// Blocks.
     void run(hosted_machine& machine) {
-        failed_ = guarded("the snapshot store",
-                          [&] { return job_ == job::freeze ? machine.freeze() : save(machine); });
+        failed_ = guarded("the snapshot store", [&] {
+            if (job_ == job::freeze) return machine.freeze();
+            return job_ == job::save ? save(machine) : finish();
+        });
+        if (!failed_) return;
+        draft_.reset();
         // The store may have refused to begin. What was frozen may take as much memory as the state
         // at work, so it does not wait for the next snapshot.
-        if (failed_) machine.drop_frozen();
+        if (job_ != job::finish) machine.drop_frozen();
     }
     /// True if the snapshot is made, or has failed. Otherwise the next job follows.
     bool end_job() {
         runs_ = false;
-        bool const goes_on = job_ == job::freeze && !failed_;
-        job_ = goes_on ? job::save : job::none;
-        return !goes_on;
+        if (!failed_ && job_ == job::freeze) job_ = job::save;
+        else job_ = draft_ ? job::finish : job::none;
+        return job_ == job::none;
     }
     /// The node stops: the snapshot under way fails soon.
     void stop() { saving_.must_end = true; }
@@ -78,19 +86,23 @@ public:
     std::pair<snapshot_id, failure> take_damage() { return {before_, std::exchange(damage_, {})}; }
 
 private:
-    enum class job : std::uint8_t { none, freeze, save };
+    enum class job : std::uint8_t { none, freeze, save, finish };
 
     failure save(hosted_machine& machine) {
-        draft to;
+        auto& to = draft_.emplace();
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
-        auto bad = driver::save(machine, to, saving_);
-        bad = shelf_.use([&](store_type& s) -> failure {
-            if (bad) return s.abandon(to), std::move(bad);
-            auto [id, unfinished] = s.finish(to);
-            if (unfinished) return s.abandon(to), std::move(unfinished);
+        if (auto bad = driver::save(machine, to, saving_))
+            return shelf_.use([&](store_type& s) { return s.abandon(to), std::move(bad); });
+        return freezes_ ? finish() : failure{};
+    }
+    failure finish() {
+        auto const bad = shelf_.use([&](store_type& s) -> failure {
+            auto [id, unfinished] = s.finish(*draft_);
+            if (unfinished) return s.abandon(*draft_), std::move(unfinished);
             made_ = id;
             return {};
         });
+        draft_.reset();
         if (!bad && before_.at.index) damage_ = read_before();
         return bad;
     }
@@ -113,6 +125,7 @@ private:
     work_progress saving_;
     instant since_{};
     snapshot_head head_;
+    std::optional<draft> draft_;  ///< from `save` until `finish`
     snapshot_id made_;
     failure failed_;
     snapshot_id before_;

@@ -161,7 +161,7 @@ public:
     // ---- jobs
 
     bool begin(lane which) {
-        if (!is_at_work()) return false;
+        if (!is_at_work()) return which == lane::save && maker_.must_finish() && maker_.start_job();
         if (which == lane::fetch) return receiver_.begin(kept());
         if (which == lane::send) return sender_.begin(pump_.now());
         if (which == lane::lend) return lender_.begin(schedule_.newest());
@@ -194,7 +194,8 @@ public:
     }
     /// Is a job under way, in any lane?
     bool is_busy() const {
-        return maker_.runs() || receiver_.is_busy() || sender_.is_busy() || lender_.is_busy();
+        return maker_.runs() || maker_.must_finish() || receiver_.is_busy() || sender_.is_busy() ||
+               lender_.is_busy();
     }
     instant deadline() const { return sender_.deadline(); }
 

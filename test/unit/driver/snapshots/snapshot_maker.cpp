@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <cstdint>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/testing/snapshot_sample.hpp>
 #include <support/snapshot_policies.hpp>
@@ -9,6 +10,19 @@ BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_maker)
 
 using namespace quorate;
 using quorate_test::snapshot_policies;
+
+namespace {
+
+struct plain_machine {
+    using command = std::uint64_t;
+    using result = std::uint64_t;
+    result apply(command c) { return sum += c; }
+    void save(writer& out) const { out.u64(sum); }
+    void load(reader& in) { sum = in.u64(); }
+    std::uint64_t sum = 0;
+};
+
+}  // namespace
 
 BOOST_AUTO_TEST_CASE(what_was_frozen_goes_when_the_store_refuses_to_begin) {
     quorate_test::refusing_snapshots store;
@@ -31,6 +45,28 @@ BOOST_AUTO_TEST_CASE(what_was_frozen_goes_when_the_store_refuses_to_begin) {
     BOOST_TEST((make() == errc::store_full));
     store.refuses = {};
     BOOST_TEST((make() == errc::ok));
+    BOOST_TEST(store.list().size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_machine_without_freeze_resumes_before_its_snapshot_is_durable) {
+    quorate_test::refusing_snapshots store;
+    driver::snapshot_shelf<snapshot_policies> shelf{{&store}};
+    auto machine = driver::hosted_machine::host(plain_machine{});
+    driver::snapshot_maker<snapshot_policies> maker{shelf, false};
+    maker.begin(testing::make_sample(10, 0, 16).head, {});
+    BOOST_TEST(maker.start_job());
+    BOOST_TEST(maker.uses_machine());
+    maker.run(machine);
+    BOOST_TEST(!maker.end_job());
+    BOOST_TEST(!maker.uses_machine());
+    BOOST_TEST(store.list().empty());
+
+    maker.stop();
+    BOOST_TEST(maker.must_finish());
+    BOOST_TEST(maker.start_job());
+    maker.run(machine);
+    BOOST_TEST(maker.end_job());
+    BOOST_TEST(!maker.take_failure());
     BOOST_TEST(store.list().size() == 1U);
 }
 
