@@ -61,9 +61,11 @@ public:
     }
     /// Takes `ask` back: batches are too large now, and need the cache that `prepare` would empty.
     void decline() { is_wanted_ = false; }
-    /// Has the segment room for the blocks of a batch of so many bytes?
+    /// Whether the blocks of a batch of so many bytes fit into the segment without making its file
+    /// longer, which the system could not do without waiting.
     bool fits(segment_writer<Files> const& segment, std::uint64_t bytes) const {
-        return segment.fits(whole_blocks(head_ + static_cast<std::size_t>(bytes)) - head_);
+        auto const added = whole_blocks(head_ + static_cast<std::size_t>(bytes)) - head_;
+        return segment.fits(added) && segment.overwrites(added);
     }
     /// Copies the batch that follows in the segment. Precondition: `ask` and `fits` gave true.
     void hold(std::span<bytes_view const> parts) {
@@ -76,10 +78,8 @@ public:
         std::fill(at, buffer_ + size, std::byte{});
         stage_ = stage::held;
     }
-    /// Hands what is held to the device. False if the device does not take it, or if it would make
-    /// the file longer: the system could not do that without waiting.
+    /// Hands what is held to the device. False if the device does not take it.
     bool submit(segment_writer<Files>& segment, int signal) {
-        if (!segment.overwrites(blocks().size() - head_)) return false;
         if (device_.submit(segment.file(), segment.offset() - head_, blocks(), signal))
             stage_ = stage::submitted;
         else note_refusal();

@@ -106,6 +106,7 @@ private:
     failure remove_replaced(std::vector<segment_name> const& all, bool begins_repair);
     failure copy_entries(log_image& log, log_index i, std::uint32_t entries_max,
                          std::uint64_t bytes_max, entry_runs& out);
+    bool write_directly(std::span<staged_record const> records, int signal);
     failure write_batches(std::span<staged_record const> records);
     void note_synced(bool is_mark) {
         noted_ = 0;
@@ -161,7 +162,8 @@ private:
     checkpoint end_;
     durable_mark durable_;
     std::uint32_t seed_ = 0;
-    std::size_t noted_ = 0;  // records of the sync under way that are written or in the builder
+    std::size_t noted_ = 0;     // records of the sync under way that are written or in the builder
+    bool needs_check_ = false;  // `submit` has left the direct write of this sync to `sync`
     sync_path last_sync_ = sync_path::cache;
     failure failed_;
 };
@@ -237,6 +239,7 @@ template <class Files>
     // No mark of this segment may come back in a spare (rule: spares-are-older).
     if (!bad) bad = directory_.settle();
     if (bad) return bad;
+    writer_.stagger(image_.state.identity.node);
     if (auto f = repeat(from.at, found.end.at)) return f;
     if (auto f = found.old ? rewrite(*found.old, progress) : failure{}) return f;
     builder_.clear();
@@ -300,11 +303,14 @@ failure disk_log<Files>::rewrite(log_image& old, work_progress* progress) {
 template <class Files>
 failure disk_log<Files>::sync(std::span<staged_record const> records) {
     last_sync_ = sync_path::cache;
+    [[maybe_unused]] bool const is_direct = std::exchange(needs_check_, false) && !records.empty();
     if (failed_ || (records.empty() && durable_.is_last)) return failed_;
     if (confirm()) return {};
     if (!records.empty() && direct_.is_refused()) last_sync_ = sync_path::refused;
     auto const begin = end_.at;
     auto f = directory_.check_unmoved(writer_.file());
+    if constexpr (direct_files<Files>)
+        if (!f && is_direct && write_directly(records, -1) && confirm()) return {};
     if (!f) f = direct_.finish(writer_);
     if (!f) f = write_batches(records);
     if (f.code == errc::store_shortage) return f;
@@ -325,11 +331,16 @@ template <class Files>
 bool disk_log<Files>::submit(std::span<staged_record const> records, int signal) {
     if (failed_ || !direct_.ask() || records.empty()) return false;
     // A new base depends on a snapshot in this directory, and only `sync` may wait to check that
-    // the directory has not moved (rule: directory-is-fixed).
+    // the directory has not moved (rule: directory-is-fixed). It then makes the direct write.
     auto const is_base = [](staged_record const& r) {
         return std::holds_alternative<compaction>(r) || std::holds_alternative<log_reset>(r);
     };
-    if (resolving_files<Files> && std::ranges::any_of(records, is_base)) return false;
+    needs_check_ = resolving_files<Files> && std::ranges::any_of(records, is_base);
+    return !needs_check_ && write_directly(records, signal);
+}
+
+template <class Files>
+bool disk_log<Files>::write_directly(std::span<staged_record const> records, int signal) {
     begin_batches(true);
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });

@@ -133,7 +133,6 @@ public:
     /// exist. A system that accepts it may ignore RWF_DSYNC, too (rule: durability-is-proven).
     bool reads_flags(int descriptor) {
         constexpr std::uint32_t unknown_flag = 1U << 31U;
-        // Only once: the probe unregisters the eventfd, and older kernels are slow to register it.
         if (!reads_flags_)
             reads_flags_ = start(descriptor, 0, {}, -1, unknown_flag) && collect() == -EOPNOTSUPP;
         return reads_flags_;
@@ -225,11 +224,13 @@ private:
         uring::files_update const update{0, 0, reinterpret_cast<std::uintptr_t>(&descriptor)};
         return change(uring::registration::update_files, &update);
     }
+    /// A write without a signal leaves the eventfd registered, which older kernels are slow to
+    /// change. Its waiter then gets one signal too early.
     bool use_signal(int signal) {
-        if (signal == signal_) return true;
+        if (signal == signal_ || signal < 0) return true;
         if (signal_ >= 0 && !change(uring::registration::remove_eventfd, nullptr)) return false;
-        signal_ = signal >= 0 && change(uring::registration::add_eventfd, &signal) ? signal : -1;
-        return signal_ >= 0 || signal < 0;
+        signal_ = change(uring::registration::add_eventfd, &signal) ? signal : -1;
+        return signal_ >= 0;
     }
 
     long enter(long to_submit, long to_complete) const {

@@ -15,6 +15,7 @@
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/record_format.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/types.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -281,7 +282,13 @@ public:
         if constexpr (requires { file_.renamed(std::move(to)); }) file_.renamed(std::move(to));
     }
     /// Can a batch of so many bytes be added without making the segment larger than it should be?
-    bool fits(std::uint64_t bytes) const { return offset_ + bytes <= segment_bytes_; }
+    bool fits(std::uint64_t bytes) const { return offset_ + bytes <= segment_bytes_ - unused_; }
+    /// Ends this segment early, by an amount that depends on the node. Starting a segment takes
+    /// several syncs. If the members do that at different entries, the others commit meanwhile.
+    void stagger(node_id node) {
+        constexpr std::uint64_t unit = 64U << 10U;  // segments below 1 MiB keep their size
+        unused_ = node.value % 8 * (segment_bytes_ / 16 / unit * unit);
+    }
     /// Are the next bytes of the file, so many, there already?
     bool overwrites(std::uint64_t bytes) const { return offset_ + bytes <= written_; }
     /// For a direct write: the file, where the next batch goes, and that it stands there now.
@@ -310,6 +317,7 @@ private:
 
     Files files_{};
     std::uint64_t segment_bytes_ = 0;
+    std::uint64_t unused_ = 0;  // of segment_bytes_, in this segment
     typename Files::file file_{};
     std::uint64_t offset_ = 0;   // where the next batch goes
     std::uint64_t written_ = 0;  // up to here are batches, old ones, or zeros

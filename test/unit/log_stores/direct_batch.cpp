@@ -157,6 +157,25 @@ BOOST_AUTO_TEST_CASE(records_beyond_one_batch_are_left_to_a_sync) {
     BOOST_TEST(l.durable_last() == 5U);
 }
 
+BOOST_AUTO_TEST_CASE(members_start_their_second_segment_at_different_entries) {
+    auto const first_segment_of = [](node_id node) {
+        crash_disk disk;
+        log_stores::wal<crash_files> log{
+            {.directory = "d", .segment_bytes = 1U << 20U, .files = crash_files{disk}}};
+        BOOST_REQUIRE(!log.open({open_mode::create_if_missing, node, {3, 4}}).second);
+        std::uint64_t entries = 0;
+        for (auto const files = disk.paths().size(); disk.paths().size() == files;) {
+            log.append(make_run(1, ++entries, 1, 60U << 10U));
+            log.begin_sync();
+            BOOST_REQUIRE(!log.sync());
+            log.end_sync();
+        }
+        return entries;
+    };
+    BOOST_TEST(first_segment_of({2}) < first_segment_of({1}));
+    BOOST_TEST(first_segment_of({3}) < first_segment_of({2}));
+}
+
 BOOST_AUTO_TEST_CASE(a_file_system_that_always_refuses_is_asked_more_and_more_rarely) {
     submitting_log<refusing_files> l;
     for (int i = 0; i < 200; ++i) BOOST_TEST(!l.write());

@@ -222,6 +222,24 @@ BOOST_FIXTURE_TEST_CASE(a_log_that_was_moved_is_not_compacted_by_a_direct_write,
     BOOST_TEST(wal_test::says(log.sync(), errc::store_io, "the log was moved or removed"));
 }
 
+// Through the cache, it would first read the last page from the disk.
+BOOST_FIXTURE_TEST_CASE(a_compaction_is_written_directly_after_the_check, direct_log) {
+    auto const base = last;
+    log.compact_to(testing::make_base({{1}, {base}}));
+    BOOST_REQUIRE(!submit());
+    BOOST_REQUIRE(!log.sync());
+    BOOST_TEST((log.last_sync_path() == log_stores::sync_path::direct));
+    log.end_sync();
+    BOOST_REQUIRE(submit());
+    BOOST_REQUIRE(log.confirm_sync());
+    log.end_sync();
+    log.close();
+    auto const [found, bad] = real_log{{.directory = path}}.open(wal_test::open_it);
+    BOOST_TEST(!bad, bad.text);
+    BOOST_TEST(found.base.index.value == base);
+    BOOST_TEST(found.last.value == last);
+}
+
 // The kernel frees the ring, and with it the lock, only after the process has ended.
 BOOST_AUTO_TEST_CASE(a_log_opens_right_after_its_process_was_killed) {
     wal_test::temporary_directory const directory;
