@@ -461,6 +461,14 @@ public:
         return progress{p.match, who == s_.self ? reachability::yes : p.reachable(),
                         s_.now < p.left_until, p.repairs, p.refuses()};
     }
+    /// The index up to which this node has no entries to send: at a leader, the last one that every
+    /// member has acknowledged.
+    log_index held_by_all() const {
+        auto held = last_index();
+        if (auto const* l = std::get_if<core::leader>(&s_.office))
+            for (auto const& p : l->peers) held = std::min(held, p.match);
+        return held;
+    }
     /// When `tick` must be called, unless another input comes first.
     instant deadline() const {
         auto const* l = std::get_if<core::leader>(&s_.office);

@@ -13,6 +13,7 @@
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/turn_size.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
@@ -49,11 +50,14 @@ public:
 
     /// The index up to which the store may drop entries from memory; none if nothing new can be
     /// dropped. The newest applied entries, up to `retain_bytes_max` bytes, are kept for followers
-    /// that are a little late: otherwise each of these followers would make this node read its
-    /// disk.
-    log_index releasable() {
+    /// and watchers that are a little late: otherwise each of them would make this node read its
+    /// disk. Entries up to `unneeded` go sooner, so that new entries reuse memory that is still in
+    /// the processor's cache.
+    log_index releasable(log_index unneeded = {}) {
         log_index upto;
-        while (retained_bytes_ > retain_bytes_max_ && !retained_.empty()) {
+        while (!retained_.empty() &&
+               (retained_bytes_ > retain_bytes_max_ ||
+                (retained_bytes_ > reserve_bytes && retained_.front().last <= unneeded))) {
             upto = retained_.front().last;
             retained_bytes_ -= retained_.front().bytes;
             retained_.pop_front();
@@ -62,6 +66,9 @@ public:
     }
 
 private:
+    /// Kept even if it is unneeded: this node may become the leader of a follower that lacks it.
+    static constexpr std::uint64_t reserve_bytes = 512U << 10U;
+
     struct slice {
         log_index last;
         std::uint64_t bytes = 0;
@@ -153,7 +160,7 @@ public:
         if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
         if (is_at_point()) return false;
         if (runs_.empty()) {
-            fetch(raft);
+            fetch(raft, has_callers);
             turn_.last =
                 runs_.empty() ? cursor_.applied() : std::min(runs_.back().last(), due(raft));
         }
@@ -180,8 +187,9 @@ public:
     /// Cancels a read of the turn that has not begun to run.
     void cancel(std::uint64_t id) { turn_.cancel(id); }
 
-    /// Takes what the turn gave. Its failure ends the node.
-    failure end(read_waiters& reads) {
+    /// Takes what the turn gave. Its failure ends the node. No follower or watcher is expected to
+    /// ask for the entries up to `unneeded`.
+    failure end(read_waiters& reads, log_index unneeded = {}) {
         assert(busy_);
         hosted_.forget_results();
         busy_ = false;
@@ -191,7 +199,7 @@ public:
         if (turn_.applied == turn_.last) runs_.clear();
         was_cut_ = false;
         if (!turn_.reads.empty()) end_reads(reads);
-        if (auto const upto = cursor_.releasable()) disk_.store().release(upto);
+        if (auto const upto = cursor_.releasable(unneeded)) disk_.store().release(upto);
         return std::exchange(turn_.bad, {});
     }
     /// Could another turn begin at once?
@@ -216,10 +224,10 @@ public:
     void drop() { auto const dropped = std::exchange(turn_.reads, {}); }
 
 private:
-    /// At most this many entries and bytes are given in one turn. With a disk, callers who hear of
-    /// their writes together also write together, and share the next sync. Without one, the next
-    /// writes of some travel while others are still being told.
-    static constexpr std::uint32_t entries_max = store_type::blocking ? 1024 : 128;
+    /// At most this many entries and bytes are given in one turn. Without a disk, turns are small,
+    /// so that the next writes of some callers travel while others still get their results.
+    static constexpr std::uint32_t entries_max =
+        store_type::blocking ? turn_size::entries_max : turn_size::entries_min;
     static constexpr std::uint64_t bytes_max = 1U << 20U;
 
     static constexpr std::uint64_t never = ~std::uint64_t{0};
@@ -248,14 +256,17 @@ private:
     /// Gives the turn the entries that are next. If they are not in memory they are asked for from
     /// the disk, and come in a later batch.
     template <class Raft>
-    void fetch(Raft const& raft) {
+    void fetch(Raft const& raft, bool has_callers) {
         if (!read_.empty()) {
             runs_ = still_in_log(std::exchange(read_, {}), raft, raft.last_index());
             return;
         }
         if (asked_for_ || due(raft) <= cursor_.applied()) return;
         auto const first = next(cursor_.applied());
-        if (disk_.store().load(first, entries_max, bytes_max, runs_) != 0) return;
+        auto const count = store_type::blocking && has_callers
+                               ? disk_.turns().entries(due(raft) - cursor_.applied())
+                               : entries_max;
+        if (disk_.store().load(first, count, bytes_max, runs_) != 0) return;
         asked_for_ = true;
         disk_.want({std::nullopt, first, entries_max, bytes_max});
     }

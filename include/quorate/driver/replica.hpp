@@ -295,7 +295,8 @@ private:
         auto const& raft = *pump_.raft();
         auto const before = machine_.applied();
         waiters_.writes.applied(machine_.results(), raft.self(), network_);
-        if (auto bad = machine_.end(waiters_.reads)) pump_.fail(std::move(bad));
+        auto const unneeded = waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
+        if (auto bad = machine_.end(waiters_.reads, unneeded)) pump_.fail(std::move(bad));
         pump_.on_applied(machine_.applied());
         waiters_.tell_watchers(raft);
         if constexpr (events::heard_by<observer_type, events::applied>)

@@ -13,6 +13,7 @@
 #include <quorate/core/effects.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/read_queue.hpp>
+#include <quorate/driver/turn_size.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -125,6 +126,8 @@ public:
     void want_mark() { mark_wanted_ = unmarked_; }
     /// When the last sync ended.
     instant synced_at() const { return synced_at_; }
+    /// The size of the state machine's turns that suits this disk.
+    turn_size const& turns() const { return turns_; }
 
     void want_open(open_request const& r) {
         opening_ = r;
@@ -263,6 +266,7 @@ public:
             store_.end_sync();
             auto const done = std::exchange(syncing_, {});
             reads_.on_synced(done.entries, done.bytes, last_sync_);
+            if (done.entries != 0) turns_.on_synced(last_sync_);
             call_.upto = done.upto;
             call_.bound = done.binding;
         }
@@ -326,6 +330,7 @@ private:
     duration last_sync_{};  ///< how long it took
     instant synced_at_{};
     read_queue reads_;
+    turn_size turns_;
     bool unmarked_ = false;  ///< something was synced since the last mark
     bool mark_wanted_ = false;
     disk_answer call_;      ///< the one under way, if any

@@ -246,6 +246,16 @@ BOOST_AUTO_TEST_CASE(a_node_that_kept_only_its_ballot_bootstraps_again) {
     BOOST_TEST(out.writes.size() == 2U);
 }
 
+BOOST_AUTO_TEST_CASE(entries_are_held_by_all_when_the_last_member_has_acknowledged_them) {
+    node_core node{{}, log_of_one_entry(3), 1, start_of_time};
+    BOOST_TEST(node.held_by_all().value == 1U);  // a follower sends none
+    effects out;
+    elect(node, out);
+    BOOST_TEST(node.held_by_all().value == 0U);
+    commit_all(node, out);
+    BOOST_TEST(node.held_by_all().value == node.last_index().value);
+}
+
 // Z81: a guard that counts who answers would otherwise count a member that nobody can reach.
 BOOST_AUTO_TEST_CASE(what_a_member_answered_at_its_old_address_is_forgotten) {
     node_core node{{}, log_of_one_entry(3), 1, start_of_time};

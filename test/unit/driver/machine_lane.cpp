@@ -22,6 +22,16 @@ BOOST_AUTO_TEST_CASE(keeps_the_newest_bytes_in_memory) {
     BOOST_TEST(at.applied().value == 12u);
 }
 
+BOOST_AUTO_TEST_CASE(keeps_only_a_reserve_of_what_nobody_needs) {
+    constexpr std::uint64_t part = 200U << 10U;
+    driver::apply_cursor at{16U << 20U};
+    for (std::uint64_t i = 1; i <= 10; ++i) at.advance({i}, part);
+    BOOST_TEST(!at.releasable());
+    BOOST_TEST(at.releasable({3}).value == 3u);  // a follower lacks entry 4
+    BOOST_TEST(at.releasable({10}).value == 8u);
+    BOOST_TEST(!at.releasable({10}));
+}
+
 // A batch in which nothing was due leaves nothing to drop later.
 BOOST_AUTO_TEST_CASE(a_turn_without_entries_retains_nothing) {
     driver::apply_cursor at{0};

@@ -55,6 +55,8 @@ struct watch_times {
 class watchers : public waiting_calls<watcher, applied_entries, 256> {
 public:
     void begin_batch(instant now) { now_ = now; }
+    /// Whether any watcher has called since the node started. Between its calls, it is not here.
+    bool were_used() const { return last_number_ != 0; }
 
     template <class Raft>
     void add(requests::changes&& r, Raft const& raft, watch_times times) {

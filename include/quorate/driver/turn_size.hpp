@@ -1,0 +1,49 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_TURN_SIZE_HPP
+#define QUORATE_DRIVER_TURN_SIZE_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <quorate/time.hpp>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::driver {
+
+/// Decides how many writes complete in one turn of the state machine.
+///
+/// Callers that get their results together send their next writes together. On a slow disk, that
+/// lets them share one sync. On a fast disk, it leaves the disk idle while the CPU works and the
+/// other way round, whereas smaller groups overlap. A write takes about a microsecond of CPU time
+/// in all nodes, so a group has as many writes as the shortest recent sync took microseconds.
+class turn_size {
+public:
+    static constexpr std::uint32_t entries_min = 128;
+    static constexpr std::uint32_t entries_max = 1024;
+
+    /// A sync of entries took this long. Most syncs take longer than the disk's fixed cost, so the
+    /// estimate falls at once and rises slowly.
+    void on_synced(duration took) {
+        using std::chrono::microseconds;
+        sync_ = std::clamp<duration>(std::min(took, sync_ + sync_ / 32), microseconds{entries_min},
+                                     microseconds{entries_max});
+    }
+    /// The most entries for the next turn, when `due` are committed and not applied. It leaves no
+    /// remainder that is smaller than a group, since that would cost a sync of its own.
+    std::uint32_t entries(std::uint64_t due) const {
+        auto const group = static_cast<std::uint32_t>(sync_ / std::chrono::microseconds{1});
+        return due < std::uint64_t{2} * group ? entries_max : group;
+    }
+
+private:
+    duration sync_ = std::chrono::microseconds{entries_max};
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif
