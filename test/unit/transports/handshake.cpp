@@ -202,7 +202,6 @@ BOOST_AUTO_TEST_CASE(a_hello_and_its_answers_survive_the_wire) {
     BOOST_TEST(!decode_hello_reply(encode(sent)));
 }
 
-// The same example stands in doc/formats/wire.md.
 BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
     std::string got;
     for (std::byte const b : encode(documented_hello())) {
