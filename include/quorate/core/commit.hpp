@@ -28,9 +28,12 @@ namespace quorate::inline v1::core {
 /// (rule: only-members-count; Z34).
 template <class Rules>
 bool advance_commit(state<Rules>& s, leader& l) {
+    if (!l.match_gate.is_open) return false;
     auto const match = [&](std::size_t at) { return l.peers[at].match.value; };
     log_index const held{s.voters.commit_value(match)};
-    if (held < l.blank || held <= s.commit || !may_commit(s)) return false;
+    if (!may_commit(s)) return false;  // the gate stays open: `held` commits after the wait
+    s.voters.close(l.match_gate, held.value, match);
+    if (held < l.blank || held <= s.commit) return false;
     s.commit = held;
     note_committed(s);
     return true;
@@ -59,6 +62,7 @@ void note_own_durable(state<Rules>& s, leader& l, sequence durable) {
     auto const own = s.voters.position(s.self);
     for (; !s.unsynced.empty() && s.unsynced.front().after <= durable; s.unsynced.pop_front())
         if (own) l.peers[*own].match = s.unsynced.front().last;
+    if (own) s.voters.note_rise(l.match_gate, *own, l.peers[*own].match.value);
     advance_commit(s, l);
 }
 

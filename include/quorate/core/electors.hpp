@@ -4,6 +4,7 @@
 #define QUORATE_CORE_ELECTORS_HPP
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -21,6 +22,17 @@
 
 namespace quorate::inline v1::core {
 
+/// Lets a leader skip `electors::commit_value` while its result cannot have risen, so that a round
+/// of acknowledgements needs one count, and not one for each member. A gate never supplies a
+/// result. It belongs to one configuration, and must be reset when that changes.
+struct quorum_gate {
+    bool is_open = true;      ///< false: the commit value is at most `floor`
+    std::uint64_t floor = 0;  ///< the commit value when the gate was closed
+    /// For each half of the configuration, at least the slots whose value exceeds `floor`.
+    std::array<slot_set, 2> above{};
+    friend bool operator==(quorum_gate const&, quorum_gate const&) = default;
+};
+
 /// A configuration prepared for counting. Each member, that is each pair (id, incarnation), has a
 /// position 0, 1, 2, ..., and this class knows at which position each slot of a quorum system is; a
 /// product has two systems. Code that counts votes, acknowledgements or rounds keeps them by
@@ -32,6 +44,8 @@ public:
     electors() = default;
     explicit electors(membership::configuration<Quorum> const& c) {
         c.for_each_member([&](membership::member const& m) { members_.push_back(m.who); });
+        for (std::size_t at = 0; at < members_.size(); ++at)
+            hints_[members_[at].id.value % hints_.size()] = static_cast<std::uint8_t>(at);
         add(c.current);
         if (c.joint) add(*c.target);
     }
@@ -40,9 +54,10 @@ public:
     std::vector<member_id> const& members() const { return members_; }
     /// None if it is no member.
     std::optional<std::size_t> position(member_id who) const {
-        auto const at = std::ranges::find(members_, who);
-        if (at == members_.end()) return std::nullopt;
-        return static_cast<std::size_t>(at - members_.begin());
+        std::size_t const hint = hints_[who.id.value % hints_.size()];
+        if (hint < members_.size() && members_[hint] == who) return hint;
+        auto const at = search(who);
+        return at == members_.size() ? std::nullopt : std::optional{at};
     }
     /// The position of the first member that has this id, whatever its incarnation; none if none
     /// has.
@@ -53,9 +68,9 @@ public:
     }
     /// Of either half of a product.
     bool is_voter(std::size_t position) const {
-        return std::ranges::any_of(halves_, [&](half const& h) {
-            return std::ranges::find(h.positions, position) != h.positions.end();
-        });
+        return position < members_.size() && std::ranges::any_of(halves_, [&](half const& h) {
+                   return !h.slots[position].empty();
+               });
     }
     bool is_voter(member_id who) const {
         auto const at = position(who);
@@ -90,6 +105,26 @@ public:
         return least;
     }
 
+    /// Closes the gate until a commit quorum exceeds `floor`, which `commit_value(value_of)` has
+    /// just returned. With few voters the gate stays open, because counting them is faster.
+    template <class Value>
+    void close(quorum_gate& gate, std::uint64_t floor, Value value_of) const {
+        if (!is_gated_) return;
+        gate = {.is_open = false, .floor = floor};
+        for (std::size_t i = 0; i < halves_.size(); ++i)
+            gate.above[i] = halves_[i].where([&](std::size_t at) { return floor < value_of(at); });
+    }
+    /// Must be called when the value of a member rises; one that falls needs no call. Asks each
+    /// quorum system at most one question.
+    void note_rise(quorum_gate& gate, std::size_t position, std::uint64_t value) const {
+        if (gate.is_open || value <= gate.floor) return;
+        gate.is_open = true;
+        for (std::size_t i = 0; i < halves_.size(); ++i) {
+            gate.above[i] = gate.above[i] | halves_[i].slots[position];
+            gate.is_open = gate.is_open && quorate::commits(halves_[i].quorum, gate.above[i]);
+        }
+    }
+
     /// The shortest and the longest lease of the systems that decide (lease.hpp).
     std::pair<duration, duration> leases() const {
         if (halves_.empty()) return {};
@@ -101,35 +136,53 @@ public:
 
 private:
     static constexpr std::size_t vacant = ~std::size_t{0};
+    static constexpr std::size_t ungated_slots_max = 5;
 
     /// One quorum system of the configuration.
     struct half {
         Quorum quorum;
         std::vector<std::size_t> positions;  // of the quorum's slots
+        std::vector<slot_set> slots;         // of each position; empty if it has no vote here
         friend bool operator==(half const&, half const&) = default;
+
+        template <class Pred>
+        slot_set where(Pred pred) const {
+            slot_set set;
+            for (std::size_t slot = 0; slot < positions.size(); ++slot)
+                if (positions[slot] != vacant && pred(positions[slot])) set.insert(slot);
+            return set;
+        }
     };
 
+    /// The number of members if it is none.
+    [[gnu::noinline]] std::size_t search(member_id const& who) const {
+        return static_cast<std::size_t>(std::ranges::find(members_, who) - members_.begin());
+    }
+
     void add(membership::electorate<Quorum> const& e) {
-        half h{e.quorum, {}};
+        half h{e.quorum, {}, std::vector<slot_set>(members_.size())};
         for (node_id voter : e.quorum.members()) {
             auto const* m = e.find(voter);
-            h.positions.push_back(m ? *position(m->who) : vacant);
+            auto const at = m ? *position(m->who) : vacant;
+            if (m) h.slots[at].insert(h.positions.size());
+            h.positions.push_back(at);
         }
+        is_gated_ = is_gated_ || ungated_slots_max < h.positions.size();
         halves_.push_back(std::move(h));
     }
 
     template <class Pred, class Rule>
     bool decides(Pred pred, Rule rule) const {
         return !halves_.empty() && std::ranges::all_of(halves_, [&](half const& h) {
-            slot_set set;
-            for (std::size_t slot = 0; slot < h.positions.size(); ++slot)
-                if (h.positions[slot] != vacant && pred(h.positions[slot])) set.insert(slot);
-            return rule(h.quorum, set);
+            return rule(h.quorum, h.where(pred));
         });
     }
 
     std::vector<member_id> members_;  // by position, no pair twice
     std::vector<half> halves_;        // one, two in a product, none in an empty configuration
+    // By node id modulo this prime: the position that is tried before the members are searched.
+    std::array<std::uint8_t, 67> hints_{};
+    bool is_gated_ = false;
 };
 
 }  // namespace quorate::inline v1::core

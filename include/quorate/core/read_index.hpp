@@ -86,21 +86,26 @@ void take_read(state<Rules>& s, leader& l, waiting_read r, effects& out) {
     l.reads.push_back(std::move(r));
 }
 
-/// The newest round that a commit quorum has answered. The leader itself counts as having answered
-/// each round.
+/// A function from a position to the newest round that this member has answered. The leader itself
+/// counts as having answered each round.
+template <class Rules>
+auto answered_rounds(state<Rules> const& s, leader const& l) {
+    return [&s, &l](std::size_t at) { return s.is_self(at) ? l.round : l.peers[at].round; };
+}
+
+/// The newest round that a commit quorum has answered.
 template <class Rules>
 std::uint64_t confirmed_round(state<Rules> const& s, leader const& l) {
-    auto const round_of = [&](std::size_t at) {
-        return s.is_self(at) ? l.round : l.peers[at].round;
-    };
+    auto const round_of = answered_rounds(s, l);
     return s.voters.commit_value(round_of);
 }
 
 /// Answers the reads whose round a commit quorum has confirmed.
 template <class Rules>
 void release_reads(state<Rules>& s, leader& l, effects& out) {
-    if (l.reads.empty()) return;
+    if (l.reads.empty() || !l.round_gate.is_open) return;
     auto const confirmed = confirmed_round(s, l);
+    s.voters.close(l.round_gate, confirmed, answered_rounds(s, l));
     while (!l.reads.empty() && l.reads.front().round <= confirmed) {
         answer_read(s, l.reads.front(), errc::ok, out);
         l.reads.pop_front();

@@ -115,6 +115,7 @@ void replicate(state<Rules>& s, leader& l, bool commit_may_wait, effects& out) {
     if (l.round_wanted) {
         l.round_wanted = false;
         ++l.round;
+        l.round_gate = {};  // this node's own round rose
         broadcast_heartbeat(s, l, out);
         release_reads(s, l, out);  // where this node alone is a quorum
     }
@@ -214,6 +215,7 @@ void on_accepted(state<Rules>& s, leader& l, peer& p, messages::append_reply con
     }
     if (p.match < answer.matched) p.refusals = 0;
     p.match = std::max(p.match, answer.matched);
+    s.voters.note_rise(l.match_gate, position_of(l, p), p.match.value);
     if (p.receives.at && s.snapshot.at.index <= p.match) p.receives = {};
     p.inflight.release(p.match);
     p.arrived = p.arrived || answer.arrived;
@@ -261,6 +263,7 @@ void on(state<Rules>& s, message const& m, messages::heartbeat_reply const& answ
     if (!p || l->round < answer.round) return;
     begin_repair(s, *l, *p, answer.repairs);
     p->round = std::max(p->round, answer.round);
+    s.voters.note_rise(l->round_gate, position_of(*l, *p), p->round);
     p->applied = answer.applied;
     p->declines = answer.declines;
     if (answer.state.at && p->saved != answer.state.at) {

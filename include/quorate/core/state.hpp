@@ -4,6 +4,7 @@
 #define QUORATE_CORE_STATE_HPP
 
 #include <cassert>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/splitmix64.hpp>
@@ -127,6 +128,8 @@ struct leader {
     /// By position in state::voters. The leader's own, if it is a member, says in `match` what the
     /// disk here holds.
     std::vector<peer> peers;
+    quorum_gate match_gate;     ///< of the peers' `match`
+    quorum_gate round_gate;     ///< of the peers' `round`
     std::uint64_t round = 0;    ///< the newest read round; never reused in a term
     bool round_wanted = false;  ///< a read waits for the round after that one
     ring<waiting_read> reads;   ///< ascending by round
@@ -303,6 +306,12 @@ peer new_peer(state<Rules> const& s, leader& l) {
     return peer::fresh(l.newest_session, next(s.log.last_index()));
 }
 
+/// The position of a member. Precondition: `p` is one of `l.peers`.
+inline std::size_t position_of(leader const& l, peer const& p) {
+    assert(l.peers.data() <= &p && &p < l.peers.data() + l.peers.size());
+    return static_cast<std::size_t>(&p - l.peers.data());
+}
+
 /// A leader keeps one `peer` per member, by position, and a candidate one answer. When the
 /// configuration changes, each of them moves to its member's new position. A member that was not in
 /// the configuration before starts with nothing known of it: it is new, its store was wiped, or it
@@ -316,8 +325,10 @@ void reseat(state<Rules>& s, electors<typename Rules::quorum> const& before) {
             values.push_back(at ? std::move(old[*at]) : make_fresh());
         }
     };
-    if (auto* l = std::get_if<leader>(&s.office))
+    if (auto* l = std::get_if<leader>(&s.office)) {
         move_all(l->peers, [&] { return new_peer(s, *l); });
+        l->match_gate = l->round_gate = {};
+    }
     if (auto* c = std::get_if<candidate>(&s.office))
         move_all(c->answers, [] { return candidate::answer::none; });
 }

@@ -186,7 +186,7 @@ private:
         std::uint32_t held = 0;
         auto const* weight = weights_;
         for (auto rest = (s & members_.all()).bits(); rest != 0; rest >>= 1U, ++weight)
-            if ((rest & 1U) != 0) held += *weight;
+            held += *weight * static_cast<std::uint32_t>(rest & 1U);  // a branch is mispredicted
         return threshold != 0 && held >= threshold;
     }
 

@@ -106,4 +106,11 @@ BOOST_AUTO_TEST_CASE(a_learner_is_a_member_without_a_vote) {
     BOOST_TEST(!voters.is_voter(1));
 }
 
+BOOST_AUTO_TEST_CASE(members_whose_ids_share_a_hint_keep_their_positions) {
+    core::electors<majority> const voters{{electorate_of({pair(1), pair(68), pair(135)}), {}}};
+    for (std::size_t at = 0; at < 3; ++at) BOOST_TEST((voters.position(pair(1 + 67 * at)) == at));
+    BOOST_TEST(!voters.position(pair(202)));
+    BOOST_TEST(!voters.position(pair(135, 7)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -52,10 +52,12 @@ void agrees(Q const& q, std::vector<std::uint64_t> const& values) {
     auto const expected = defined(q, values);
     auto const fast = quorums::commit_index(q, held);
     auto const slow = quorums::commit_index_by_definition(q, held);
+    auto const selected = quorums::commit_index_by_selection(q, held);
     // An assertion takes longer than all of the above, and this runs a million times.
-    if (fast == expected && slow == expected) return;
+    if (fast == expected && slow == expected && selected == expected) return;
     BOOST_TEST_REQUIRE(fast == expected);
     BOOST_TEST_REQUIRE(slow == expected);
+    BOOST_TEST_REQUIRE(selected == expected);
 }
 
 // Every way to hold 0 to 3 for few members (nothing reported, ties, gaps), random ones for more.
@@ -91,6 +93,7 @@ static_assert(quorums::commit_index(majority::of(1, 2, 3),
 
 BOOST_AUTO_TEST_CASE(of_majorities_it_is_the_definition) {
     for (std::uint64_t n = 1; n <= 9; ++n) agrees(majority{ids(n)});
+    agrees(majority{ids(quorums::sorted_values_max + 1)});
     agrees(majority{ids(32)});
 }
 
@@ -106,7 +109,7 @@ BOOST_AUTO_TEST_CASE(of_weights_it_is_the_definition) {
     for (int round = 0; round < 60; ++round) {
         std::vector<quorums::weight_of> weights;
         std::uint32_t total = 0;
-        for (auto const id : ids(1 + draw(5))) {
+        for (auto const id : ids(round < 57 ? 1 + draw(5) : 10 + draw(23))) {
             weights.push_back({id, static_cast<std::uint32_t>(1 + draw(4))});
             total += weights.back().weight;
         }
