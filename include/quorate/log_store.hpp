@@ -103,6 +103,14 @@ struct open_request {
     /// The log is fine, but the state is lost on which it rests. So it begins anew behind this
     /// base, and is in repair.
     log_base const* anew = nullptr;
+
+    /// A store that reads its entries in `open` may pass them to `preview(preview_context, entry)`,
+    /// which saves the node from reading them again to check their types. It may begin at any
+    /// index, but must then pass every entry of the opened log from that index on. It may also pass
+    /// an entry twice, or one that is no longer in the log. The entry is valid only during the
+    /// call. Null if nobody asks.
+    void (*preview)(void* context, entry_view const& entry) = nullptr;
+    void* preview_context = nullptr;
 };
 
 }  // namespace quorate::inline v1

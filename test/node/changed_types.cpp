@@ -16,6 +16,7 @@
 #include <support/temporary_directory.hpp>
 #include <utility>
 #include <variant>
+#include <vector>
 #include "node_cluster.hpp"
 #include "three_nodes.hpp"
 
@@ -80,10 +81,10 @@ public:
                 [&](auto done) { node_->async_wait(quorate::until::leader_known, done); });
     }
 
-    typename Machine::result write() {
+    typename Machine::result write(typename Machine::command command = {}) {
         BOOST_REQUIRE_MESSAGE(!error, text);
         auto const [ec, result] =
-            call<typename Machine::result>([&](auto done) { node_->async_propose({}, done); });
+            call<typename Machine::result>([&](auto done) { node_->async_propose(command, done); });
         BOOST_REQUIRE_MESSAGE(!ec, ec.message());
         return result;
     }
@@ -241,6 +242,69 @@ BOOST_AUTO_TEST_CASE(a_log_that_went_on_with_another_type_after_a_snapshot_opens
     BOOST_TEST(verdict(1) == errc::ok);
     BOOST_TEST(verdict(0) == errc::command_not_decodable);
 }
+
+BOOST_AUTO_TEST_CASE(the_scan_reads_only_what_the_preview_has_not_decoded) {
+    using namespace quorate;
+    auto const traits = driver::traits_of<added_field>();
+    struct small_log {
+        std::vector<entry_run> entries;
+        std::uint64_t reads = 0;
+        failure read(log_index i, std::uint32_t, std::uint64_t, entry_runs& out) {
+            ++reads;
+            out.push_back(entries.at(i.value - 1));
+            return {};
+        }
+    };
+    // `decodes` has a character for each entry. Returns the verdict and the number of reads.
+    auto const scan = [&](std::string const& decodes, log_index previewed_from, log_index applied) {
+        open_request request;
+        driver::command_preview preview;
+        preview.attach(request, traits);
+        small_log log;
+        for (char const c : decodes) {
+            auto const bytes =
+                c == 'y' ? encode_value(added_field::command{}) : encode_value(first::command{});
+            bytes_view const payloads[] = {bytes};
+            log_index const i{log.entries.size() + 1};
+            log.entries.push_back(driver::seal_run({{1}, i}, entry_kind::command, payloads));
+            if (previewed_from <= i)
+                for_each_entry(log.entries.back(),
+                               [&](auto const& e) { request.preview(request.preview_context, e); });
+        }
+        work_progress progress;
+        auto const bad =
+            driver::scan_commands(log, {}, {decodes.size()}, {traits, applied}, preview, progress);
+        return std::string{bad ? "refused " : "ok "} + std::to_string(log.reads);
+    };
+    BOOST_TEST(scan("yyy", {1}, {0}) == "ok 0");
+    BOOST_TEST(scan("yyy", {3}, {0}) == "ok 2");
+    BOOST_TEST(scan("yyy", {4}, {0}) == "ok 3");
+    BOOST_TEST(scan("yny", {1}, {0}) == "refused 2");
+    BOOST_TEST(scan("nyy", {2}, {0}) == "refused 2");
+    BOOST_TEST(scan("nyy", {2}, {1}) == "ok 4");
+}
+
+#ifdef __linux__
+BOOST_AUTO_TEST_CASE(the_commands_are_checked_without_reading_the_log_for_that) {
+    auto const bytes_read = [] {
+        std::string name;
+        std::uint64_t bytes = 0;
+        std::ifstream{"/proc/self/io"} >> name >> bytes;
+        return bytes;
+    };
+    constexpr std::uint64_t count = 60;
+    constexpr std::size_t size = 60'000;
+    wal_test::temporary_directory const directory;
+    {
+        program<added_field> writing{directory.path()};
+        for (std::uint64_t i = 0; i < count; ++i)
+            writing.write(put_with_note{1, std::string(size, 'x')});
+    }
+    auto const before = bytes_read();
+    BOOST_TEST(program<added_field>{directory.path()}.write() == 61);
+    BOOST_TEST(bytes_read() - before < count * size * 5 / 2);  // to check it and to apply it
+}
+#endif
 
 BOOST_FIXTURE_TEST_CASE(a_damaged_or_foreign_record_counts_as_missing, written_directory) {
     wal_test::temporary_directory const other;

@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_COMMAND_SCAN_HPP
 #define QUORATE_DRIVER_COMMAND_SCAN_HPP
 
+#include <algorithm>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
@@ -10,6 +11,7 @@
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/log_store.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <vector>
@@ -74,6 +76,40 @@ private:
     std::vector<command> undecodable_;  ///< at most one for each level, the newest last
 };
 
+/// Decodes the commands that a store passes on while it opens (open_request::preview), so that
+/// they need not be read again for a `command_scan`.
+class command_preview {
+public:
+    /// Starts anew, and makes a store that is opened with this request call `take`. This object and
+    /// the traits must outlive the opening.
+    void attach(open_request& request, machine_traits const& machine) {
+        *this = {};
+        machine_ = &machine;
+        request.preview_context = this;
+        request.preview = [](void* self, entry_view const& e) {
+            static_cast<command_preview*>(self)->take(e);
+        };
+    }
+    /// Up to which entry a log that ends at `last` must be scanned. All later commands decode.
+    log_index unchecked(log_index last) const {
+        return first_ && all_decode_ ? std::min(first_ - 1, last) : last;
+    }
+
+private:
+    void take(entry_view const& e) {
+        if (!first_) first_ = e.header.index;
+        if (e.header.kind != entry_kind::command || !all_decode_) return;
+        // An exception is left to the scan, which knows whether the entry is still in the log.
+        all_decode_ = false;
+        static_cast<void>(
+            call_machine([] { return ""; }, [&] { all_decode_ = machine_->decodes(e.payload); }));
+    }
+
+    machine_traits const* machine_ = nullptr;
+    log_index first_;  ///< of the first entry that was taken
+    bool all_decode_ = true;
+};
+
 /// Scans the entries (after, last] of a store that has just been opened. Blocks.
 template <class Store>
 [[gnu::cold]] failure scan_commands(Store& store, log_index after, log_index last,
@@ -93,6 +129,18 @@ template <class Store>
         after = runs.back().last();
     }
     return scan.verdict();
+}
+
+/// The same, without reading the entries that the preview has decoded.
+template <class Store>
+[[gnu::cold]] failure scan_commands(Store& store, log_index after, log_index last,
+                                    command_scan const& scan, command_preview const& preview,
+                                    work_progress& progress) {
+    auto const unchecked = preview.unchecked(last);
+    auto bad = scan_commands(store, after, unchecked, scan, progress);
+    // A later command may overrule an earlier one that does not decode.
+    if (bad.code != errc::command_not_decodable || unchecked == last) return bad;
+    return scan_commands(store, after, last, scan, progress);
 }
 
 }  // namespace quorate::inline v1::driver

@@ -199,7 +199,8 @@ public:
         auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
         scan_failure_ = guarded("the log store", [&] {
             return scan_commands(disk_.store(), types.has_matched() ? applied : a.log.base.index,
-                                 a.log.last, {machine_.traits(), applied}, says_.board().opening());
+                                 a.log.last, {machine_.traits(), applied}, preview_,
+                                 says_.board().opening());
         });
     }
     void on_opened(disk_answer a) {
@@ -282,8 +283,11 @@ private:
     void obey(action a) {
         switch (a) {
             case action::nothing: return;
-            case action::open_store:
-                return disk_.want_open(identity_.request(options_, says_.board().opening()));
+            case action::open_store: {
+                auto request = identity_.request(options_, says_.board().opening());
+                preview_.attach(request, machine_.traits());
+                return disk_.want_open(request);
+            }
             case action::bind_store: return disk_.bind_cluster(identity_.cluster());
             case action::listen: return listen();
             case action::introduce: return introduce();
@@ -394,7 +398,8 @@ private:
     lifecycle life_;
     identity<rules_of<Policies>> identity_;
     call_waiters calls_;
-    failure scan_failure_;  ///< from `check_store`
+    command_preview preview_;  ///< belongs to the disk while the store opens
+    failure scan_failure_;     ///< from `check_store`
     waiting_news waiting_;
 };
 

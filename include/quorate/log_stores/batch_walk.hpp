@@ -12,6 +12,7 @@
 #include <quorate/log_stores/log_image.hpp>
 #include <quorate/log_stores/record_format.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <utility>
 
 /// Walks through one batch and checks it, through a bounded window. A `Stream` has `at(position,
 /// size)`, which gives as many of the bytes as there are, and `available(position)`, which says how
@@ -20,11 +21,10 @@
 namespace quorate::inline v1::log_stores {
 
 /// Calls f(bytes_view) with the `size` bytes from p on, in pieces. False if the stream ends before.
-/// The pieces are small against the window, since one that reaches beyond it is read again.
 template <class Stream, class F>
 bool for_pieces(Stream& stream, stream_position p, std::uint64_t size, F f) {
     for (std::uint64_t done = 0; done < size;) {
-        auto const want = std::min<std::uint64_t>(size - done, Stream::view_max / 8);
+        auto const want = std::min<std::uint64_t>(size - done, Stream::view_max);
         auto const bytes = stream.at(p + done, static_cast<std::size_t>(want));
         if (bytes.size() != want) return false;
         f(bytes);
@@ -109,12 +109,13 @@ private:
     bool next_entry() {
         kind_ = record_kind::entries;
         auto const bytes = stream_->at(at_, entry_header_size);
-        auto const h = codecs::peek_entry(bytes);
-        if (!h || section_end_ - at_ < h->encoded_size()) return fail();
+        // Not peek_entry: copying the header out of its `optional` takes longer than all the rest.
+        if (!codecs::has_entry_header(bytes)) return fail();
+        entry_ = codecs::load_entry_header(bytes.data());
+        if (section_end_ - at_ < entry_.encoded_size()) return fail();
         add(bytes.first(4));
-        entry_ = *h;
         begin_ = at_;
-        at_ = at_ + h->encoded_size();
+        at_ = at_ + entry_.encoded_size();
         return true;
     }
 
@@ -145,17 +146,21 @@ bool check_entry(Stream& stream, stream_position p, entry_header const& h) {
 /// The batch at p, if every byte of it is as it was written; nothing otherwise. `previous` is the
 /// checksum of the batch before: a batch that does not name it is an old one, which the disk
 /// brought back (rule: cut-tail-stays-cut; Z64).
-template <class Stream>
+///
+/// Calls `on_step(walk)` at each record and each intact entry, before it is known whether the batch
+/// is good. That call may read the stream.
+template <class Stream, class OnStep>
 std::optional<batch_header> check_batch(Stream& stream, stream_position p, std::uint32_t seed,
-                                        std::uint32_t previous) {
+                                        std::uint32_t previous, OnStep on_step) {
     auto const h = decode_batch(stream.at(p, batch_header_size), seed);
     if (!h || h->position != p || h->previous != previous || h->durable > p) return std::nullopt;
     auto const room = stream.available(p);
     if (h->bytes > room || padded(h->bytes) + batch_header_size > room) return std::nullopt;
     batch_walk<Stream, true> walk{stream, *h};
     while (walk.next()) {
-        if (walk.kind() != record_kind::entries) continue;
-        if (!check_entry(stream, walk.place().at, walk.entry())) return std::nullopt;
+        bool const is_entry = walk.kind() == record_kind::entries;
+        if (is_entry && !check_entry(stream, walk.place().at, walk.entry())) return std::nullopt;
+        on_step(std::as_const(walk));
     }
     if (walk.bad() || walk.crc() != h->body_crc) return std::nullopt;
     auto const padding = static_cast<std::size_t>(end_of(*h) - h->body_end());
@@ -164,6 +169,11 @@ std::optional<batch_header> check_batch(Stream& stream, stream_position p, std::
     for (auto b : zeros)
         if (b != std::byte{}) return std::nullopt;
     return h;
+}
+template <class Stream>
+std::optional<batch_header> check_batch(Stream& stream, stream_position p, std::uint32_t seed,
+                                        std::uint32_t previous) {
+    return check_batch(stream, p, seed, previous, [](auto const&) {});
 }
 
 }  // namespace quorate::inline v1::log_stores

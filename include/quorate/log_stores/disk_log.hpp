@@ -508,6 +508,7 @@ failure disk_log<Files>::copy_entries(log_image& log, log_index i, std::uint32_t
         log.index.note_stop(cursor.following());
         if (count == entries_max || i + (count - 1) == log.state.last.index) break;
     }
+    log.index.note_batch(cursor.batch());
     out.push_back({i, count, shared_bytes::copy_of(bytes)});
     return {};
 }

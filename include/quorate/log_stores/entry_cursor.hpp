@@ -23,7 +23,7 @@ template <class Stream>
 class entry_cursor {
 public:
     entry_cursor(Stream& stream, position_index const& index, std::uint32_t seed)
-        : stream_{stream}, index_{index}, seed_{seed} {}
+        : stream_{stream}, index_{index}, seed_{seed}, batch_{index.last_batch()} {}
 
     /// Goes to entry i; false if it is not there, or is damaged.
     bool seek(log_index i) {
@@ -46,38 +46,41 @@ public:
     /// The place behind this entry, from which another cursor may go on.
     log_place following() const { return walk_->following(); }
 
+    /// The header of the batch that the cursor is in.
+    batch_header const& batch() const { return *batch_; }
+
     /// Appends the entry's bytes to `out`; false if they are damaged.
     bool copy(std::vector<std::byte>& out) {
         auto const begin = out.size();
         auto const whole = for_pieces(
             stream_, at(), header().encoded_size(),
             [&](bytes_view bytes) { out.insert(out.end(), bytes.begin(), bytes.end()); });
-        return whole && decode_entry(bytes_view{out}.subspan(begin)).has_value();
+        return whole && codecs::checked_entry_size(bytes_view{out}.subspan(begin)) != 0;
     }
 
 private:
     bool enter(log_place const& p) {
-        sought_ = p.batch;
-        walk_.reset();
-        auto const h = decode_batch(stream_.at(p.batch, batch_header_size), seed_);
-        if (!h || h->position != p.batch) return false;
-        batch_ = *h;
-        walk_.emplace(stream_, *h, p);
+        if (!leave_for(p.batch)) return false;
+        walk_.emplace(stream_, *batch_, p);
         return true;
+    }
+    /// Ends the walk and gets the header of the batch at p; false if it is damaged. A header that
+    /// is known is not read again, because that would move the stream's window back.
+    bool leave_for(stream_position p) {
+        sought_ = p;
+        walk_.reset();
+        if (!batch_ || batch_->position != p)
+            batch_ = decode_batch(stream_.at(p, batch_header_size), seed_);
+        if (batch_ && batch_->position != p) batch_.reset();
+        return batch_.has_value();
     }
     /// Goes to the next entry of the stream; false unless that has this index.
     bool step(log_index index) {
         for (;;) {
             while (walk_->next())
                 if (walk_->kind() == record_kind::entries) return walk_->entry().index == index;
-            if (walk_->bad()) return false;
-            auto const p = end_of(batch_);
-            sought_ = p;
-            walk_.reset();
-            auto const h = decode_batch(stream_.at(p, batch_header_size), seed_);
-            if (!h || h->position != p) return false;
-            batch_ = *h;
-            walk_.emplace(stream_, *h);
+            if (walk_->bad() || !leave_for(end_of(*batch_))) return false;
+            walk_.emplace(stream_, *batch_);
         }
     }
 
@@ -86,7 +89,7 @@ private:
     std::uint32_t seed_;
     log_index next_place_;    // the index at which to enter another place, if any
     stream_position sought_;  // the batch that was entered last, or should have been
-    batch_header batch_;
+    std::optional<batch_header> batch_;
     std::optional<batch_walk<Stream>> walk_;
 };
 

@@ -78,9 +78,13 @@ public:
 
     /// Precondition: entries come in the order of the stream.
     void add(log_place const& p) {
-        if (!places_.empty() && !wanted_ && p.at - places_.back().at < spacing) return;
+        if (p.at < next_place()) return;
         places_.push_back(p);
         wanted_ = false;
+    }
+    /// The first entry from this position on gets a place.
+    stream_position next_place() const {
+        return places_.empty() || wanted_ ? stream_position{} : places_.back().at + spacing;
     }
     /// The next entry gets a place, however near it is to the last one.
     void want_place() { wanted_ = true; }
@@ -104,6 +108,9 @@ public:
     log_place const* first() const { return places_.empty() ? nullptr : &places_.front(); }
     /// A reader stopped here. The next one often goes on from there.
     void note_stop(log_place const& p) { stopped_ = p; }
+    /// The header of the batch that a reader was in last. The next reader often needs it.
+    void note_batch(batch_header const& h) { last_batch_ = h; }
+    std::optional<batch_header> const& last_batch() const { return last_batch_; }
     /// The last place at or before i, and the index of the next one (none if there is none).
     log_place const* find(log_index i, log_index& following) const {
         auto const above = std::ranges::upper_bound(places_, i, {}, &log_place::index);
@@ -119,6 +126,7 @@ private:
     std::vector<log_place> places_;  // ascending in index and position
     bool wanted_ = false;            // the next entry gets a place
     std::optional<log_place> stopped_;
+    std::optional<batch_header> last_batch_;
 };
 
 /// What the stream says so far.

@@ -45,7 +45,8 @@ struct found_stream {
 /// its end. store_corrupt: there is none.
 template <class Files>
 [[gnu::cold]] failure read_behind(stream_reader<Files>& stream, std::size_t damaged,
-                                  open_request const& request, log_image& out) {
+                                  open_request request, log_image& out) {
+    request.preview = nullptr;  // these entries do not stay in the log
     auto const all = stream.segments();
     failure bad{errc::store_corrupt, {}};
     for (auto k = damaged + 1; bad.code == errc::store_corrupt && k < all.size(); ++k) {

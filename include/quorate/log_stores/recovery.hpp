@@ -48,6 +48,47 @@ std::optional<shared_bytes> copy_payload(Stream& stream, stream_position p, std:
     return whole ? std::optional{std::move(all)} : std::nullopt;
 }
 
+/// What a batch adds to an image if it is *plain*: it only continues the log in its last term, and
+/// has no configuration. Nearly all batches are plain. This is collected while a batch is checked,
+/// so that it need not be read again to be applied.
+class plain_batch {
+public:
+    void begin(log_image const& image) {
+        last_ = image.state.last;
+        next_place_ = image.index.next_place();
+        places_.clear();
+        is_plain_ = !image.terms.empty() && image.terms.back().term == last_.term;
+    }
+    /// Takes the record or entry that the walk has reached. False if the batch is not plain.
+    bool take(auto const& walk) {
+        auto const& e = walk.entry();
+        is_plain_ = is_plain_ && walk.kind() == record_kind::entries &&
+                    e.kind != entry_kind::configuration && e.term == last_.term &&
+                    e.index == next(last_.index);
+        if (!is_plain_) return false;
+        last_.index = e.index;
+        if (next_place_ <= walk.place().at) {
+            places_.push_back(walk.place());
+            next_place_ = places_.back().at + position_index::spacing;
+        }
+        return true;
+    }
+    /// False, and nothing has changed, if the batch is not plain. Precondition: the batch is good,
+    /// and the image is as it was at `begin`.
+    bool apply_to(log_image& image) const {
+        if (!is_plain_) return false;
+        for (auto const& p : places_) image.index.add(p);
+        image.state.last = last_;
+        return true;
+    }
+
+private:
+    log_id last_;
+    stream_position next_place_;
+    std::vector<log_place> places_;
+    bool is_plain_ = false;
+};
+
 /// Applies the batches of a stream to an image, one by one.
 template <class Stream>
 class replay {
@@ -58,6 +99,11 @@ public:
           seed_{batch_seed(begin.state.identity.store)},
           end_{begin.at, begin.previous, begin, false} {}
 
+    /// Passes entries to `request.preview` once the log is compacted up to `base`.
+    void preview(open_request const& request, log_index base) {
+        previewer_ = &request;
+        preview_base_ = base;
+    }
     /// Goes on in the next segment. It was made when everything before it was durable.
     void cross() {
         end_.durable = {end_.at, end_.previous, image_.state};
@@ -66,7 +112,10 @@ public:
     /// Applies all batches up to the first bad one, or up to `limit` if there is one.
     stream_end const& run(std::optional<stream_position> limit) {
         while (!limit || end_.at < *limit) {
-            auto const h = check_batch(stream_, end_.at, seed_, end_.previous);
+            plain_.begin(image_);
+            auto const h = check_batch(stream_, end_.at, seed_, end_.previous, [&](auto& walk) {
+                if (plain_.take(walk) && !pass_on(walk.entry(), walk.place())) plain_ = {};
+            });
             if (!h) break;
             // The first batch of a sync knows everything before it to be durable. The others of
             // that sync know no more.
@@ -83,6 +132,7 @@ public:
 
 private:
     bool apply(batch_header const& h) {
+        if (plain_.apply_to(image_)) return true;
         batch_walk<Stream> walk{stream_, h};
         while (walk.next())
             if (walk.kind() == record_kind::entries ? !entry(walk) : !record(walk, h.position))
@@ -95,11 +145,25 @@ private:
         if (e.index != last.index + 1 || e.term < last.term) return false;
         auto const place = walk.place();
         image_.append(e, place);
+        if (!pass_on(e, place)) return false;
         if (e.kind != entry_kind::configuration) return true;
         auto payload = copy_payload(stream_, place.at + entry_header_size, e.length);
         if (!payload) return false;
         image_.append_configuration(e.id(), std::move(*payload));
         return true;
+    }
+    /// Calls the preview, if it wants this entry. False if the payload cannot be read.
+    bool pass_on(entry_header const& e, log_place const& place) {
+        if (!previewer_ || image_.state.base.index < preview_base_) return true;
+        auto const call = [&](bytes_view payload) {
+            if (payload.size() != e.length) return false;
+            previewer_->preview(previewer_->preview_context, {e, payload});
+            return true;
+        };
+        auto const at = place.at + entry_header_size;
+        if (e.length <= Stream::view_max) return call(stream_.at(at, e.length));
+        auto const copy = copy_payload(stream_, at, e.length);
+        return copy && call(copy->view());
     }
     bool record(batch_walk<Stream> const& walk, stream_position batch) {
         reader in{walk.record()};
@@ -156,6 +220,9 @@ private:
     log_image& image_;
     std::uint32_t seed_;
     stream_end end_;
+    plain_batch plain_;
+    open_request const* previewer_ = nullptr;
+    log_index preview_base_;
     std::vector<stored_configuration> configurations_;  // of the base that comes next
 };
 
@@ -229,7 +296,7 @@ tail_finding search_tail(Stream& stream, stream_position end, std::uint32_t seed
 /// has nothing to read.
 template <class Stream>
 std::optional<stream_position> find_batch(Stream& stream, stream_position p) {
-    constexpr std::size_t piece = Stream::view_max / 8;  // as in for_pieces
+    constexpr std::size_t piece = Stream::view_max / 8;  // few of these move the window
     for (auto room = stream.available(p); batch_header_size <= room; room = stream.available(p)) {
         auto const want = static_cast<std::size_t>(std::min<std::uint64_t>(room, piece));
         auto const window = stream.at(p, want);

@@ -9,6 +9,7 @@
 #include <charconv>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
@@ -114,7 +115,7 @@ public:
     }
 
     /// The header of segment k, as it stands in front of its batches.
-    bytes_view header(std::size_t k) { return read(k, 0, segment_header_size); }
+    bytes_view header(std::size_t k) { return read(k, 0, segment_header_size, {}); }
     /// Bytes of the stream from p on; fewer than asked for only where the segment ends, or after an
     /// error. Valid until the next call that reads. Precondition: size <= view_max.
     bytes_view at(stream_position p, std::size_t size) {
@@ -181,23 +182,28 @@ private:
         grown_ = false;
         return !error_;
     }
-    /// Does what `at` does, by a window that begins at p.
+    /// Does what `at` does, by a window that begins at p. It reuses bytes of the old window.
     BOOST_NOINLINE bytes_view move_window(stream_position p, std::size_t size) {
         auto const k = segment_of(p);
         auto const there = std::min<std::uint64_t>(view_max, available(p));
+        auto const skip = std::min<std::uint64_t>(p - begin_, window_.size());
         window_ =
-            read(k, segment_header_size + (p - segments_[k].base), static_cast<std::size_t>(there));
+            read(k, segment_header_size + (p - segments_[k].base), static_cast<std::size_t>(there),
+                 window_.subspan(static_cast<std::size_t>(skip)));
         begin_ = p;
         return window_.first(std::min(size, window_.size()));
     }
-    /// Replaces what is buffered.
-    bytes_view read(std::size_t k, std::uint64_t offset, std::size_t size) {
+    /// Replaces what is buffered. `known`: a part of the buffer with the bytes from `offset` on.
+    bytes_view read(std::size_t k, std::uint64_t offset, std::size_t size, bytes_view known) {
         window_ = {};
         if (!select(k)) return {};
         buffer_.resize(view_max);
+        auto const kept = std::min(known.size(), size);
+        if (kept != 0) std::memmove(buffer_.data(), known.data(), kept);
         std::size_t got = 0;
-        error_ = files_.read(file_, offset, std::span{buffer_}.first(size), got);
-        return bytes_view{buffer_}.first(error_ ? 0 : got);
+        error_ =
+            files_.read(file_, offset + kept, std::span{buffer_}.first(size).subspan(kept), got);
+        return bytes_view{buffer_}.first(error_ ? 0 : kept + got);
     }
 
     Files files_{};

@@ -55,6 +55,15 @@ private:
     failure judge_beginning() const;
     failure check_header(std::size_t k, node_id node, checkpoint const* reached);
     failure judge_tail();
+    /// The base of the log when the newest segment began; 0 if that is not known.
+    log_index newest_base() {
+        segment_header h;
+        std::uint32_t version = 0;
+        auto const verdict =
+            decode_segment(stream_.header(stream_.segments().size() - 1), h, version);
+        static_cast<void>(stream_.take_error());  // it recurs when the replay gets there
+        return verdict == segment_verdict::ok ? h.begin.state.base.index : log_index{};
+    }
     failure damage(stream_position p, std::string const& why) const {
         return damage_at(stream_, p, next(image_.state.last.index), why);
     }
@@ -120,6 +129,9 @@ failure segment_replay<Files>::read(open_request const& request) {
     image_.state = newest_.state;
     image_.missing = newest_.state.last.index;
     replay<stream_reader<Files>> log{stream_, image_, newest_};
+    // A log is compacted when a snapshot has been saved. So the entries before the last compaction
+    // are mostly in that snapshot, and nobody needs to decode them.
+    if (request.preview) log.preview(request, newest_base());
     for (std::size_t k = 0;; ++k) {
         auto const is_newest = k + 1 == segments.size();
         end_ = log.run(is_newest ? std::nullopt : std::optional{segments[k + 1].base});
