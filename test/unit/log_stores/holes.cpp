@@ -118,8 +118,8 @@ BOOST_FIXTURE_TEST_CASE(opening_reads_the_log_once_and_so_does_reading_it, busy_
     reopen();
     BOOST_TEST(counting_files::bytes < entries * 1200);  // the first batch and the tail twice
     BOOST_TEST(cost_of({1}, entries) < entries * 1010);
-    BOOST_TEST(cost_of({2 * batch - 100}, 100) <
-               300'000U);  // it is not read from its batch's start
+    // The index has places inside the batches.
+    BOOST_TEST(cost_of({2 * batch - 100}, 100) < 300'000U);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_preview_gets_every_entry_whatever_its_size, busy_log) {
