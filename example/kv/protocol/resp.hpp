@@ -44,13 +44,14 @@ inline constexpr resp_limits stranger_limits{4096, 4096, 16, 4096, "unauthentica
 enum class parse_status : std::uint8_t { complete, incomplete, broken };
 
 /// Takes bytes as they come and gives requests. Each length is compared with its limit before it is
-/// believed, and no memory is taken for bytes that have not come. Otherwise a few bytes from a
-/// client could take all memory.
+/// believed, and memory is taken only in proportion to the bytes that have come. Otherwise a few
+/// bytes from a client could take all memory.
 class resp_parser {
 public:
     explicit resp_parser(resp_limits limits = {}) : limits_{limits} {}
 
     void feed(std::string_view bytes) {
+        if (!large_.empty()) bytes = add_to_large(bytes);
         if (at_ >= buffer_.size() / 2) buffer_.erase(0, std::exchange(at_, 0));
         buffer_.append(bytes);
     }
@@ -76,11 +77,29 @@ public:
     void set_limits(resp_limits limits) { limits_ = limits; }
     /// The memory that unfinished requests take.
     std::size_t bytes() const {
-        return buffer_.capacity() + arguments_.capacity() * sizeof(std::string) + request_bytes_ -
+        return buffer_.capacity() + (large_.empty() ? 0 : large_.capacity()) +
+               arguments_.capacity() * sizeof(std::string) + request_bytes_ -
                (in_bulk_ ? bulk_bytes_ : 0);
     }
 
 private:
+    /// An argument of more bytes than this is collected in its own string, not in the buffer.
+    static constexpr std::size_t buffered_bytes_max = 16U << 10U;
+
+    /// Appends the bytes that belong to the large argument, and returns the others. Its capacity is
+    /// the announced size, halved while that suffices and is at least 1 KiB. So the last step ends
+    /// at that size exactly, and all steps together copy the argument less than once.
+    std::string_view add_to_large(std::string_view bytes) {
+        auto const part = bytes.substr(0, bulk_bytes_ - large_.size());
+        if (auto const size = large_.size() + part.size(); large_.capacity() < size) {
+            auto capacity = bulk_bytes_;
+            while (std::max<std::size_t>(size, 1024) <= capacity / 2) capacity /= 2;
+            large_.reserve(capacity);
+        }
+        large_.append(part);
+        return bytes.substr(part.size());
+    }
+
     /// As soon as all of it is parsed. Otherwise a client that has sent a large value and is idle
     /// would hold memory that other clients wait for.
     void free_large_buffer() {
@@ -117,11 +136,15 @@ private:
             if (auto const status = take_bulk_length(); status != parse_status::complete)
                 return status;
         }
-        if (buffer_.size() - at_ < bulk_bytes_ + 2) return parse_status::incomplete;
-        if (buffer_[at_ + bulk_bytes_] != '\r' || buffer_[at_ + bulk_bytes_ + 1] != '\n')
+        if (buffered_bytes_max < bulk_bytes_)
+            at_ = buffer_.size() - add_to_large(std::string_view{buffer_}.substr(at_)).size();
+        auto const rest = bulk_bytes_ - large_.size();
+        if (buffer_.size() - at_ < rest + 2) return parse_status::incomplete;
+        if (buffer_[at_ + rest] != '\r' || buffer_[at_ + rest + 1] != '\n')
             return broken("expected CRLF after bulk string");
-        arguments_.emplace_back(buffer_, at_, bulk_bytes_);
-        at_ += bulk_bytes_ + 2;
+        if (large_.empty()) arguments_.emplace_back(buffer_, at_, rest);
+        else arguments_.push_back(std::exchange(large_, {}));
+        at_ += rest + 2;
         in_bulk_ = false;
         --missing_;
         return parse_status::complete;
@@ -161,6 +184,7 @@ private:
     parse_status broken(std::string what) {
         error_ = "ERR Protocol error: " + std::move(what);
         std::string{}.swap(buffer_);
+        std::string{}.swap(large_);
         at_ = 0;
         return parse_status::broken;
     }
@@ -174,6 +198,7 @@ private:
     resp_limits limits_;
     std::string buffer_;
     std::size_t at_ = 0;             // the buffer before this position is done with
+    std::string large_;              // what has come of the argument being read, if that is large
     request arguments_;              // of the request being read
     std::size_t request_bytes_ = 0;  // sum of their announced sizes
     std::size_t missing_ = 0;        // arguments still to come; 0: between two requests

@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <kv/protocol/resp.hpp>
@@ -123,6 +124,35 @@ BOOST_AUTO_TEST_CASE(a_large_request_leaves_no_memory_behind_once_it_is_taken) {
     BOOST_REQUIRE(parser.next(r) == kv::parse_status::complete);
     BOOST_TEST((r == kv::request{"ECHO", value}));
     BOOST_TEST(parser.bytes() < 100U);
+}
+
+BOOST_AUTO_TEST_CASE(large_arguments_are_the_same_however_the_bytes_are_cut) {
+    kv::request sent{"MSET", "a", std::string(16385, 'x'), "b", std::string(40000, 'y')};
+    sent[2].back() = sent[4].front() = '\r';
+    std::string bytes;
+    kv::reply::array(bytes, sent.size());
+    for (auto const& word : sent) kv::reply::bulk(bytes, word);
+    bytes += "PING\r\n";
+    for (std::size_t const piece : {1U, 7U, 16384U, 16413U, 30000U, 100000U})
+        BOOST_TEST((parse(bytes, piece) == std::vector<kv::request>{sent, {"PING"}}), piece);
+    BOOST_TEST(error_of("*1\r\n$16385\r\n" + sent[2] + "x\r\n") ==
+               "ERR Protocol error: expected CRLF after bulk string");
+}
+
+BOOST_AUTO_TEST_CASE(a_large_argument_takes_memory_as_it_comes_and_no_more_than_its_size) {
+    std::string const piece(10'000, 'v');
+    constexpr std::size_t size = 1'100'000;
+    kv::resp_parser parser;
+    kv::request r;
+    parser.feed("*1\r\n$1100000\r\n");
+    for (std::size_t come = 0; come <= size; come += piece.size()) {
+        BOOST_REQUIRE(parser.next(r) == parse_status::incomplete);
+        BOOST_REQUIRE(come <= parser.bytes());
+        BOOST_REQUIRE(parser.bytes() <= std::min(2 * come, size) + 2 * piece.size());
+        parser.feed(come == size ? "\r\n" : piece);
+    }
+    BOOST_REQUIRE(parser.next(r) == parse_status::complete);
+    BOOST_TEST(r.at(0).size() == size);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
