@@ -33,6 +33,10 @@ public:
     }
 
     explicit operator bool() const { return block_ != nullptr; }
+    /// Asks the processor to load the count of owners, which a copy and the destructor change.
+    void prefetch_owners() const {
+        if (block_) prefetch_bytes(block_, 1);
+    }
     // Precondition of all that follow: not null.
     T const& operator*() const { return block_->value; }
     T const* operator->() const { return &block_->value; }

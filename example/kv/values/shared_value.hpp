@@ -40,7 +40,11 @@ public:
 
     explicit operator bool() const { return head_ != nullptr; }
     /// Asks the processor to load the key and the beginning of the value, and does not wait.
-    void prefetch() const { prefetch_bytes(head_, 128); }
+    void prefetch(std::size_t bytes = 128) const { prefetch_bytes(head_, bytes); }
+    /// The same for the count of owners, which a copy and the destructor change.
+    void prefetch_owners() const {
+        if (head_) prefetch_bytes(head_, 1);
+    }
 
     // Precondition of all that follow: not null.
     std::string_view key() const { return {bytes(), head_->key_size}; }

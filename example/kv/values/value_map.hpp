@@ -52,8 +52,11 @@ public:
                 at[i] = &at[i]->children->likely_item(hashes[i]);
                 at[i]->prefetch();
             }
-        for (std::size_t i = 0; i != count; ++i)
-            at[i]->records->likely_item(hashes[i]).value.prefetch();
+        for (std::size_t i = 0; i != count; ++i) {
+            auto const& l = *at[i]->records;
+            auto const place = l.below(hashes[i]);
+            if (place != l.size && l.hashes[place] == hashes[i]) l.items[place].value.prefetch();
+        }
     }
     /// Calls visit(key, record) for all whose hash is not smaller, in the order of the hashes and
     /// then of the keys, as long as that is true. The order depends only on which keys there are.
@@ -103,6 +106,20 @@ private:
         std::array<Item, width> items{};
 
         node() { hashes.fill(no_hash); }
+        // Both change the count of owners of each item. These changes are atomic, so the processor
+        // would wait for one item's memory after another.
+        node(node const& other) : size{other.size}, hashes{other.hashes} {
+            other.prefetch_owners();
+            std::copy_n(other.items.begin(), size, items.begin());
+        }
+        ~node() { prefetch_owners(); }
+        node(node&&) noexcept = default;
+        node& operator=(node const&) = delete;
+        node& operator=(node&&) = delete;
+
+        void prefetch_owners() const {
+            for (std::size_t i = 0; i != size; ++i) value_map::prefetch_owners(items[i]);
+        }
 
         /// How many items begin with a smaller hash. Without a branch, the compiler vectorizes it.
         std::size_t below(std::uint32_t hash) const {
@@ -174,6 +191,11 @@ private:
 
     static subtree subtree_of(leaf l) { return {shared{std::move(l)}, {}}; }
     static subtree subtree_of(branch b) { return {{}, shared{std::move(b)}}; }
+    static void prefetch_owners(record const& r) { r.value.prefetch_owners(); }
+    static void prefetch_owners(subtree const& t) {
+        t.records.prefetch_owners();
+        t.children.prefetch_owners();
+    }
     static std::string_view first_key(record const& r) { return r.value.key(); }
     static std::string_view first_key(subtree const& t) {
         return t.children ? first_key(t.children->items[0]) : first_key(t.records->items[0]);
@@ -183,14 +205,16 @@ private:
     static bool visit_from(subtree const& t, std::uint32_t hash, Visit& visit) {
         if (t.records) {
             auto const& l = *t.records;
-            for (auto i = l.below(hash); i != l.size; ++i) l.items[i].value.prefetch();
+            for (auto i = l.below(hash); i != l.size; ++i) l.items[i].value.prefetch(192);
             for (auto i = l.below(hash); i != l.size; ++i)
                 if (!visit(first_key(l.items[i]), l.items[i])) return false;
             return true;
         }
         auto const& b = *t.children;
-        for (auto i = std::max<std::size_t>(b.below(hash), 1) - 1; i != b.size; ++i)
+        for (auto i = std::max<std::size_t>(b.below(hash), 1) - 1; i != b.size; ++i) {
+            if (i + 1 != b.size) b.items[i + 1].prefetch();
             if (!visit_from(b.items[i], hash, visit)) return false;
+        }
         return true;
     }
 
