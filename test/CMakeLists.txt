@@ -216,6 +216,8 @@ quorate_bench(commit_index)
 quorate_bench(failover quorate::compiled)
 quorate_bench(frozen_store)
 quorate_bench(growth)
+quorate_bench(kv_floor)
+add_dependencies(bench_growth bench_kv_floor)  # for kv_growth.py, which runs after it
 quorate_bench(restart)
 quorate_bench(service)
 quorate_bench(tls OpenSSL::SSL)
