@@ -353,6 +353,12 @@ struct sum_of_sizes {
     std::uint64_t bytes = 0;
 };
 
+/// Its saved state is a little larger than all its commands.
+struct ever_growing : sum_of_sizes {
+    void save(quorate::writer& out) const { out.text(std::string(bytes + bytes / 16, 'x')); }
+    void load(quorate::reader& in) { bytes = in.text().size() * 16 / 17; }
+};
+
 struct with_a_long_log : basic_cluster<test_policies, sum_of_sizes> {
     void make_slow(std::uint64_t id) {
         auto o = options(id, *this);
@@ -376,6 +382,26 @@ struct with_a_long_log : basic_cluster<test_policies, sum_of_sizes> {
 };
 
 }  // namespace
+
+// (rule: same-points-everywhere)
+BOOST_AUTO_TEST_CASE(a_state_that_grows_with_the_log_is_saved_once_each_time_it_doubles) {
+    basic_cluster<test_policies, ever_growing> c{1};
+    auto o = c.options(1, c);
+    o.snapshot_log_bytes = 256U << 10U;
+    c.make(1, std::move(o));
+    BOOST_REQUIRE(c.bootstrap());
+    std::vector<int> saved_after;
+    quorate::log_index newest;
+    for (int writes = 1; writes <= 40; ++writes) {
+        outcome_of_call<std::uint64_t> one;
+        c[1].async_propose(std::string(64U << 10U, 'x'), one.handler());
+        BOOST_REQUIRE(c.until([&] { return one.calls != 0; }));
+        c.pass(10ms);
+        auto const now = c[1].status().snapshots.newest;
+        if (std::exchange(newest, now) != now) saved_after.push_back(writes);
+    }
+    BOOST_TEST(saved_after == (std::vector{4, 8, 16, 32}), boost::test_tools::per_element());
+}
 
 BOOST_FIXTURE_TEST_CASE(the_log_does_not_wait_for_ever_for_who_receives_a_snapshot_slowly,
                         with_a_long_log) {

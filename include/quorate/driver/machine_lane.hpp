@@ -130,8 +130,12 @@ public:
     /// No turn begins while the machine must rest, since its state is being saved.
     void rest(bool must) { rests_ = must; }
     /// The commands reach a multiple of this many bytes now and then. There the machine rests until
-    /// `pass_point`, so that its state can be saved.
-    void save_each(std::uint64_t bytes) { spacing_ = bytes; }
+    /// `pass_point`, so that its state can be saved. The next point was chosen before the size of
+    /// the newest snapshot was known, so it moves on to a multiple of a new spacing.
+    void save_each(std::uint64_t bytes) {
+        if (std::exchange(spacing_, bytes) != bytes && has_points())
+            point_ = (point_ + bytes - 1) / bytes * bytes;
+    }
     bool is_at_point() const { return !busy_ && point_ <= turn_.past.payload_bytes; }
     bool has_points() const { return point_ != never; }
     void pass_point() { point_ = next_point(); }
