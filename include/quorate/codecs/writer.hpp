@@ -49,7 +49,8 @@ public:
 
 private:
     [[gnu::noinline]] void grow(std::size_t least) {
-        auto const capacity = std::max({std::size_t{64}, 2 * capacity_, least});
+        // The extra room keeps a small field after a large one from causing a second copy.
+        auto const capacity = std::max({std::size_t{64}, 2 * capacity_, least + least / 64});
         auto larger = std::make_unique_for_overwrite<std::byte[]>(capacity);
         if (size_ != 0) std::memcpy(larger.get(), data_.get(), size_);
         data_ = std::move(larger);
