@@ -8,9 +8,10 @@
 
 namespace quorate::inline v1::driver {
 
-/// Handlers of one executor that are due together. They are posted as one function, which calls one
-/// after the other: to post each costs more than the rest of a small command. Few go together, so
-/// that the threads of an executor still share the work. Those that are never called are destroyed.
+/// Handlers that are due together. Consecutive handlers of one executor are posted as one function,
+/// which calls them in order, because posting each costs more than the rest of a small command.
+/// Groups are small, so that the threads of an executor still share the work. Handlers that are
+/// never called are destroyed.
 class due_handlers {
 public:
     /// One that has its arguments.
@@ -25,14 +26,23 @@ public:
             void (*end)(element*, bool call);
             /// Posts all of them to the executor of this one.
             void (*post)(element*, due_handlers);
+            /// Whether two elements with these same functions have equal executors.
+            bool (*share_executor)(element const*, element const*);
         };
-        explicit element(functions const& f) : functions_{&f} {}
+        /// `is_at_home`: the handler runs on the node's executor.
+        element(functions const& f, bool is_at_home) : functions_{&f}, is_at_home_{is_at_home} {}
         ~element() = default;
 
     private:
         friend due_handlers;
+        bool can_follow(element const& other) const {
+            if (is_at_home_ || other.is_at_home_) return is_at_home_ == other.is_at_home_;
+            return functions_ == other.functions_ && functions_->share_executor(this, &other);
+        }
+
         functions const* functions_;
         element* next_ = nullptr;
+        bool is_at_home_;
     };
 
     due_handlers() = default;
@@ -46,9 +56,13 @@ public:
     }
 
     void add(element* h) {
-        (first_ ? last_->next_ : first_) = h;
-        last_ = h;
-        if (++count_ == most) post();
+        if (first_ && !h->can_follow(*last_)) {
+            due_handlers earlier{std::move(*this)};
+            append(h);  // first, so that it has an owner if posting throws
+            return earlier.post();
+        }
+        append(h);
+        if (count_ == most) post();
     }
     /// Posts what was added; nothing is left here.
     void post() {
@@ -69,6 +83,11 @@ public:
 private:
     static constexpr int most = 16;
 
+    void append(element* h) {
+        (first_ ? last_->next_ : first_) = h;
+        last_ = h;
+        ++count_;
+    }
     void end_first(bool call) {
         auto* const h = std::exchange(first_, first_->next_);
         --count_;

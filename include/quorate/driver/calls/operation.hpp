@@ -36,8 +36,8 @@ public:
     operation(operation const&) = delete;
     operation& operator=(operation const&) = delete;
 
-    /// Posts the handler with these arguments, or adds it to `others`, which are posted soon, if it
-    /// runs on the node's executor as they do. The operation is gone afterwards.
+    /// Posts the handler with these arguments, or adds it to `others`, which are posted soon. The
+    /// operation is gone afterwards.
     void complete(due_handlers* others, Args... args) {
         std::tuple<Args&&...> values{std::move(args)...};
         act_(this, &values, others);
@@ -134,8 +134,7 @@ public:
 private:
     handler_operation(Handler handler, executor_type const& executor, bool is_at_home, Map map)
         : operation<Args...>{&act},
-          due_handlers::element{functions},
-          is_at_home_{is_at_home},
+          due_handlers::element{functions, is_at_home},
           executor_{executor},
           handler_{std::move(handler)},
           map_{std::move(map)} {
@@ -163,7 +162,7 @@ private:
         ::new (static_cast<void*>(&self->values_)) values_type(self->map_(std::move(*args)));
         self->is_due_ = true;
         mine.release();
-        if (others && self->is_at_home_) return others->add(self);
+        if (others) return others->add(self);
         due_handlers alone;
         alone.add(self);
         alone.post();
@@ -198,9 +197,12 @@ private:
     static void post(due_handlers::element* base, due_handlers all) {
         post_together(static_cast<handler_operation*>(base)->executor_, std::move(all));
     }
-    static constexpr due_handlers::element::functions functions{&end, &post};
+    static bool share_executor(due_handlers::element const* a, due_handlers::element const* b) {
+        return static_cast<handler_operation const*>(a)->executor_ ==
+               static_cast<handler_operation const*>(b)->executor_;
+    }
+    static constexpr due_handlers::element::functions functions{&end, &post, &share_executor};
 
-    bool is_at_home_;      ///< it runs on the node's executor, as the others do
     bool is_due_ = false;  ///< `values_` exists
     executor_type executor_;
     std::optional<counted_executor<executor_type>> work_;

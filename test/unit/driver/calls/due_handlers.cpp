@@ -72,9 +72,23 @@ BOOST_FIXTURE_TEST_CASE(a_handler_with_an_executor_of_its_own_goes_there, fixtur
     end(3, boost::asio::bind_executor(other.get_executor(), [&](int v) { called.push_back(v); }));
     due.post();
     context.poll();
-    BOOST_TEST(called == (std::vector{2, 1}), boost::test_tools::per_element());
+    BOOST_TEST(called == (std::vector{1, 2}), boost::test_tools::per_element());
     other.poll();
     BOOST_TEST(called.back() == 3);
+}
+
+BOOST_FIXTURE_TEST_CASE(consecutive_handlers_of_another_executor_are_posted_as_one, fixture) {
+    boost::asio::io_context first;
+    boost::asio::io_context second;
+    auto const note = [this](int v) { called.push_back(v); };
+    for (int i = 0; i < 6; ++i)
+        end(i, boost::asio::bind_executor((i < 3 ? first : second).get_executor(), note));
+    end(6);
+    due.post();
+    BOOST_TEST(second.poll() == 1u);
+    BOOST_TEST(context.poll() == 1u);
+    BOOST_TEST(first.poll() == 1u);
+    BOOST_TEST(called == (std::vector{3, 4, 5, 6, 0, 1, 2}), boost::test_tools::per_element());
 }
 
 BOOST_FIXTURE_TEST_CASE(those_behind_one_that_throws_are_called, fixture) {
