@@ -31,7 +31,7 @@ quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/
     unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node)
 quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/service
     unit/transports)
-quorate_unit(quorums unit/analysis unit/quorums)
+quorate_unit(quorums unit/analysis unit/bench unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
     node/released.cpp node/rolling.cpp node/slow_snapshots.cpp)
@@ -47,7 +47,7 @@ endif()
 quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
     ASAN node
     TSAN node/admin_server.cpp node/instantiation.cpp node/late_signal.cpp node/real.cpp
-         node/server.cpp node/tokens.cpp)
+         node/server.cpp node/threaded.cpp node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
     LINK ${tls} $<LINK_ONLY:quorate::service>
     ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/json.cpp unit/log_stores
@@ -218,6 +218,7 @@ quorate_bench(frozen_store)
 quorate_bench(growth)
 quorate_bench(kv_floor)
 add_dependencies(bench_growth bench_kv_floor)  # for kv_growth.py, which runs after it
+quorate_bench(open_loop quorate::compiled)
 quorate_bench(restart)
 quorate_bench(service)
 quorate_bench(tls OpenSSL::SSL)

@@ -6,9 +6,9 @@
 // machine and from hour to hour. So all of them are measured in turn, several times over; the table
 // has the medians, and what falls short of its target is listed with the ratio. Then comes the same
 // as JSON.
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
-#include <filesystem>
 #include <functional>
 #include <map>
 #include <string>
@@ -17,6 +17,7 @@
 #include "core_alone.hpp"
 #include "floor.hpp"
 #include "nodes.hpp"
+#include "peer.hpp"
 #include "skeleton.hpp"
 
 namespace {
@@ -25,11 +26,15 @@ using namespace quorate_bench;
 
 constexpr std::string_view usage =
     "bench [--rounds N] [--seconds PER_POINT] [--dir ON_THE_DISK_TO_MEASURE] [--payload BYTES]\n"
-    "      [--only WORD]\n";
+    "      [--only PART_OF_A_NAME,...] [--widths IN_FLIGHT,...]\n";
 
 struct subject {
     char const* name;
     std::function<std::vector<point>(settings const&)> run;
+
+    bool matches(std::string_view part) const {
+        return std::string_view{name}.find(part) != std::string_view::npos;
+    }
 };
 
 /// An entry of the log has a header beside the payload.
@@ -62,6 +67,14 @@ std::vector<point> run_with_threads(settings how) {
     return processes<quorate::default_policies>(how);
 }
 
+/// A threaded_node. The load's handlers run on a context with two threads, or on the node's thread.
+template <bool HandlersOnContext>
+std::vector<point> run_threaded_node(settings how) {
+    how.threads = HandlersOnContext ? 2 : 1;
+    how.has_own_thread = true;
+    return processes<quorate::default_policies>(how);
+}
+
 std::vector<point> run_without_direct_writes(settings how) {
     how.direct_writes = false;
     return processes<quorate::default_policies>(how);
@@ -79,25 +92,13 @@ std::vector<point> run_apart(settings how) {
     return processes<Policies, operation::read>(how);
 }
 
-/// Another library, which is a program beside this one if its packages were there.
 std::vector<point> run_peer(settings const& how) {
-    auto const program =
-        std::filesystem::read_symlink("/proc/self/exe").parent_path() / "bench_cowsql";
     std::vector<point> points;
-    if (!std::filesystem::exists(program)) return points;
+    if (!cowsql::is_built()) return points;
     for (auto const width : how.widths) {
-        run_directory const directory{how.directory};
-        auto command = "'" + program.string() + "' " + std::to_string(width) + " " +
-                       std::to_string(how.per_point.count()) + " " +
-                       std::to_string(how.payload_bytes) + " '" + directory.path() + "'";
-        for (auto const& a : free_addresses(3)) command += " " + a;
-        auto* const out = ::popen(command.c_str(), "r");
-        point p{.width = width};
-        int const read = std::fscanf(out, "%lf %lf %lf %lf %lf", &p.per_second, &p.p50, &p.p99,
-                                     &p.p999, &p.most);
-        ::pclose(out);
-        check(read == 5, "cowsql/raft gave no figures");
-        points.push_back(p);
+        auto const measured = cowsql::run<point>(how, "closed " + std::to_string(width));
+        check(measured.has_value(), "cowsql/raft gave no figures");
+        points.push_back(*measured);
     }
     return points;
 }
@@ -106,10 +107,12 @@ constexpr char const* durable = "3 nodes, WAL";
 constexpr char const* memory = "3 nodes, memory store";
 constexpr char const* threads = "WAL, 2 threads and a pool";
 constexpr char const* no_pool = "WAL, 2 threads, no pool";
+constexpr char const* threaded = "threaded_node";
+constexpr char const* threaded_and_two = "threaded_node and 2 threads";
 constexpr char const* one = "3 nodes in one thread";
 constexpr char const* durable_skeleton = "skeleton with fdatasync";
 constexpr char const* memory_skeleton = "skeleton without a disk";
-constexpr char const* peer = "cowsql/raft, on disk";
+constexpr char const* peer = cowsql::name;
 
 std::vector<subject> const subjects{
     {"one fdatasync",
@@ -134,20 +137,22 @@ std::vector<subject> const subjects{
     {peer, run_peer},
     {threads, run_with_threads<true>},
     {no_pool, run_with_threads<false>},
+    {threaded, run_threaded_node<false>},
+    {threaded_and_two, run_threaded_node<true>},
     {"reads at the leader", processes<in_memory, operation::read>},
     {"reads at a follower", processes<in_memory, operation::read, 2>},
     {"reads, nodes 1 ms apart", run_apart<in_memory, 1>},
     {"the same with a lease", run_apart<with_a_lease, 1>},
     {"reads, nodes 50 ms apart", run_apart<in_memory, 50>},
     {"with a lease, 50 ms apart", run_apart<with_a_lease, 50>},
-    {one, one_thread},
+    {one, one_thread<>},
     {"3 cores, proposals one by one", run_cores<true>},
     {"3 cores, proposals together", run_cores<false>},
 };
 
 using results = std::map<std::string, std::map<std::uint32_t, point>>;
 
-/// `is` at least, or at most, so many times `of`.
+/// A figure of subject `name` must be at least, or at most, `times` that of subject `of`.
 struct target {
     char const* name;
     std::uint32_t width;
@@ -156,27 +161,39 @@ struct target {
     double times;
     char const* of;
 };
+constexpr std::uint32_t every_width = 0;
 constexpr target targets[] = {
     {durable, 1, &point::p50, false, 1.05, durable_skeleton},
     {durable, 1, &point::p50, false, 1, peer},
-    {durable, 256, &point::per_second, true, 0.6, durable_skeleton},
+    {durable, every_width, &point::p99, false, 1.5, durable_skeleton},
+    {durable, 256, &point::per_second, true, 0.85, durable_skeleton},
+    {durable, 1024, &point::per_second, true, 0.85, durable_skeleton},
     {memory, 256, &point::per_second, true, 0.5, memory_skeleton},
     {threads, 256, &point::per_second, true, 0.95, durable},
+    {threaded, 256, &point::per_second, true, 0.95, durable},
+    {threaded_and_two, 256, &point::per_second, true, 0.95, durable},
 };
 constexpr double tail_max = 2.5;  ///< p99, in medians, at every width
+
+char const* name_of(double point::*figure) {
+    if (figure == &point::per_second) return "the rate";
+    return figure == &point::p50 ? "p50" : "p99";
+}
 
 void print_shortfalls(results const& all) {
     std::printf("\nShort of its target:\n");
     int count = 0;
     for (auto const& t : targets) {
         if (!all.contains(t.name) || !all.contains(t.of)) continue;
-        auto const ratio =
-            all.at(t.name).at(t.width).*t.figure / (all.at(t.of).at(t.width).*t.figure);
-        if (t.at_least ? t.times <= ratio : ratio <= t.times) continue;
-        ++count;
-        std::printf("  %s, W=%u: %s is %.2f times that of the %s; the target is %s %.2f\n", t.name,
-                    t.width, t.figure == &point::p50 ? "p50" : "the rate", ratio, t.of,
-                    t.at_least ? "at least" : "at most", t.times);
+        for (auto const& [width, p] : all.at(t.name)) {
+            if (t.width != every_width && t.width != width) continue;
+            auto const ratio = p.*t.figure / (all.at(t.of).at(width).*t.figure);
+            if (t.at_least ? t.times <= ratio : ratio <= t.times) continue;
+            ++count;
+            std::printf("  %s, W=%u: %s is %.2f times that of the %s; the target is %s %.2f\n",
+                        t.name, width, name_of(t.figure), ratio, t.of,
+                        t.at_least ? "at least" : "at most", t.times);
+        }
     }
     for (char const* const name : {durable, memory, one}) {
         if (!all.contains(name)) continue;
@@ -233,7 +250,7 @@ void print_json(results const& all) {
 int main(int argc, char** argv) {
     settings how;
     int rounds = 5;
-    std::string_view only;
+    std::vector<std::string_view> only{""};
     for (int i = 1; i < argc; ++i) {
         std::string_view const word = argv[i];
         if (word == "--help" || i + 1 == argc)
@@ -241,15 +258,18 @@ int main(int argc, char** argv) {
         if (word == "--rounds") rounds = std::max(1, std::atoi(argv[++i]));
         else if (word == "--dir") how.directory = argv[++i];
         else if (word == "--payload") how.payload_bytes = std::strtoul(argv[++i], nullptr, 10);
-        else if (word == "--only") only = argv[++i];
-        else if (word == "--seconds")
-            how.per_point = std::chrono::milliseconds{static_cast<int>(1000 * atof(argv[++i]))};
+        else if (word == "--only") only = split(argv[++i]);
+        else if (word == "--widths") how.widths = parse_counts(word, argv[++i]);
+        else if (word == "--seconds") how.per_point = parse_seconds(word, argv[++i]);
         else return std::fputs(usage.data(), stdout), 2;
     }
+    for (auto const part : only)
+        check(std::ranges::any_of(subjects, [&](subject const& s) { return s.matches(part); }),
+              "--only: no subject has \"" + std::string{part} + "\" in its name");
     std::map<std::string, std::map<std::uint32_t, std::vector<point>>> runs;
     for (int round = 1; round <= rounds; ++round)
         for (auto const& s : subjects) {
-            if (std::string_view{s.name}.find(only) == std::string_view::npos) continue;
+            if (std::ranges::none_of(only, [&](auto part) { return s.matches(part); })) continue;
             std::fprintf(stderr, "\r\033[Kround %d of %d: %s", round, rounds, s.name);
             for (auto const& p : s.run(how)) runs[s.name][p.width].push_back(p);
         }

@@ -2,24 +2,31 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // Three servers of cowsql/raft, the fastest durable peer in Debian, each a process of its own on
-// loopback: `bench_cowsql WIDTH MILLISECONDS PAYLOAD DIRECTORY ADDRESS ADDRESS ADDRESS` keeps so
-// many writes under way at the leader, and prints how many were committed in a second, and p50,
-// p99, p99.9 and the longest in microseconds. `bench` calls it, so that both are measured in one
-// run.
+// loopback. bench and bench_open_loop call this program through peer.hpp:
+//
+//     bench_cowsql DIRECTORY ADDRESS ADDRESS ADDRESS PAYLOAD MILLISECONDS closed WIDTH
+//     bench_cowsql DIRECTORY ADDRESS ADDRESS ADDRESS PAYLOAD MILLISECONDS open RATE SNAPSHOT_BYTES
+//
+// The leader writes the bytes of a `point` or an `offered_point` to the standard output.
 #include <signal.h>
 #include <sys/prctl.h>
+#include <sys/timerfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <uv.h>
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 #include "measure.hpp"
+#include "schedule.hpp"
 
 extern "C" {  // its headers are for C only
 #include <raft.h>
@@ -31,12 +38,19 @@ namespace {
 using namespace quorate_bench;
 
 struct settings {
-    std::uint32_t width = 1;
-    std::chrono::milliseconds lasts{500};
-    std::size_t payload_bytes = 256;
     std::string directory;
     std::array<std::string, 3> addresses{};
+    std::size_t payload_bytes = 256;
+    std::chrono::milliseconds lasts{500};
+    std::uint32_t width = 0;  ///< of a closed loop
+    std::uint32_t rate = 0;   ///< of an open loop, as is the next one
+    std::size_t snapshot_bytes = 0;
 };
+
+template <class Point>
+[[noreturn]] void report(Point const& measured) {
+    ::_exit(::write(STDOUT_FILENO, &measured, sizeof measured) == sizeof measured ? 0 : 1);
+}
 
 /// A server, which also is the client if it leads.
 class server {
@@ -48,6 +62,8 @@ public:
         transport_.data = nullptr;
         check(raft_uv_tcp_init(&transport_, &loop_) == 0, "cowsql: no transport");
         check(raft_uv_init(&io_, &loop_, place.c_str(), &transport_) == 0, "cowsql: no store");
+        if (how.rate != 0)  // as in open_loop.cpp; the default is 8 MiB
+            raft_uv_set_segment_size(&io_, std::min<std::size_t>(how.snapshot_bytes, 8U << 20U));
         machine_.version = 1;
         machine_.data = this;
         machine_.apply = [](raft_fsm* f, raft_buffer const*, void** result) {
@@ -74,9 +90,11 @@ public:
             raft_configuration_add(&all, i, how.addresses[i - 1].c_str(), RAFT_VOTER);
         check(raft_bootstrap(&raft_, &all) == 0, "cowsql: no cluster");
         raft_configuration_close(&all);
-        // As quorate's: rarely a snapshot, and a log that reaches back.
-        raft_set_snapshot_threshold(&raft_, 200'000);
-        raft_set_snapshot_trailing(&raft_, 50'000);
+        // As for quorate. In an open loop, the log reaches back to the previous snapshot.
+        auto const interval =
+            static_cast<unsigned>(how.snapshot_bytes / std::max<std::size_t>(how.payload_bytes, 1));
+        raft_set_snapshot_threshold(&raft_, how.rate != 0 ? interval : 200'000);
+        raft_set_snapshot_trailing(&raft_, how.rate != 0 ? interval : 50'000);
         raft_set_pre_vote(&raft_, true);
         check(raft_start(&raft_) == 0, std::string{"cowsql: "} + raft_errmsg(&raft_));
     }
@@ -94,29 +112,36 @@ public:
 private:
     struct write {
         struct raft_apply request;
-        steady::time_point sent;
+        steady::time_point sent;  ///< in a closed loop
+        std::uint64_t number;     ///< in an open loop
     };
 
-    /// Half a second of writes goes before, and does not count.
     void look() {
+        if (schedule_)
+            return schedule_->observe(raft_.log.snapshot.last_index, raft_.log.offset, elapsed());
         if (raft_state(&raft_) != RAFT_LEADER) return;
+        if (how_.rate != 0) return begin_open_loop();
         auto const now = steady::now();
         if (begin_ == steady::time_point{}) {
-            begin_ = now + std::chrono::milliseconds{500};
-            for (std::uint32_t i = 0; i < how_.width; ++i) send();
+            begin_ = now + std::chrono::milliseconds{500};  // the writes until then do not count
+            for (std::uint32_t i = 0; i < how_.width; ++i) send_next();
         } else if (begin_ + how_.lasts <= now) {
-            auto const p = summary(how_.width, latencies_, microseconds(now - begin_) / 1e6);
-            std::printf("%.1f %.2f %.2f %.2f %.2f\n", p.per_second, p.p50, p.p99, p.p999, p.most);
-            std::fflush(stdout);
-            ::_exit(0);
+            report(summary(how_.width, latencies_, microseconds(now - begin_) / 1e6));
         }
     }
-    void send() {
-        auto* const w = new write{};
+    /// Returns false if the write is refused. Otherwise `done` must delete it.
+    bool send(steady::time_point sent, std::uint64_t number, raft_apply_cb done) {
+        auto* const w = new write{{}, sent, number};
         w->request.data = this;
-        w->sent = steady::now();
         raft_buffer b{raft_malloc(how_.payload_bytes), how_.payload_bytes};
         std::memset(b.base, 'x', b.len);
+        if (raft_apply(&raft_, &w->request, &b, 1, done) == 0) return true;
+        raft_free(b.base);
+        delete w;
+        return false;
+    }
+
+    void send_next() {
         auto const done = [](struct raft_apply* r, int status, void*) {
             check(status == 0, "cowsql: a write failed");
             auto* const ended = reinterpret_cast<write*>(r);
@@ -125,10 +150,38 @@ private:
             if (me->begin_ <= ended->sent)
                 me->latencies_.push_back(microseconds(now - ended->sent));
             delete ended;
-            me->send();
+            me->send_next();
         };
-        check(raft_apply(&raft_, &w->request, &b, 1, done) == 0, "cowsql: a write was refused");
+        check(send(steady::now(), 0, done), "cowsql: a write was refused");
     }
+
+    /// libuv's timers count milliseconds, so this uses a timerfd, as Asio does.
+    void begin_open_loop() {
+        schedule_.emplace(offered_load{.per_second = how_.rate, .measured = how_.lasts});
+        timer_ = ::timerfd_create(CLOCK_MONOTONIC, TFD_NONBLOCK);
+        check(timer_ >= 0 && uv_poll_init(&loop_, &timer_poll_, timer_) == 0, "cowsql: no timer");
+        timer_poll_.data = this;
+        uv_poll_start(&timer_poll_, UV_READABLE,
+                      [](uv_poll_t* p, int, int) { static_cast<server*>(p->data)->send_due(); });
+        begin_ = steady::now();
+        send_due();
+    }
+    void send_due() {
+        auto const now = elapsed();
+        if (schedule_->is_over(now)) report(schedule_->result());
+        auto const done = [](struct raft_apply* r, int status, void*) {
+            auto* const ended = reinterpret_cast<write*>(r);
+            auto* const me = static_cast<server*>(r->data);
+            me->schedule_->complete(ended->number, status == 0, me->elapsed());
+            delete ended;
+        };
+        while (auto const request = schedule_->take_due(now))
+            if (!send({}, *request, done)) schedule_->complete(*request, false, now);
+        auto const wake = (begin_ + schedule_->next_wake(now)).time_since_epoch().count();
+        ::itimerspec const at{{}, {wake / 1'000'000'000, wake % 1'000'000'000}};
+        ::timerfd_settime(timer_, TFD_TIMER_ABSTIME, &at, nullptr);  // also clears the expiry
+    }
+    schedule::duration elapsed() const { return steady::now() - begin_; }
 
     settings how_;
     std::string address_;
@@ -140,17 +193,23 @@ private:
     std::uint64_t applied_ = 0;
     steady::time_point begin_;
     std::vector<double> latencies_;
+    std::optional<schedule> schedule_;
+    int timer_ = -1;
+    uv_poll_t timer_poll_{};
 };
 
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 8) return std::fputs("bench calls this program\n", stderr), 2;
-    settings const how{static_cast<std::uint32_t>(std::atoi(argv[1])),
-                       std::chrono::milliseconds{std::atoi(argv[2])},
-                       std::strtoul(argv[3], nullptr, 10),
-                       argv[4],
-                       {argv[5], argv[6], argv[7]}};
+    bool const is_open = argc == 10 && std::string_view{argv[7]} == "open";
+    if (argc != 9 && !is_open) return std::fputs("bench calls this program\n", stderr), 2;
+    settings how{argv[1],
+                 {argv[2], argv[3], argv[4]},
+                 std::strtoul(argv[5], nullptr, 10),
+                 std::chrono::milliseconds{std::atoi(argv[6])}};
+    (is_open ? how.rate : how.width) = static_cast<std::uint32_t>(std::atoi(argv[8]));
+    if (is_open) how.snapshot_bytes = std::strtoul(argv[9], nullptr, 10);
+    ::alarm(60 + static_cast<unsigned>(how.lasts / std::chrono::seconds{1}));  // ends the servers
     std::array<::pid_t, 3> servers{};
     for (unsigned id = 1; id <= 3; ++id)
         if (servers[id - 1] = ::fork(); servers[id - 1] == 0) {

@@ -7,12 +7,14 @@
 #include <unistd.h>
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <vector>
 
@@ -25,6 +27,34 @@ inline void check(bool good, std::string const& what) {
     if (good) return;
     std::fprintf(stderr, "bench: %s\n", what.c_str());
     std::exit(1);
+}
+
+/// The comma-separated parts of a flag's value.
+inline std::vector<std::string_view> split(std::string_view list) {
+    std::vector<std::string_view> parts;
+    for (auto comma = list.find(','); comma != list.npos; comma = list.find(',')) {
+        parts.push_back(list.substr(0, comma));
+        list.remove_prefix(comma + 1);
+    }
+    parts.push_back(list);
+    return parts;
+}
+inline std::vector<std::uint32_t> parse_counts(std::string_view flag, std::string_view list) {
+    std::vector<std::uint32_t> counts;
+    for (auto const part : split(list)) {
+        auto& count = counts.emplace_back();
+        auto const* const end = part.data() + part.size();
+        check(
+            std::from_chars(part.data(), end, count).ptr == end && 0 < count && count <= 10'000'000,
+            std::string{flag} + " needs numbers from 1 to 10000000, separated by commas");
+    }
+    return counts;
+}
+inline std::chrono::milliseconds parse_seconds(std::string_view flag, char const* value) {
+    double const count = std::atof(value);
+    check(0.001 <= count && count <= 3600,
+          std::string{flag} + " needs a number from 0.001 to 3600");
+    return std::chrono::milliseconds{static_cast<int>(1000 * count)};
 }
 
 inline double microseconds(steady::duration d) {

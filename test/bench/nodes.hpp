@@ -8,6 +8,9 @@
 #include <sys/wait.h>
 #include <unistd.h>
 #include <array>
+#include <atomic>
+#include <boost/asio/bind_executor.hpp>
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <chrono>
@@ -19,11 +22,13 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <quorate.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
+#include <quorate/threaded_node.hpp>
 #include <quorate/transports/in_process.hpp>
 #include <span>
 #include <string>
@@ -69,20 +74,24 @@ struct settings {
     bool has_disk_pool = true;               ///< else these threads write the log, too
     std::chrono::milliseconds round_trip{};  ///< between two nodes, beyond what it takes anyway
     std::vector<std::string> doors{};        ///< where nodes that are far apart reach each other
+    bool has_own_thread = false;  ///< a threaded_node; `threads` above 1 run the load's handlers
 };
 
 enum class operation : std::uint8_t { write, read };
 
 /// Runs all widths one after the other, behind two seconds with 256 that do not count: fresh memory
 /// and fresh files are slower. Each completion starts the next operation. Of many one in sixteen is
-/// timed: to look at the clock for each would take a tenth of the time of a small one.
+/// timed: to look at the clock for each would take a tenth of the time of a small one. The
+/// other fifteen write nothing that threads share, so that handlers can run in parallel.
 template <class Node>
 class closed_loop {
 public:
     using report = std::function<void(point const&)>;
-    closed_loop(Node& n, operation what, settings const& how, std::span<tally const> nodes,
-                report r)
+    using executor = boost::asio::io_context::executor_type;
+    closed_loop(Node& n, executor handlers, operation what, settings const& how,
+                std::span<tally const> nodes, report r)
         : node_{n},
+          handlers_{std::move(handlers)},
           what_{what},
           how_{how},
           nodes_{nodes},
@@ -95,14 +104,20 @@ public:
             // A read ends when a quorum has answered the new leader.
             if (!ec)
                 node_.async_read([](sink const&) {},
-                                 [this](error_code) {
-                                     std::lock_guard const lock{guard_};
+                                 boost::asio::bind_executor(handlers_, [this](error_code) {
+                                     auto const lock = lock_if_shared();
                                      next();
-                                 });
+                                 }));
         });
     }
 
 private:
+    /// A sequence of operations, each started by the completion of the previous one.
+    struct client {
+        steady::time_point sent;  ///< the epoch if this client is not timed
+        std::uint64_t done;
+    };
+
     /// Of large commands the node takes fewer than 256 at a time.
     std::uint32_t warm_width() const { return how_.payload_bytes <= (64U << 10U) ? 256 : 16; }
     void next() {
@@ -116,32 +131,33 @@ private:
         begin_ = steady::now();
         warm_ = begin_ + lasts_ / 10;
         is_over_ = false;
+        running_ = width_;
         for (std::uint32_t i = 0; i < width_; ++i)
-            start(width_ <= 64 || i % 16 == 0 ? begin_ : steady::time_point{});
+            start({width_ <= 64 || i % 16 == 0 ? begin_ : steady::time_point{}, 0});
     }
-    /// `sent`: now, if it is timed; otherwise the epoch.
-    void start(steady::time_point sent) {
-        ++running_;
-        if (what_ == operation::read)
-            return node_.async_read([](sink const&) {},
-                                    [this, sent](error_code ec) { end(ec, sent); });
-        node_.async_propose(payload_,
-                            [this, sent](error_code ec, std::uint64_t) { end(ec, sent); });
+    void start(client c) {
+        auto handler = boost::asio::bind_executor(
+            handlers_, [this, c](error_code ec, auto...) { end(ec, c); });
+        if (what_ == operation::read) node_.async_read([](sink const&) {}, std::move(handler));
+        else node_.async_propose(payload_, std::move(handler));
     }
-    void end(error_code ec, steady::time_point sent) {
-        std::unique_lock lock{guard_, std::defer_lock};
-        if (1 < how_.threads) lock.lock();
-        --running_;
-        ++done_;
-        if (ec) ++failed_;
-        if (sent != steady::time_point{}) {
+    void end(error_code ec, client c) {
+        ++c.done;
+        if (c.sent != steady::time_point{}) {
             auto const now = steady::now();
-            if (!ec && warm_ <= sent) latencies_.push_back(microseconds(now - sent));
-            is_over_ = is_over_ || ec || lasts_ <= now - begin_;
-            sent = now;
+            if (ec || lasts_ <= now - begin_) is_over_ = true;
+            auto const lock = lock_if_shared();
+            if (!ec && warm_ <= c.sent) latencies_.push_back(microseconds(now - c.sent));
+            c.sent = now;
         }
-        if (!ec && !is_over_) return start(sent);
-        if (running_ == 0) finish(steady::now());
+        if (!ec && !is_over_) return start(c);
+        auto const lock = lock_if_shared();
+        done_ += c.done;
+        if (ec) ++failed_;
+        if (--running_ == 0) finish(steady::now());
+    }
+    std::unique_lock<std::mutex> lock_if_shared() {
+        return 1 < how_.threads ? std::unique_lock{guard_} : std::unique_lock<std::mutex>{};
     }
     void finish(steady::time_point now) {
         if (!std::exchange(has_warmed_up_, true)) return next();
@@ -156,6 +172,7 @@ private:
 
     std::mutex guard_;  ///< a context with several threads runs several handlers at once
     Node& node_;
+    executor handlers_;
     operation what_;
     settings const& how_;
     std::span<tally const> nodes_;
@@ -169,7 +186,7 @@ private:
     steady::time_point warm_;
     std::uint32_t running_ = 0;
     std::uint32_t failed_ = 0;
-    bool is_over_ = false;
+    std::atomic<bool> is_over_{false};
     std::uint64_t done_ = 0;
     costs taken_;  ///< by all nodes, before this width
     std::vector<double> latencies_;
@@ -210,7 +227,7 @@ void start(Node& node, std::uint64_t id, std::vector<std::string> const& address
 }
 
 /// Makes a process with one node, which runs until it is killed. `change` is given its options, and
-/// `work` the node; what `work` gives lives as long.
+/// `work` the node and, if it takes one, the application's executor. Its result is kept alive.
 template <class Policies, class Change, class Work>
 ::pid_t node_process(std::uint64_t id, std::vector<std::string> const& addresses,
                      settings const& how, Change change, Work work) {
@@ -231,13 +248,21 @@ template <class Policies, class Change, class Work>
     if constexpr (requires { o.store.direct_writes; }) o.store.direct_writes = how.direct_writes;
     o.snapshot_log_bytes = 8U << 20U;  // soon the log is cut, and its files are used again
     change(o);
-    quorate::node<sink, Policies> node{network.get_executor(), o};
+    std::optional<quorate::node<sink, Policies>> on_context;
+    std::optional<quorate::threaded_node<sink, Policies>> on_own_thread;
+    auto& node = how.has_own_thread ? on_own_thread.emplace(o)
+                                    : on_context.emplace(network.get_executor(), o);
     start(node, id, how.doors.empty() ? addresses : how.doors);
-    auto const at_work = work(node);
+    auto const at_work = [&] {
+        bool const is_on_node = how.has_own_thread && how.threads == 1;
+        if constexpr (std::is_invocable_v<Work&, decltype(node)>) return work(node);
+        else return work(node, is_on_node ? node.get_executor() : network.get_executor());
+    }();
+    auto const keep_running = boost::asio::make_work_guard(network);
     std::vector<std::thread> others;
     for (int i = 1; i < how.threads; ++i) others.emplace_back([&] { network.run(); });
     network.run();
-    std::abort();  // a node that was not stopped has always something to do
+    std::abort();  // the context never runs out of work
 }
 
 /// A directory of its own for one run, gone with this object.
@@ -272,11 +297,11 @@ std::vector<point> processes(settings how) {
     for (std::uint64_t id = 1; id <= how.members; ++id)
         nodes.push_back(node_process<Policies>(
             id, addresses, how, [](auto&) {},
-            [&](auto& node) {
+            [&](auto& node, auto const& handlers) {
                 counted = &tallies[id - 1];
                 counted->process = ::getpid();
                 auto load = std::make_unique<closed_loop<std::decay_t<decltype(node)>>>(
-                    node, What, how, tallies, [&](point const& p) {
+                    node, handlers, What, how, tallies, [&](point const& p) {
                         check(::write(ends[1], &p, sizeof p) == sizeof p, "no answer");
                     });
                 if (id == At)
@@ -297,14 +322,15 @@ std::vector<point> processes(settings how) {
     return points;
 }
 
-/// Three nodes in one thread, without a socket.
-inline std::vector<point> one_thread(settings const& how) {
+/// Three nodes in one thread, without a socket. A template, so that only its users compile it.
+template <class Policies = in_one_thread>
+std::vector<point> one_thread(settings const& how) {
     quorate::transports::in_process_hub hub;  // outlives what the context holds of the nodes
     boost::asio::io_context context{1};
-    std::deque<quorate::node<sink, in_one_thread>> nodes;
+    std::deque<quorate::node<sink, Policies>> nodes;
     std::vector<std::string> const addresses{"a", "b", "c"};
     for (std::uint64_t id = 1; id <= 3; ++id) {
-        quorate::node_options<in_one_thread> o;
+        quorate::node_options<Policies> o;
         o.id = {id};
         o.transport.hub = &hub;
         o.transport.listen = addresses[id - 1];
@@ -312,9 +338,10 @@ inline std::vector<point> one_thread(settings const& how) {
     }
     own_tally.process = ::getpid();
     std::vector<point> points;
-    closed_loop load{nodes.front(), operation::write, how, {&own_tally, 1}, [&](point const& p) {
-                         points.push_back(p);
-                     }};
+    closed_loop load{nodes.front(),    context.get_executor(),
+                     operation::write, how,
+                     {&own_tally, 1},  [&](point const& p) {
+                         points.push_back(p); }};
     load.begin(quorate::until::leading);
     while (points.size() < how.widths.size()) context.run_one();
     return points;

@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Puts the figures of a benchmark into doc/speed.md, with a picture, and some into the README.
+"""Puts the figures of a benchmark into doc/speed.md, with pictures, and some into the README.
 
     test/bench/run && python3 test/bench/report.py build/bench/run.txt
+
+The run needs the part throughput, the part open_loop, or both.
 """
 import json
 import math
@@ -11,8 +13,12 @@ import pathlib
 import re
 import sys
 
+sys.dont_write_bytecode = True
+import latency_picture  # noqa: E402
+
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PICTURE = "doc/pictures/speed.svg"
+LATENCY_PICTURE = "doc/pictures/latency.svg"
 DURABLE = "3 nodes, WAL"
 MEMORY = "3 nodes, memory store"
 PEER = "cowsql/raft, on disk"
@@ -26,11 +32,13 @@ LINES = {  # in the picture: name there, colour, dashes
 }
 
 
-def read(text):
-    """The points by subject, then by how many operations were in flight."""
-    points = {}
-    for p in json.loads(text[text.index("\n[\n"):]):
-        points.setdefault(p["what"], {})[p["in_flight"]] = p
+def read(text: str, key: str) -> dict[str, dict[int, dict]]:
+    """The points that have this key ("in_flight" or "offered"), by subject and by its value."""
+    points: dict[str, dict[int, dict]] = {}
+    for start in re.finditer(r"(?m)^\[$", text):
+        for p in json.JSONDecoder().raw_decode(text, start.start())[0]:
+            if key in p:
+                points.setdefault(p["what"], {})[p[key]] = p
     return points
 
 
@@ -112,17 +120,7 @@ def picture(points):
     return "\n".join([*out, "</svg>", ""])
 
 
-def main():
-    if len(sys.argv) != 2:
-        sys.exit(__doc__)
-    try:
-        points = read(pathlib.Path(sys.argv[1]).read_text())
-    except (OSError, ValueError) as error:
-        sys.exit(f"{sys.argv[1]}: {error}; give the output of a whole run of the benchmark")
-    missing = [name for name in LINES if name not in points]
-    if missing:
-        sys.exit(f"{sys.argv[1]}: lacks \"{missing[0]}\"; run the benchmark without --only, and "
-                 "with the packages that test/bench/run installs")
+def write_throughput(points: dict[str, dict[int, dict]]) -> None:
     (ROOT / PICTURE).write_text(picture(points))
     for name, rows in ("README.md", short_table(points)), ("doc/speed.md", table(points)):
         page = ROOT / name
@@ -131,6 +129,27 @@ def main():
         if count != 1:
             sys.exit(f"{name}: has no place for the table: <!-- figures --> ... <!-- /figures -->")
         page.write_text(fresh)
+
+
+def main() -> None:
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    try:
+        text = pathlib.Path(sys.argv[1]).read_text()
+        closed, offered = read(text, "in_flight"), read(text, "offered")
+    except (OSError, ValueError) as error:
+        sys.exit(f"{sys.argv[1]}: {error}; give the output of test/bench/run")
+    if not closed and not offered:
+        sys.exit(f"{sys.argv[1]}: has no figures; run the part throughput or open_loop")
+    for points, needed in (closed, list(LINES)), (offered, [DURABLE, PEER]):
+        missing = [name for name in needed if name not in points]
+        if points and missing:
+            sys.exit(f"{sys.argv[1]}: lacks \"{missing[0]}\"; use test/bench/run, with the "
+                     "packages that it installs")
+    if closed:
+        write_throughput(closed)
+    if offered:
+        (ROOT / LATENCY_PICTURE).write_text(latency_picture.draw(offered[DURABLE], offered[PEER]))
 
 
 if __name__ == "__main__":

@@ -30,7 +30,7 @@ NODE_VALUES = {"node/announced_address",
 NODE = {"node", "src"}
 # What a user names of service/. No other layer includes it, and quorate.hpp does not.
 SERVICE = {"admin_server", "client", "client_tls", "json", "right", "serve", "serve_tls", "server",
-           "with_tls"}
+           "threaded_node", "with_tls"}
 
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")

@@ -1,0 +1,123 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <atomic>
+#include <boost/asio/bind_executor.hpp>
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
+#include <boost/asio/use_future.hpp>
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <future>
+#include <memory>
+#include <quorate/threaded_node.hpp>
+#include <support/lone_node.hpp>
+#include <support/temporary_directory.hpp>
+#include <utility>
+#include "three_nodes.hpp"
+
+BOOST_AUTO_TEST_SUITE(node_threaded)
+
+namespace {
+
+namespace asio = boost::asio;
+using quorate::error_code;
+using real_nodes::counter;
+using threaded = quorate::threaded_node<counter>;
+
+template <class T>
+T result_of(std::future<T> future) {
+    BOOST_REQUIRE(future.wait_for(std::chrono::seconds{60}) == std::future_status::ready);
+    return future.get();
+}
+
+void start(threaded& node) {
+    result_of(node.async_bootstrap({{{1}, "127.0.0.1:0"}}, asio::use_future));
+    result_of(node.async_lead(asio::use_future));
+}
+
+/// Replaces `set_value_at_thread_exit`, whose synchronization is invisible to TSan.
+struct exit_signal {
+    explicit exit_signal(std::promise<void> promise) : promise_{std::move(promise)} {}
+    exit_signal(exit_signal const&) = delete;
+    exit_signal& operator=(exit_signal const&) = delete;
+    ~exit_signal() { promise_.set_value(); }
+
+private:
+    std::promise<void> promise_;
+};
+
+struct fixture {
+    wal_test::temporary_directory directory;
+    asio::thread_pool disk{2};
+    threaded::options options = quorate_test::lone_node_options(directory.path(), disk);
+};
+
+}  // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_node_that_was_never_started_is_destroyed, fixture) {
+    threaded const node{options, [] { return counter{}; }};
+    BOOST_CHECK(node.status().state == quorate::run_state::idle);
+}
+
+BOOST_FIXTURE_TEST_CASE(handlers_run_on_their_executor_or_else_on_the_nodes_thread, fixture) {
+    constexpr int writes = 200;
+    std::atomic<int> in_pool{0};
+    std::promise<bool> on_node_thread;
+    asio::thread_pool application{2};
+    {
+        threaded node{options, counter{.value = 1000}};
+        start(node);
+        auto const pool = application.get_executor();
+        for (int i = 0; i < writes; ++i)
+            node.async_propose(1, asio::bind_executor(pool, [&, pool](error_code ec, std::int64_t) {
+                                   if (!ec && pool.running_in_this_thread()) ++in_pool;
+                               }));
+        node.async_propose(1, [&, own = node.get_executor()](error_code ec, std::int64_t value) {
+            on_node_thread.set_value(!ec && value == 1001 + writes && own.running_in_this_thread());
+        });
+        BOOST_TEST(result_of(on_node_thread.get_future()));
+    }
+    application.join();
+    BOOST_TEST(in_pool == writes);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_destructor_completes_all_calls_and_closes_the_log, fixture) {
+    constexpr int writes = 200;
+    int completed = 0;  // not atomic, because the destructor waits for the thread
+    int applied = 0;
+    {
+        threaded node{options};
+        start(node);
+        for (int i = 0; i < writes; ++i)
+            node.async_propose(1, [&](error_code ec, std::int64_t) {
+                ++completed;
+                if (!ec) ++applied;
+            });
+    }
+    BOOST_TEST(completed == writes);
+    threaded again{options};
+    start(again);
+    BOOST_TEST(applied <= result_of(again.async_propose(0, asio::use_future)));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_handler_on_the_nodes_thread_may_destroy_it, fixture) {
+    auto node = std::make_unique<threaded>(options);
+    start(*node);
+    auto const executor = node->get_executor();
+    std::promise<void> thread_ended;
+    auto ended = thread_ended.get_future();
+    std::promise<void> posted;
+    asio::post(executor, [node = std::move(node), thread_ended = std::move(thread_ended),
+                          may_begin = posted.get_future()]() mutable {
+        may_begin.wait();  // `post` must return before its context is destroyed
+        node.reset();
+        thread_local exit_signal at_exit{std::move(thread_ended)};
+    });
+    posted.set_value();
+    result_of(std::move(ended));
+    threaded again{options};
+    start(again);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
