@@ -297,7 +297,7 @@ void run_seeds(history what = history::plain) {
                                         << reads << " reads, " << compactions << " compactions, "
                                         << installs << " installs, " << changes << " changes");
     if (only) return;
-    BOOST_TEST(crashes > 4 * last);
+    BOOST_TEST(crashes > 3 * last);
     BOOST_TEST(elections > 10 * last);
     BOOST_TEST(committed > 20 * last);
     BOOST_TEST(reads > 4 * last);

@@ -333,6 +333,16 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_not_ready_is_the_last_resort) {
     BOOST_TEST(!alone.end_of(alone.read(), 250ms));
 }
 
+BOOST_AUTO_TEST_CASE(the_end_of_a_short_election_is_noticed_soon) {
+    rig r{{.servers = {"a:1"}}};
+    r.a.is_ready = false;
+    r.b.is = r.c.is = mode::dead;
+    auto const write = r.write("w");
+    r.pass(5ms);
+    r.a.is_ready = true;
+    BOOST_TEST(!r.end_of(write, 10ms));
+}
+
 BOOST_AUTO_TEST_CASE(a_server_without_a_cluster_gets_no_request) {
     rig r{{.servers = {"a:1"}}};
     r.a.cluster = {};
