@@ -58,6 +58,7 @@ BOOST_AUTO_TEST_CASE(early_campaigns) {
     sc.disks_at_once = true;
     all_is_lawful(sc, {.campaigns = 0, .beats = 2, .proposals = 1, .suspicions = 2});
     if (!long_run()) return;
+    sc.states_most = 10'000'000;
     all_is_lawful(sc, {.campaigns = 0, .beats = 3, .proposals = 1, .crashes = 1, .suspicions = 2});
 }
 
