@@ -108,7 +108,8 @@ struct open_request {
     /// which saves the node from reading them again to check their types. It may begin at any
     /// index, but must then pass every entry of the opened log from that index on. It may also pass
     /// an entry twice, or one that is no longer in the log. The entry is valid only during the
-    /// call. Null if nobody asks.
+    /// call. Null if nobody asks. A store that passes this request to another store, but keeps some
+    /// entries elsewhere, must set it to null.
     void (*preview)(void* context, entry_view const& entry) = nullptr;
     void* preview_context = nullptr;
 };

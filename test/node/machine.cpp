@@ -9,6 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 #include "node_cluster.hpp"
@@ -52,7 +53,59 @@ struct with_a_slow_machine : basic_cluster<test_policies> {
     }
 };
 
+/// Counts the commands that all its instances have applied.
+struct text_counter {
+    using command = std::string;
+    using result = std::uint64_t;
+    static inline std::uint64_t applied = 0;
+    result apply(command const&) { return ++applied; }
+    void save(writer&) const {}
+    void load(reader&) {}
+};
+struct batch_counter : text_counter {
+    using text_counter::apply;
+    void apply(std::span<command> commands, std::span<result>) { applied += commands.size(); }
+};
+
+/// Proposes 600 writes at once, and returns how many were applied when the first one completed.
+template <class Cluster>
+std::uint64_t write_many(Cluster& c) {
+    text_counter::applied = 0;
+    std::vector<std::uint64_t> seen;
+    for (int i = 0; i < 600; ++i)
+        c[c.leader()].async_propose(std::string(1500, 'x'), [&](error_code, std::uint64_t) {
+            seen.push_back(text_counter::applied);
+        });
+    BOOST_REQUIRE(c.until([&] { return seen.size() == 600; }));
+    return seen.front();
+}
+
 }  // namespace
+
+// The syncs of these nodes take no time.
+BOOST_AUTO_TEST_CASE(on_a_fast_disk_writes_complete_in_groups_unless_the_machine_takes_batches) {
+    basic_cluster<test_policies, text_counter> plain{1};
+    BOOST_REQUIRE(plain.start());
+    write_many(plain);  // the node learns how fast its disk is
+    BOOST_TEST(write_many(plain) < 300U);
+
+    basic_cluster<test_policies, batch_counter> batching{1};
+    BOOST_REQUIRE(batching.start());
+    write_many(batching);
+    BOOST_TEST(write_many(batching) == 600U);
+}
+
+BOOST_AUTO_TEST_CASE(applied_entries_stay_in_memory_for_an_absent_follower_or_a_watcher) {
+    enum class late : std::uint8_t { nobody, follower, watcher };
+    for (auto const who : {late::nobody, late::follower, late::watcher}) {
+        basic_cluster<test_policies, text_counter> c;
+        BOOST_REQUIRE(c.start());
+        if (who == late::follower) c.destroy(c.follower());
+        if (who == late::watcher) c[c.leader()].async_changes({}, [](auto&&...) {});
+        for (int i = 0; i < 3; ++i) write_many(c);
+        BOOST_TEST((c.disk(c.leader()).released.value > 600) == (who == late::nobody));
+    }
+}
 
 BOOST_AUTO_TEST_CASE(writes_and_reads_wait_for_the_machine_and_nothing_else_does) {
     with_a_slow_machine c{1};

@@ -52,6 +52,7 @@ struct test_disk {
     quorate::log_stores::memory kept;
     refusing_snapshots snapshots;
     quorate::failure sync_fails;
+    quorate::log_index released;  ///< what the node no longer wants in memory
     int syncs = 0;
     int syncs_failed = 0;
     bool sync_throws = false;
@@ -97,7 +98,7 @@ struct test_store {
                           quorate::entry_runs& out) {
         return disk->kept.read(i, n, bytes, out);
     }
-    void release(quorate::log_index) {}
+    void release(quorate::log_index i) { disk->released = i; }
     std::pair<quorate::recovered_log, quorate::failure> open(quorate::open_request const& r) {
         auto found = disk->kept.open(r);
         found.first.bytes = disk->bytes_used;

@@ -86,9 +86,9 @@ private:
     /// An argument of more bytes than this is collected in its own string, not in the buffer.
     static constexpr std::size_t buffered_bytes_max = 16U << 10U;
 
-    /// Appends the bytes that belong to the large argument, and returns the others. Its capacity is
-    /// the announced size, halved while that suffices and is at least 1 KiB. So the last step ends
-    /// at that size exactly, and all steps together copy the argument less than once.
+    /// Appends the bytes that belong to the large argument, and returns the others. The capacity
+    /// grows in steps such as a quarter, a half and all of the announced size. It therefore ends at
+    /// that size exactly, and all steps together copy the argument less than once.
     std::string_view add_to_large(std::string_view bytes) {
         auto const part = bytes.substr(0, bulk_bytes_ - large_.size());
         if (auto const size = large_.size() + part.size(); large_.capacity() < size) {

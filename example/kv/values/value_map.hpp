@@ -106,8 +106,8 @@ private:
         std::array<Item, width> items{};
 
         node() { hashes.fill(no_hash); }
-        // Both change the count of owners of each item. These changes are atomic, so the processor
-        // would wait for one item's memory after another.
+        // Copying and destroying a node update each item's reference count. These updates are
+        // atomic, so without prefetching the processor would wait for one item after another.
         node(node const& other) : size{other.size}, hashes{other.hashes} {
             other.prefetch_owners();
             std::copy_n(other.items.begin(), size, items.begin());

@@ -195,7 +195,7 @@ public:
         a.unusable = snapshots_.restore(a.log);
         if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
         if (a.bad || a.unusable) return;
-        // Commands that need not be applied again are read only if there is no record.
+        // Commands that need not be applied again are checked only if there is no record.
         auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
         scan_failure_ = guarded("the log store", [&] {
             return scan_commands(disk_.store(), types.has_matched() ? applied : a.log.base.index,
@@ -285,7 +285,8 @@ private:
             case action::nothing: return;
             case action::open_store: {
                 auto request = identity_.request(options_, says_.board().opening());
-                preview_.attach(request, machine_.traits());
+                // A durable machine has applied most of the log, so few commands need decoding.
+                if (!machine_.traits().is_durable) preview_.attach(request, machine_.traits());
                 return disk_.want_open(request);
             }
             case action::bind_store: return disk_.bind_cluster(identity_.cluster());

@@ -267,9 +267,9 @@ private:
         }
         if (asked_for_ || due(raft) <= cursor_.applied()) return;
         auto const first = next(cursor_.applied());
-        auto const count = store_type::blocking && has_callers
-                               ? disk_.turns().entries(due(raft) - cursor_.applied())
-                               : entries_max;
+        auto count = entries_max;
+        if (store_type::blocking && has_callers && !traits().prefers_large_turns)
+            count = disk_.turns().entries(due(raft) - cursor_.applied());
         if (disk_.store().load(first, count, bytes_max, runs_) != 0) return;
         asked_for_ = true;
         disk_.want({std::nullopt, first, entries_max, bytes_max});

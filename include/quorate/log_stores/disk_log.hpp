@@ -331,7 +331,7 @@ template <class Files>
 bool disk_log<Files>::submit(std::span<staged_record const> records, int signal) {
     if (failed_ || !direct_.ask() || records.empty()) return false;
     // A new base depends on a snapshot in this directory, and only `sync` may wait to check that
-    // the directory has not moved (rule: directory-is-fixed). It then makes the direct write.
+    // the directory has not moved (rule: directory-is-fixed). `sync` then writes directly.
     auto const is_base = [](staged_record const& r) {
         return std::holds_alternative<compaction>(r) || std::holds_alternative<log_reset>(r);
     };

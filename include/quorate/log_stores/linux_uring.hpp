@@ -39,8 +39,8 @@ struct submission_offsets {
     std::array<std::uint32_t, 3> unused;
 };
 struct completion_offsets {
-    std::uint32_t head, tail, mask, entries, overflow, completions;
-    std::array<std::uint32_t, 4> unused;
+    std::uint32_t head, tail, mask, entries, overflow, completions, flags;
+    std::array<std::uint32_t, 3> unused;
 };
 /// io_uring_params
 struct parameters {
@@ -77,6 +77,7 @@ inline constexpr long submissions_offset = 0x10000000;     ///< IORING_OFF_SQES
 inline constexpr std::uint8_t write_operation = 23;        ///< IORING_OP_WRITE
 inline constexpr std::uint8_t in_worker = 1U << 4U;        ///< IOSQE_ASYNC
 inline constexpr std::uint32_t data_sync = 2;              ///< RWF_DSYNC
+inline constexpr std::uint32_t no_signal = 1;              ///< IORING_CQ_EVENTFD_DISABLED
 inline constexpr long wait_for_completions = 1;            ///< IORING_ENTER_GETEVENTS
 
 enum class registration : std::uint8_t {
@@ -224,9 +225,9 @@ private:
         uring::files_update const update{0, 0, reinterpret_cast<std::uintptr_t>(&descriptor)};
         return change(uring::registration::update_files, &update);
     }
-    /// A write without a signal leaves the eventfd registered, which older kernels are slow to
-    /// change. Its waiter then gets one signal too early.
+    /// A write without a signal only mutes the eventfd, which older kernels are slow to register.
     bool use_signal(int signal) {
+        store(layout_.completion_ring.flags, signal < 0 ? uring::no_signal : 0);
         if (signal == signal_ || signal < 0) return true;
         if (signal_ >= 0 && !change(uring::registration::remove_eventfd, nullptr)) return false;
         signal_ = change(uring::registration::add_eventfd, &signal) ? signal : -1;

@@ -289,8 +289,9 @@ public:
     }
     /// Can a batch of so many bytes be added without making the segment larger than it should be?
     bool fits(std::uint64_t bytes) const { return offset_ + bytes <= segment_bytes_ - unused_; }
-    /// Ends this segment early, by an amount that depends on the node. Starting a segment takes
-    /// several syncs. If the members do that at different entries, the others commit meanwhile.
+    /// Ends this segment early, by an amount that depends on the node's id modulo 8. Starting a
+    /// segment takes several syncs. If members do that at different entries, the others can commit
+    /// meanwhile.
     void stagger(node_id node) {
         constexpr std::uint64_t unit = 64U << 10U;  // segments below 1 MiB keep their size
         unused_ = node.value % 8 * (segment_bytes_ / 16 / unit * unit);

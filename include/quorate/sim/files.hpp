@@ -62,6 +62,11 @@ public:
     };
 
     class direct_writer;
+    using resolver = files;
+
+    /// A simulated disk has no links, and nobody moves its files.
+    static std::string resolve(std::string const& path) { return path; }
+    static bool has_moved(file const&) { return false; }
 
     files() = default;
     files(world& w, disk& d, process& p) : world_{&w}, disk_{&d}, process_{&p} {}

@@ -229,6 +229,28 @@ void truncations(P p) {
              "a truncation in the next run");
 }
 
+template <class P>
+void preview(P p) {
+    static_cast<void>(p.open());
+    p.append({1}, {1}, 20);
+    p.sync();
+    p.store().truncate_after({10});
+    p.append({2}, {11}, 5);
+    p.sync();
+    p.store().close();
+    std::vector<log_id> passed;
+    open_request request{open_mode::must_exist, {3}, {7, 8}};
+    request.preview_context = &passed;
+    request.preview = [](void* all, entry_view const& e) {
+        static_cast<std::vector<log_id>*>(all)->push_back(e.header.id());
+    };
+    p.expect(!p.store().open(request).second, "open: succeeds");
+    if (passed.empty()) return;
+    for (log_id const id : p.read(passed.front().index, 100, 100000))
+        p.expect(std::ranges::find(passed, id) != passed.end(),
+                 "open: once it calls the preview, it passes every later entry of the log");
+}
+
 /// Does `open` report these configurations, those of the base in front?
 inline bool has_configurations(recovered_log const& r, log_base const& base,
                                std::vector<log_id> const& later) {
@@ -365,6 +387,7 @@ std::vector<std::string> log_store_suite(Make make) {
     on_fresh("joined", log_store_cases::joined<probe>);
     on_fresh("entries", log_store_cases::entries<probe>);
     on_fresh("truncations", log_store_cases::truncations<probe>);
+    on_fresh("preview", log_store_cases::preview<probe>);
     on_fresh("compactions", log_store_cases::compactions<probe>);
     on_fresh("resets", log_store_cases::resets<probe>);
     on_fresh("gathering", log_store_cases::gathering<probe>);

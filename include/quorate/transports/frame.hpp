@@ -179,9 +179,10 @@ struct piece_start {
 ///
 /// What lies beside a message shares the receive buffer and is not copied, unless it is small. When
 /// the buffer is used up, only the incomplete tail moves to a new one. A frame larger than the
-/// buffer gets a buffer of its own, at most twice as large as all that the reader has received. So
-/// a length that is only announced costs nothing (rule: strangers-cost-little), and only the first
-/// large frames of a stream move to larger buffers as they arrive.
+/// buffer gets a buffer of its own, at most twice as large as all that the reader has received. A
+/// sender therefore cannot take much memory just by announcing a length
+/// (rule: strangers-cost-little), and only the first large frames of a stream move to larger
+/// buffers as they arrive.
 class frame_reader {
 public:
     struct bounds {

@@ -14,6 +14,7 @@
 
 #ifdef __linux__
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/eventfd.h>
 #include <sys/file.h>
 #include <sys/inotify.h>
@@ -225,12 +226,18 @@ BOOST_FIXTURE_TEST_CASE(a_log_that_was_moved_is_not_compacted_by_a_direct_write,
 // Through the cache, it would first read the last page from the disk.
 BOOST_FIXTURE_TEST_CASE(a_compaction_is_written_directly_after_the_check, direct_log) {
     auto const base = last;
+    ::eventfd_t signals = 0;
+    BOOST_REQUIRE(::eventfd_read(signal.descriptor(), &signals) == 0);
     log.compact_to(testing::make_base({{1}, {base}}));
     BOOST_REQUIRE(!submit());
     BOOST_REQUIRE(!log.sync());
     BOOST_TEST((log.last_sync_path() == log_stores::sync_path::direct));
     log.end_sync();
+    // A signal would make a node believe that its next write has ended.
+    ::pollfd ready{signal.descriptor(), POLLIN, 0};
+    BOOST_TEST(::poll(&ready, 1, 0) == 0);
     BOOST_REQUIRE(submit());
+    BOOST_TEST(::eventfd_read(signal.descriptor(), &signals) == 0);  // it waits for the signal
     BOOST_REQUIRE(log.confirm_sync());
     log.end_sync();
     log.close();

@@ -59,6 +59,8 @@ struct machine_traits {
     bool freezes;
     /// Does it keep its state itself?
     bool is_durable;
+    /// Whether each turn has a cost of its own: one call for a batch, or one commit.
+    bool prefers_large_turns;
 
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const { return level == 0 ? level_at_first : level; }
@@ -145,6 +147,7 @@ constexpr machine_traits traits_of() {
     traits.snapshot_version = snapshot_version_at<Machine>;
     traits.freezes = freezable_machine<Machine>;
     traits.is_durable = durable_machine<Machine>;
+    traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
     traits.judge = [](bytes_view bytes) {
         typename Machine::command decoded{};
         if (!decode_value(bytes, decoded)) return errc::command_not_decodable;

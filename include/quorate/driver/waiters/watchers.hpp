@@ -55,7 +55,7 @@ struct watch_times {
 class watchers : public waiting_calls<watcher, applied_entries, 256> {
 public:
     void begin_batch(instant now) { now_ = now; }
-    /// Whether any watcher has called since the node started. Between its calls, it is not here.
+    /// Whether any watcher has called since the node started. It may call again at any time.
     bool were_used() const { return last_number_ != 0; }
 
     template <class Raft>
