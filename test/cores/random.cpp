@@ -151,7 +151,7 @@ private:
         else if (what < 94 && n.core) world_.read(n, ++token_);
         else if (what < 95 && n.core) world_.transfer(n, {1 + below(size_)});
         else if (what < 96 && n.core) break_link(n, any());
-        else if (what < 97 && n.core && below(frailty_) == 0)
+        else if (what < 98 && n.core && below(frailty_) == 0)
             ++crashes, world_.crash(n, below(n.staged.size() + 1));
         else if (!n.core) world_.restart(n);
     }
@@ -249,7 +249,7 @@ private:
     std::uint64_t random_;
     std::uint64_t size_ = 3;
     std::uint64_t haste_ = 2 + below(7);    // how often time passes, by seed
-    std::uint64_t frailty_ = 1 + below(4);  // one crash in so many chances, by seed
+    std::uint64_t frailty_ = 3 + below(4);  // one crash in so many chances, by seed
     std::uint64_t token_ = 0;
     world world_;
     history what_;
@@ -297,7 +297,7 @@ void run_seeds(history what = history::plain) {
                                         << reads << " reads, " << compactions << " compactions, "
                                         << installs << " installs, " << changes << " changes");
     if (only) return;
-    BOOST_TEST(crashes > 3 * last);
+    BOOST_TEST(crashes > 4 * last);
     BOOST_TEST(elections > 10 * last);
     BOOST_TEST(committed > 20 * last);
     BOOST_TEST(reads > 4 * last);
