@@ -53,12 +53,15 @@ struct report {
     std::uint64_t leader = 0;
 };
 
-/// Runs a node, which makes one write for each byte that it reads from `parent`.
+/// What the parent tells a node to do. Only a write is answered.
+enum class order : char { write, hold_heap, free_heap };
+
+/// Runs a node, which obeys the orders that it reads from `parent`.
 [[noreturn]] void run_node(settings const& s, std::vector<quorate::first_member> const& members,
                            std::uint64_t id, int parent) {
     // The kernel frees this memory before it closes the sockets of a killed process.
-    std::vector<char> const heap(s.heap_mib << 20U, 1);
-    [[maybe_unused]] char const* const volatile keeps_heap = heap.data();
+    std::vector<char> heap;
+    [[maybe_unused]] char const* volatile keeps_heap = nullptr;
     asio::io_context context{1};
     asio::thread_pool disk{2};
     quorate::node_options options;
@@ -73,7 +76,11 @@ struct report {
     std::thread{[&] { context.run(); }}.detach();
     started.get();
     node.async_wait(quorate::until::leader_known, asio::use_future).get();
-    for (char order = 0; ::read(parent, &order, 1) == 1;) {
+    for (order what{}; ::read(parent, &what, 1) == 1;) {
+        if (what == order::hold_heap) heap.resize(s.heap_mib << 20U, 1);
+        if (what == order::free_heap) heap = std::vector<char>{};
+        keeps_heap = heap.data();
+        if (what != order::write) continue;
         quorate::async_propose_until(node, 1, 60s, quorate::repeatable::counts_once,
                                      asio::use_future)
             .get();
@@ -126,11 +133,17 @@ public:
         ::close(children_[id - 1].socket);
     }
 
+    /// Lets only `holder` have the heap, and waits until it does.
+    void give_heap(std::uint64_t holder) {
+        for (std::uint64_t id = 1; id <= 3; ++id)
+            tell(id, id == holder ? order::hold_heap : order::free_heap);
+        write();
+    }
+
     /// Writes at all nodes except `down`, and waits for all. Returns the first acknowledgement.
     report write(std::uint64_t down = 0) {
         for (std::uint64_t id = 1; id <= 3; ++id)
-            if (id != down)
-                check(::send(children_[id - 1].socket, "w", 1, MSG_NOSIGNAL) == 1, "a node failed");
+            if (id != down) tell(id, order::write);
         report first{clock::time_point::max()};
         for (std::uint64_t id = 1; id <= 3; ++id) {
             if (id == down) continue;
@@ -149,6 +162,10 @@ private:
         int socket = -1;
     };
 
+    void tell(std::uint64_t id, order what) {
+        check(::send(children_[id - 1].socket, &what, 1, MSG_NOSIGNAL) == 1, "a node failed");
+    }
+
     settings settings_;
     std::vector<quorate::first_member> members_;
     std::array<child, 3> children_;
@@ -160,11 +177,12 @@ std::vector<double> measure(settings const& s) {
     std::minstd_rand dice{std::random_device{}()};
     std::vector<double> pauses;
     while (pauses.size() < s.kills) {
-        nodes.write();
+        auto const victim = nodes.write().leader;
+        nodes.give_heap(victim);
         // Kills fall anywhere between two heartbeats.
         std::this_thread::sleep_for(100ms + std::chrono::microseconds{dice() % 100'000});
         auto const before = nodes.write();
-        if (before.leader == 0) continue;
+        if (victim == 0 || before.leader != victim) continue;
         auto const killed_at = clock::now();
         nodes.kill(before.leader);
         // A dying process may still acknowledge a write.
