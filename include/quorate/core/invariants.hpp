@@ -6,6 +6,7 @@
 #include <cassert>
 #include <cstddef>
 #include <exception>
+#include <quorate/core/read_index.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/types.hpp>
 #include <variant>
@@ -31,10 +32,17 @@ void assert_leader_invariants([[maybe_unused]] state<Rules> const& s,
         assert(p.probe_from <= p.number + 1);
         assert(p.mode == peer_mode::replicate || p.inflight.bytes() == 0);
     }
+    // If a gate is closed, the commit value is at most its floor: no commit quorum exceeds that.
+    auto const is_sound = [&](quorum_gate const& gate, auto value_of) {
+        return gate.is_open ||
+               !s.voters.commits([&](std::size_t at) { return gate.floor < value_of(at); });
+    };
+    assert(is_sound(l.match_gate, [&](std::size_t at) { return l.peers[at].match.value; }));
+    assert(is_sound(l.round_gate, answered_rounds(s, l)));
 #endif
 }
 
-/// Takes constant time, and at a leader constant time for each member.
+/// Takes constant time. A leader adds constant time for each member, and two quorum checks.
 template <class Rules>
 void assert_invariants([[maybe_unused]] state<Rules> const& s) {
 #ifndef NDEBUG

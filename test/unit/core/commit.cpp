@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/core/commit.hpp>
+#include <quorate/core/invariants.hpp>
 #include <quorate/core/raft.hpp>
 #include <support/lone_leader.hpp>
 #include <utility>
@@ -95,9 +96,16 @@ BOOST_AUTO_TEST_CASE(a_round_asks_the_quorum_system_less_than_once_per_member) {
     test_leader node{majority_of(members)};
     auto const questions_of_round = [&] {
         auto const inputs = node.take_inputs();
-        own_majority::questions = 0;
-        for (auto const& each : inputs) node.give(each);
-        return own_majority::questions;
+        std::uint64_t total = 0;
+        for (auto const& each : inputs) {
+            own_majority::questions = 0;
+            node.give(each);
+            total += std::exchange(own_majority::questions, 0);
+            // The check of the invariants after each input does not count.
+            core::assert_invariants(node.raft.state());
+            total -= own_majority::questions;
+        }
+        return total;
     };
     node.raft.propose(1, node.now, node.out);
     BOOST_TEST(questions_of_round() < members);
