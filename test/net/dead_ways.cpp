@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(a_peer_that_no_entry_reaches_hears_no_heartbeat_and_is_dial
     }));
 }
 
-// The backoff is an hour, so only an attempt that skips it can find that out.
+// The backoff is an hour, so the peer is reported down only if the next dial skips it.
 // (rule: dead-leader-is-not-awaited)
 BOOST_AUTO_TEST_CASE(a_peer_that_hangs_up_is_dialled_at_once_and_reported_down) {
     auto o = quick();

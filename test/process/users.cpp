@@ -267,7 +267,7 @@ BOOST_AUTO_TEST_CASE(a_password_is_its_line_however_that_was_saved) {
 
 // Nobody campaigns by itself here as long as this test lasts.
 BOOST_AUTO_TEST_CASE(shutdown_hands_over_first_and_answers_by_closing) {
-    guarded g{3, {"--election-timeout", "60000", "--heartbeat", "100"}};
+    guarded g{3, {"--election-timeout", "60000", "--heartbeat", "100", "--no-fast-failover"}};
     auto c = g.nodes.connect(1);
     BOOST_REQUIRE(g.nodes.leader() == 1);
     BOOST_TEST(say(c, {"SHUTDOWN", "LATER"}) == "ERR syntax error");

@@ -74,7 +74,7 @@ BOOST_FIXTURE_TEST_CASE(without_a_quorum_a_request_ends_after_the_wait, three_no
 // to two seconds.
 BOOST_AUTO_TEST_CASE(nobody_campaigns_before_the_election_timeout_that_was_asked_for) {
     cluster nodes{3};
-    nodes.options = {"--election-timeout", "3000"};
+    nodes.options = {"--election-timeout", "3000", "--no-fast-failover"};
     nodes.start_all();
     nodes[nodes.leader()].kill();
     auto const begin = steady::now();

@@ -322,9 +322,11 @@ private:
             add(old.leader);
             add(old.start == s.leader_link.start);
         }
+        if (quorate::core::is_suspicion_harmless(s)) add(s.failover->leader);
         if (!fails_over(s, now_)) return;
         add(s.failover->leader);
         add(s.failover->supports);
+        add(s.failover->supported_last);
         add_time(s.failover->until);
         add_time(s.failover->supports_until);
         if (auto const* c = std::get_if<quorate::core::candidate>(&s.office)) add_time(c->ask_at);

@@ -23,7 +23,7 @@ namespace quorate::inline v1::core {
 /// request or its answer may be lost, so this is repeated as often as a leader sends heartbeats
 /// (Raft 5.5). Otherwise one lost message would cost an election timeout. The campaign itself lasts
 /// as long as before. During a failover it asks all voters again, and sooner: one that refused may
-/// have noticed the loss since, and one that agreed renews its support.
+/// have noticed the loss since, and one that agreed may support a rival by now.
 template <class Rules>
 void ask_for_votes(state<Rules>& s, candidate& c, effects& out) {
     bool const is_early = is_failing_over(s);

@@ -22,8 +22,8 @@
 /// an election.
 namespace quorate::inline v1::core {
 
-/// Failed connections make a node suspect one run of a leader at most once in this many election
-/// timeouts (rule: flapping-is-bounded).
+/// Failed connections make a node help to depose one run of a leader at most once in this many
+/// election timeouts (rule: flapping-is-bounded).
 inline constexpr int suspicion_timeouts = 10;
 
 /// Whether this node suspects the leader of its current term. That lasts for one election timeout.
@@ -80,8 +80,8 @@ bool trusts_leader(state<Rules> const& s, node_id id) {
     return s.options.fast_failover && f && f->heard && f->leader.id == id;
 }
 
-/// Stops counting the leader as alive, until it sends another message. The status still names it.
-/// A pre-vote for a transfer ends, since it needs that leader's approval.
+/// Stops counting the leader as alive, until its next append, heartbeat or snapshot offer. The
+/// status still names it. A pre-vote for a transfer ends, since it needs that leader's approval.
 template <class Rules>
 void suspect_leader(state<Rules>& s, effects& out) {
     stop_asking(s, out);
@@ -116,6 +116,22 @@ void on_peer_down(state<Rules>& s, node_id id, effects& out) {
     suspect_leader(s, out);
 }
 
+/// Whether this node's latest suspicion cannot have deposed the leader: the term is the same, and
+/// no pre-vote that this node granted can still start an election.
+template <class Rules>
+bool is_suspicion_harmless(state<Rules> const& s) {
+    return s.failover && s.failover->term == s.ballot.term && !s.failover->supports;
+}
+
+/// Call when a leader is heard. A harmless false alarm must not delay a later, real failover
+/// (rule: flapping-is-bounded).
+template <class Rules>
+void forget_harmless_suspicion(state<Rules>& s) {
+    if (!is_suspicion_harmless(s)) return;
+    std::erase_if(s.suspicions,
+                  [&](suspicion const& old) { return old.leader == s.failover->leader; });
+}
+
 /// See raft::peer_answered(). A node always restarts as a follower.
 template <class Rules>
 void on_peer_answered(state<Rules>& s, member_id who, start_number start, effects& out) {
@@ -125,7 +141,7 @@ void on_peer_answered(state<Rules>& s, member_id who, start_number start, effect
 
 /// Whether a pre-candidate gives up for a rival whose log ends at `last`, and is at least as new.
 /// It keeps going while it may still win without the rival, because its supporters would refuse the
-/// rival. Some voters may never answer, so it waits no longer than the rival's own answer takes.
+/// rival. It also gives up once the rival has answered, because other voters may never answer.
 template <class Rules>
 bool yields_to(state<Rules> const& s, candidate const& c, member_id rival, log_id last) {
     if (last == s.log.last_id() && campaigns_before(s, s.self, rival)) return false;
@@ -141,6 +157,8 @@ bool yields_to(state<Rules> const& s, candidate const& c, member_id rival, log_i
 /// Decides on a pre-vote that this node would otherwise grant. During a failover, all survivors
 /// campaign at nearly the same time. Each supports one pre-candidate at a time, itself included, so
 /// that two of them do not both pass and then split the vote (rule: one-early-candidate).
+/// A supporter switches to a newer log, because its candidate gives up for that log too. Asking
+/// again does not extend the support, or a candidate that cannot win would block the others.
 template <class Rules>
 bool support_pre_vote(state<Rules>& s, member_id asker, log_id last, effects& out) {
     if (!is_failing_over(s)) return true;
@@ -148,10 +166,13 @@ bool support_pre_vote(state<Rules>& s, member_id asker, log_id last, effects& ou
     if (auto const* c = std::get_if<candidate>(&s.office)) {
         if (!yields_to(s, *c, asker, last)) return false;
         become_follower(s, {}, out);
-    } else if (s.now < f.supports_until && f.supports != asker) {
+    } else if (f.supports == asker) {
+        return true;
+    } else if (s.now < f.supports_until && last <= f.supported_last) {
         return false;
     }
     f.supports = asker;
+    f.supported_last = last;
     f.supports_until = s.now + 2 * s.options.heartbeat_interval;
     return true;
 }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/core/commit.hpp>
+#include <quorate/core/failover.hpp>
 #include <quorate/core/lease.hpp>
 #include <quorate/core/office.hpp>
 #include <quorate/core/repair.hpp>
@@ -56,6 +57,7 @@ bool follow(state<Rules>& s, message const& m, effects& out) {
     }
     if (!f || !f->leader) become_follower(s, m.from, out);
     s.leader_link = {m.start};
+    forget_harmless_suspicion(s);
     s.failover.reset();
     if (auto* c = std::get_if<candidate>(&s.office)) {
         // The leader wanted this pre-vote and goes on leading meanwhile. If its heartbeats ended

@@ -55,8 +55,9 @@ struct failover {
     quorate::term term;  ///< of that leader
     instant since;
     instant until;
-    member_id supports{};  ///< the last node that was granted a pre-vote
-    /// Until then this node grants no other pre-vote, and starts none early.
+    member_id supports{};     ///< the last node that was granted a pre-vote
+    log_id supported_last{};  ///< the end of that node's log
+    /// Until then this node starts no early pre-vote, and grants another only for a newer log.
     instant supports_until = instant::min();
     friend bool operator==(failover const&, failover const&) = default;
 };
@@ -238,8 +239,9 @@ struct state {
     /// did. It counts as long as this node's own log has none that is newer.
     log_id removed;
     core::leader_link leader_link;
-    std::optional<core::failover> failover;  ///< any message of a leader clears it
-    std::vector<suspicion> suspicions;       ///< at most one for each leader
+    /// A leader's append, heartbeat or snapshot offer clears it.
+    std::optional<core::failover> failover;
+    std::vector<suspicion> suspicions;  ///< at most one for each leader
     [[no_unique_address]] lease_notes_of<Rules> leases;
 
     friend bool operator==(state const&, state const&) = default;

@@ -75,9 +75,10 @@ struct node_options {
     /// unknown. Too long: callers wait although the leader is gone.
     duration forward_timeout = std::chrono::seconds{5};
     /// A write or read that finds no leader waits for one for so long, as in an election, and then
-    /// ends with `no_leader`, certainly not executed. 0: it does not wait, unless the leader has
-    /// just died, or is new and cannot be reached yet. What waits counts against the bounds above,
-    /// and can be cancelled. A write that may have been executed is never tried again.
+    /// ends with `no_leader`, certainly not executed. 0: it does not wait. Whatever the value, it
+    /// may wait for two election timeouts if the leader has just died, and for one if a new leader
+    /// cannot be reached yet. What waits counts against the bounds above, and can be cancelled. A
+    /// write that may have been executed is never tried again.
     duration leader_wait{};
     /// Where nodes may be, beside the address that the configuration has, as "host:port". For a
     /// cluster whose members have moved: without a leader it cannot change its configuration.

@@ -41,8 +41,8 @@ public:
                 why == errc::transfer_in_progress);
     }
     void add(Request r) {
-        // The first one gives up first. So one that waits longer than asked for does so for an
-        // election timeout at most.
+        // The first one gives up first. So one that waits longer than asked for does so for two
+        // election timeouts at most.
         if (!waiting_.empty()) r.give_up = std::max(r.give_up, waiting_.back().request.give_up);
         waiting_.push_back({std::move(r), true});
         ++size_;

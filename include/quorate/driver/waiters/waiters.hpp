@@ -258,8 +258,7 @@ private:
         }
         // After a leader's death, callers wait for the election, even if it is not an early one.
         auto const wait = (is_lost ? 2 : 1) * options_.core.election_timeout;
-        if ((leader || is_lost) && options_.leader_wait < options_.core.election_timeout)
-            give_time(g, now_ + wait);
+        if ((leader || is_lost) && options_.leader_wait < wait) give_time(g, now_ + wait);
         if (!raft.is_removed()) {
             writes.await_leader(g);
             bound(g.reads);

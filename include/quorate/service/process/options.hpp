@@ -70,7 +70,7 @@ struct process_options {
     std::uint32_t heartbeat = not_given;
     std::uint32_t election_wait = not_given;
     bool help = false;
-    std::optional<bool> fast_failover{};  ///< none: the default of `core_options`
+    bool fast_failover = true;
 };
 
 }  // namespace quorate::inline v1::service

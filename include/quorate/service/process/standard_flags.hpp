@@ -193,28 +193,20 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
            "a node starts an election after MS to twice MS milliseconds without a message from a "
            "leader; default " +
                std::to_string(o.election_timeout) +
-               ". Use the same value on all nodes. A lower value replaces a failed leader sooner, "
-               "but lets short pauses of a host or the network cause elections",
-           [&o](std::string const& name, std::string const& value) {
-               // An explicit timeout promises that no election starts sooner.
-               o.fast_failover = o.fast_failover.value_or(false);
-               return number_into(o.election_timeout)(name, value);
-           }});
-    std::string const both = "--fast-failover and --no-fast-failover: give only one, once";
-    t.add({"--fast-failover", "",
-           "starts an election immediately if the leader's process has died. This is the default, "
-           "unless --election-timeout is given",
-           assign_to(o.fast_failover, std::optional{true}), both});
+               ". Use the same value on all nodes. A lower value replaces a leader that hangs or "
+               "is cut off sooner, but lets short pauses of a host or the network cause elections",
+           number_into(o.election_timeout)});
     t.add({"--no-fast-failover", "",
-           "always waits for the election timeout. Use it on all nodes if a proxy or firewall "
-           "sometimes resets all connections of a node",
-           assign_to(o.fast_failover, std::optional{false}), both});
+           "waits for the election timeout even if the leader's process has died. Use it on all "
+           "nodes if a proxy or firewall sometimes resets all connections of a node",
+           assign_to(o.fast_failover, false)});
     t.add({"--heartbeat", "MS",
            "the interval between the leader's heartbeats; default: a tenth of --election-timeout",
            number_into(o.heartbeat)});
     t.add({"--election-wait", "MS",
-           "how long a request waits for a leader before it is rejected (0 rejects it "
-           "immediately); default: twice --election-timeout, which covers most elections",
+           "how long a request waits for a leader before it is rejected; default: twice "
+           "--election-timeout, which covers most elections. 0 rejects it immediately, unless the "
+           "leader has just died or changed",
            number_into(o.election_wait)});
     t.add({"--snapshot-log", "MIB",
            "takes a snapshot whenever the log has grown by MIB mebibytes, or by the size of the "

@@ -93,12 +93,9 @@ BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
     BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 100 && o.election_wait == 2000));
     BOOST_TEST(error({"--election-timeout", "5000"}) == "");
     BOOST_TEST((o.election_timeout == 5000 && o.heartbeat == 500 && o.election_wait == 10000));
-    BOOST_TEST((o.fast_failover == false));
-    BOOST_TEST(error({"--fast-failover", "--election-timeout", "5000"}) == "");
-    BOOST_TEST((o.fast_failover == true));
+    BOOST_TEST(o.fast_failover);
     BOOST_TEST(error({"--no-fast-failover"}) == "");
-    BOOST_TEST((o.fast_failover == false));
-    BOOST_TEST(error({"--no-fast-failover", "--fast-failover"}) != "");
+    BOOST_TEST(!o.fast_failover);
     BOOST_TEST(error({"--heartbeat", "50", "--election-wait", "0"}) == "");
     BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 50 && o.election_wait == 0));
     BOOST_TEST(error({"--heartbeat", "1500"}) ==
