@@ -156,6 +156,7 @@ BOOST_AUTO_TEST_CASE(a_second_release_takes_over_node_by_node) {
     auto& leader = fresh[0]->status().is_leader()   ? *fresh[0]
                    : fresh[1]->status().is_leader() ? *fresh[1]
                                                     : *fresh[2];
+    BOOST_TEST(c.write(leader, clear{}) == errc::level_too_low);
     BOOST_TEST(c.raise(leader, 4).text.find("knows level 3 at most") != std::string::npos);
     BOOST_TEST(c.raise(leader, 3).index.value != 0U);
     BOOST_TEST(c.look(leader).level == 3U);
