@@ -170,6 +170,7 @@ constexpr target targets[] = {
     {durable, 1024, &point::per_second, true, 0.85, durable_skeleton},
     {memory, 256, &point::per_second, true, 0.5, memory_skeleton},
     {threads, 256, &point::per_second, true, 0.95, durable},
+    {threads, 256, &point::p99, false, 1.5, durable},
     {threaded, 256, &point::per_second, true, 0.95, durable},
     {threaded_and_two, 256, &point::per_second, true, 0.95, durable},
 };

@@ -126,7 +126,11 @@ private:
             begin_ = now + std::chrono::milliseconds{500};  // the writes until then do not count
             for (std::uint32_t i = 0; i < how_.width; ++i) send_next();
         } else if (begin_ + how_.lasts <= now) {
-            report(summary(how_.width, latencies_, microseconds(now - begin_) / 1e6));
+            // As in nodes.hpp, the rate counts every completion, whether it was timed or not.
+            auto measured = summary(how_.width, latencies_, 1);
+            measured.per_second =
+                static_cast<double>(completed_) / (microseconds(now - begin_) / 1e6);
+            report(measured);
         }
     }
     /// Returns false if the write is refused. Otherwise `done` must delete it.
@@ -147,6 +151,7 @@ private:
             auto* const ended = reinterpret_cast<write*>(r);
             auto* const me = static_cast<server*>(r->data);
             auto const now = steady::now();
+            if (me->begin_ <= now) ++me->completed_;
             if (me->begin_ <= ended->sent)
                 me->latencies_.push_back(microseconds(now - ended->sent));
             delete ended;
@@ -192,6 +197,7 @@ private:
     struct raft raft_ {};
     std::uint64_t applied_ = 0;
     steady::time_point begin_;
+    std::uint64_t completed_ = 0;  ///< since `begin_`, in a closed loop
     std::vector<double> latencies_;
     std::optional<schedule> schedule_;
     int timer_ = -1;

@@ -4,6 +4,7 @@
 // The time from `kill -9` of the leader to the next acknowledged write. Three processes run with
 // the default options and their logs on disk. After each kill, both survivors submit a write, and
 // the first acknowledgement counts. The killed node then restarts and catches up.
+// With --load N, the leader keeps N writes in flight until it is killed.
 #include <poll.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -11,6 +12,7 @@
 #include <unistd.h>
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/thread_pool.hpp>
@@ -21,28 +23,35 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
+#include <exception>
 #include <filesystem>
+#include <functional>
 #include <quorate.hpp>
 #include <quorate/node/retry.hpp>
 #include <random>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <support/counter.hpp>
 #include <thread>
 #include <vector>
-#include "measure.hpp"
 
 namespace failover_bench {
 
 namespace asio = boost::asio;
 using namespace std::chrono_literals;
-using quorate_bench::check;
 using clock = std::chrono::steady_clock;
+
+/// Throws instead of exiting, so that the nodes are stopped and their directory is removed.
+void check(bool good, std::string const& what) {
+    if (!good) throw std::runtime_error{what};
+}
 
 struct settings {
     std::filesystem::path directory = std::filesystem::temp_directory_path();
     std::size_t kills = 200;
     std::size_t heap_mib = 0;
+    std::size_t load = 0;  ///< writes in flight at the leader
     bool fast_failover = true;
 };
 
@@ -54,11 +63,12 @@ struct report {
 };
 
 /// What the parent tells a node to do. Only a write is answered.
-enum class order : char { write, hold_heap, free_heap };
+enum class order : char { write, hold_heap, free_heap, start_load, stop_load };
 
-/// Runs a node, which obeys the orders that it reads from `parent`.
+/// Runs a node, which obeys the orders that it reads from `parent`. An exception must not
+/// reach the code of the parent, from which this process was forked.
 [[noreturn]] void run_node(settings const& s, std::vector<quorate::first_member> const& members,
-                           std::uint64_t id, int parent) {
+                           std::uint64_t id, int parent) noexcept {
     // The kernel frees this memory before it closes the sockets of a killed process.
     std::vector<char> heap;
     [[maybe_unused]] char const* volatile keeps_heap = nullptr;
@@ -76,10 +86,20 @@ enum class order : char { write, hold_heap, free_heap };
     std::thread{[&] { context.run(); }}.detach();
     started.get();
     node.async_wait(quorate::until::leader_known, asio::use_future).get();
+    // Each completion starts the next write, until one fails or its load is stopped.
+    std::atomic<unsigned> current_load{0};
+    std::function<void(unsigned)> keep_writing = [&](unsigned load) {
+        node.async_propose(1, [&, load](quorate::error_code ec, std::int64_t) {
+            if (!ec && load == current_load) keep_writing(load);
+        });
+    };
     for (order what{}; ::read(parent, &what, 1) == 1;) {
         if (what == order::hold_heap) heap.resize(s.heap_mib << 20U, 1);
         if (what == order::free_heap) heap = std::vector<char>{};
         keeps_heap = heap.data();
+        if (what == order::start_load)
+            for (std::size_t i = 0; i < s.load; ++i) keep_writing(current_load);
+        if (what == order::stop_load) ++current_load;
         if (what != order::write) continue;
         quorate::async_propose_until(node, 1, 60s, quorate::repeatable::counts_once,
                                      asio::use_future)
@@ -127,10 +147,14 @@ public:
         ::close(ends[1]);
         children_[id - 1] = {pid, ends[0]};
     }
-    void kill(std::uint64_t id) { ::kill(children_[id - 1].pid, SIGKILL); }
+    void kill(std::uint64_t id) {
+        if (children_[id - 1].pid != 0) ::kill(children_[id - 1].pid, SIGKILL);
+    }
     void reap(std::uint64_t id) {
+        if (children_[id - 1].pid == 0) return;
         ::waitpid(children_[id - 1].pid, nullptr, 0);
         ::close(children_[id - 1].socket);
+        children_[id - 1] = {};
     }
 
     /// Lets only `holder` have the heap, and waits until it does.
@@ -138,6 +162,14 @@ public:
         for (std::uint64_t id = 1; id <= 3; ++id)
             tell(id, id == holder ? order::hold_heap : order::free_heap);
         write();
+    }
+
+    /// Lets only `writer` generate the load.
+    void give_load(std::uint64_t writer) {
+        for (std::uint64_t id = 1; id <= 3; ++id) {
+            tell(id, order::stop_load);
+            if (id == writer) tell(id, order::start_load);
+        }
     }
 
     /// Writes at all nodes except `down`, and waits for all. Returns the first acknowledgement.
@@ -179,6 +211,7 @@ std::vector<double> measure(settings const& s) {
     while (pauses.size() < s.kills) {
         auto const victim = nodes.write().leader;
         nodes.give_heap(victim);
+        nodes.give_load(victim);
         // Kills fall anywhere between two heartbeats.
         std::this_thread::sleep_for(100ms + std::chrono::microseconds{dice() % 100'000});
         auto const before = nodes.write();
@@ -199,13 +232,16 @@ std::vector<double> measure(settings const& s) {
 void print(settings const& s, std::vector<double> const& pauses) {
     auto const percentile = [&](std::size_t p) { return pauses[(pauses.size() * p - 1) / 100]; };
     std::printf(
-        "%4zu kills, heap %4zu MiB, fast failover %-3s: p50 %.0f ms, p99 %.0f ms, max %.0f "
-        "ms\n",
-        pauses.size(), s.heap_mib, s.fast_failover ? "on" : "off", percentile(50), percentile(99),
-        pauses.back());
+        "%4zu kills, heap %4zu MiB, load %4zu, fast failover %-3s: p50 %.0f ms, p99 %.0f ms, "
+        "max %.0f ms\n",
+        pauses.size(), s.heap_mib, s.load, s.fast_failover ? "on" : "off", percentile(50),
+        percentile(99), pauses.back());
     bool const has_target = s.fast_failover && s.heap_mib == 0;
     if (has_target && (percentile(50) > 60 || percentile(99) > 150))
-        std::printf("Short of its target: failover should take 60 ms (p50) and 150 ms (p99)\n");
+        std::printf(
+            "Short of its target: with %zu writes in flight, failover should take 60 ms "
+            "(p50) and 150 ms (p99)\n",
+            s.load);
 }
 
 bool parse(std::string_view text, std::size_t least, std::size_t& out) {
@@ -228,13 +264,23 @@ int main(int argc, char** argv) {
             is_valid = failover_bench::parse(argv[++i], 1, s.kills);
         else if (word == "--heap" && has_value)
             is_valid = failover_bench::parse(argv[++i], 0, s.heap_mib);
+        else if (word == "--load" && has_value)
+            is_valid = failover_bench::parse(argv[++i], 0, s.load);
         else is_valid = false;
         if (is_valid) continue;
-        std::printf("failover [--dir DIRECTORY] [--kills N] [--heap MIB] [--no-fast-failover]\n");
+        std::printf(
+            "failover [--dir DIRECTORY] [--kills N] [--heap MIB] [--load IN_FLIGHT]\n"
+            "         [--no-fast-failover]\n");
         return word == "--help" ? 0 : 2;
     }
     s.directory /= "quorate-failover-" + std::to_string(::getpid());
-    failover_bench::print(s, failover_bench::measure(s));
+    int status = 0;
+    try {
+        failover_bench::print(s, failover_bench::measure(s));
+    } catch (std::exception const& error) {
+        std::fprintf(stderr, "bench: %s\n", error.what());
+        status = 1;
+    }
     std::filesystem::remove_all(s.directory);
-    return 0;
+    return status;
 }

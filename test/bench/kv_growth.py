@@ -15,7 +15,7 @@ BIN has release builds of kv, kv_client and bench_kv_floor. The parts are:
 
 Each part ends with ratios: how many times as long ten times the size takes. The floor is that ratio
 for bench_kv_floor, which only allocates the values and writes a log. A ratio falls short if it
-exceeds both the aim and the floor.
+exceeds the aim. The list of shortfalls notes where the floor does too.
 
 It needs Debian's redis-tools, 10 GB of memory and 20 GB of disk space, and starts new servers for
 each size."""
@@ -183,8 +183,9 @@ def print_ratios(part: str, ratios: dict[str, float]) -> list[str]:
                 f"as long (aim {AIM}" + "".join(f", {k} {v:.1f}" for k, v in own_floors.items())
                 + ")")
         print(line)
-        if ratio > max(AIM, own_floors.get(FLOOR, 0)):
-            shortfalls.append("  " + line)
+        if ratio > AIM:
+            note = "; the floor misses the aim too" if own_floors.get(FLOOR, 0) > AIM else ""
+            shortfalls.append("  " + line + note)
     return shortfalls
 
 

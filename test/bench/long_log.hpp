@@ -195,8 +195,10 @@ inline std::array<start_costs, 2> measure(settings const& how, std::uint64_t mib
     return starts;
 }
 
+/// Ten times the size should take at most this many times as long.
+inline constexpr double aim = 11;
+
 inline void run(settings const& how, std::uint64_t mib) {
-    constexpr double aim = 11;
     auto const small = measure(how, mib / 10);
     auto const large = measure(how, mib);
     std::string shortfalls;
@@ -211,6 +213,10 @@ inline void run(settings const& how, std::uint64_t mib) {
         shortfalls += std::string{"  the "} + caches[i] + " start";
         shortfalls += aim < floor ? ", and so is only reading the files\n" : "\n";
     }
+    // The margin is for the bytes that the files have in addition to the entries.
+    double const read_mib = std::max(large[0].read_mib, large[1].read_mib);
+    if (1.1 * static_cast<double>(mib) < read_mib)
+        shortfalls += "  a start reads the log more than once\n";
     std::printf("Short of its target:\n%s",
                 shortfalls.empty() ? "  nothing\n" : shortfalls.c_str());
 }

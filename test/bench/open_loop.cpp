@@ -18,6 +18,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -90,7 +91,7 @@ private:
     boost::asio::steady_timer observe_timer_{node_.get_executor()};
 };
 
-offered_point run_quorate(settings const& given, std::uint32_t rate) {
+std::optional<offered_point> run_quorate(settings const& given, std::uint32_t rate) {
     run_directory const directory{given.directory};
     auto how = given;
     how.directory = directory.path();
@@ -119,11 +120,9 @@ offered_point run_quorate(settings const& given, std::uint32_t rate) {
     return measured;
 }
 
-offered_point run_cowsql(settings const& how, std::uint32_t rate) {
-    auto const measured = cowsql::run<offered_point>(
+std::optional<offered_point> run_cowsql(settings const& how, std::uint32_t rate) {
+    return cowsql::run<offered_point>(
         how, "open " + std::to_string(rate) + " " + std::to_string(snapshot_bytes(how, rate)));
-    if (!measured) std::fprintf(stderr, "\ncowsql/raft failed at %u writes/s\n", rate);
-    return measured.value_or(offered_point{});
 }
 
 /// The median of each figure, except that the lost requests of all rounds are added up.
@@ -144,8 +143,9 @@ offered_point median_of(std::vector<offered_point> runs) {
 
 struct library {
     char const* name;
-    offered_point (*run)(settings const&, std::uint32_t rate);
-    std::vector<offered_point> runs{};  ///< at the current rate
+    /// Returns nothing if the library's program crashed or hung.
+    std::optional<offered_point> (*run)(settings const&, std::uint32_t rate);
+    std::vector<offered_point> runs{};  ///< at the current rate, without the crashed rounds
 };
 
 struct row {
@@ -154,27 +154,47 @@ struct row {
     offered_point measured;
 };
 
-/// Takes all rounds at one rate before the next. A library drops out after its first overload.
-std::vector<row> measure(settings const& how, std::vector<std::uint32_t> const& rates, int rounds) {
+/// The number of rounds at one rate in which a library's program crashed or hung.
+struct crash_count {
+    char const* name;
+    std::uint32_t rate;
+    int rounds;
+};
+
+struct results {
+    std::vector<row> rows;  ///< has no row for a rate at which all rounds crashed
+    std::vector<crash_count> crashes;
+};
+
+/// Takes all rounds at one rate before the next. A library drops out after its first overload,
+/// or after a rate at which all its rounds crashed.
+results measure(settings const& how, std::vector<std::uint32_t> const& rates, int rounds) {
     std::vector<library> libraries{{"3 nodes, WAL", run_quorate}};
     if (cowsql::is_built()) libraries.push_back({cowsql::name, run_cowsql});
-    std::vector<row> rows;
+    results all;
     for (auto const rate : rates) {
         for (int round = 1; round <= rounds; ++round)
             for (auto& l : libraries) {
                 std::fprintf(stderr, "\r\033[K%u writes/s, round %d of %d: %s", rate, round, rounds,
                              l.name);
-                l.runs.push_back(l.run(how, rate));
+                if (auto const measured = l.run(how, rate)) l.runs.push_back(*measured);
             }
-        for (auto& l : libraries) rows.push_back({l.name, rate, median_of(l.runs)});
-        std::erase_if(libraries, [](library const& l) { return median_of(l.runs).is_overloaded; });
+        for (auto const& l : libraries) {
+            int const crashed = rounds - static_cast<int>(l.runs.size());
+            if (crashed != 0) all.crashes.push_back({l.name, rate, crashed});
+            if (!l.runs.empty()) all.rows.push_back({l.name, rate, median_of(l.runs)});
+        }
+        std::erase_if(libraries, [](library const& l) {
+            return l.runs.empty() || median_of(l.runs).is_overloaded;
+        });
         for (auto& l : libraries) l.runs.clear();
     }
     std::fprintf(stderr, "\r\033[K");
-    return rows;
+    return all;
 }
 
-void print_table(std::vector<row> const& rows) {
+void print_table(results const& all, int rounds) {
+    auto const& rows = all.rows;
     std::printf("%-21s %9s %8s %8s %8s %8s %9s %11s\n", "", "offered/s", "p50 us", "p99 us",
                 "p99.9 us", "max us", "snapshots", "compactions");
     for (auto const& [name, rate, p] : rows) {
@@ -185,6 +205,9 @@ void print_table(std::vector<row> const& rows) {
             std::printf("  %lu failed, %lu unanswered", p.failed, p.unanswered);
         std::printf("\n");
     }
+    for (auto const& crash : all.crashes)
+        std::printf("%s, %u writes/s: crashed or hung in %d of %d rounds, which are left out\n",
+                    crash.name, crash.rate, crash.rounds, rounds);
     std::printf("\nShort of its target:\n");
     int count = 0;
     for (auto const& [name, rate, p] : rows) {
@@ -228,9 +251,9 @@ int run(int argc, char** argv) {
         else return std::fputs(usage, stdout), 2;
     }
     std::ranges::sort(rates);
-    auto const rows = measure(how, rates, rounds);
-    print_table(rows);
-    print_json(rows);
+    auto const all = measure(how, rates, rounds);
+    print_table(all, rounds);
+    print_json(all.rows);
     return 0;
 }
 

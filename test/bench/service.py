@@ -35,6 +35,7 @@ RATIOS: list[tuple[Load, Load, float]] = [  # with the aim
     (("http-write", 64), ("set", 64), 0.8), (("http-read", 64), ("get", 64), 0.8),
     (("http-write", 64), ("etcd-http", 64), 5), (("stream", 64), ("etcd-http", 64), 20),
     (("stream", 64), ("etcd-grpc", 64), 20)]
+ADDED_MS_AIM = 0.1
 
 
 def free_addresses(count: int) -> list[str]:
@@ -109,13 +110,20 @@ def report(rounds: dict[Load, list[Figures]]) -> None:
         print(f"{kind:12}{width:9}{rate:13,.0f}{p50 / 1000:10.3f}{p99 / 1000:10.3f}")
     pairs = zip(rounds["stream", 1], rounds["nodes", 1], strict=True)
     added = statistics.median(a.p50_us - b.p50_us for a, b in pairs) / 1000
-    print(f"stream adds {added:.3f} ms to the p50 of one write (aim: at most 0.1)")
+    line = f"stream adds {added:.3f} ms to the p50 of one write (aim: at most {ADDED_MS_AIM})"
+    print(line)
+    shortfalls = ["  " + line] if added > ADDED_MS_AIM else []
     for ours, other, aim in RATIOS:
         if other in rounds:
             ratios = sorted(a.per_second / b.per_second
                             for a, b in zip(rounds[ours], rounds[other], strict=True))
-            print(f"{ours[0]} / {other[0]} at {ours[1]}: {statistics.median(ratios):.2f} "
-                  f"({ratios[0]:.2f} to {ratios[-1]:.2f}; aim: {aim})")
+            ratio = statistics.median(ratios)
+            line = (f"{ours[0]} / {other[0]} at {ours[1]}: {ratio:.2f} "
+                    f"({ratios[0]:.2f} to {ratios[-1]:.2f}; aim: {aim})")
+            print(line)
+            if ratio < aim:
+                shortfalls.append("  " + line)
+    print("\nShort of its target:", *shortfalls or ["  nothing"], sep="\n")
 
 
 def main() -> None:
