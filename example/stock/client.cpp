@@ -14,6 +14,7 @@
 #include <quorate/client.hpp>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <vector>
 #include "load.hpp"
 #include "stock.hpp"
@@ -71,6 +72,8 @@ asio::awaitable<int> run(quorate::client_options options, std::vector<std::strin
 }  // namespace stock_client
 
 int main(int argc, char** argv) try {
+    if (argc == 2 && std::string_view{argv[1]} == "--help")
+        return std::cout << stock_client::usage, 0;
     if (argc < 3) return std::cerr << stock_client::usage, 2;
     quorate::client_options options;
     for (auto const address : quorate::service::split_list(argv[1]))

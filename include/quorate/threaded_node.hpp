@@ -3,25 +3,27 @@
 #ifndef QUORATE_THREADED_NODE_HPP
 #define QUORATE_THREADED_NODE_HPP
 
+#include <future>
 #include <quorate/node.hpp>
 #include <quorate/node/policies.hpp>
+#include <quorate/node/until.hpp>
 #include <quorate/service/process/context_thread.hpp>
 #include <utility>
 
 namespace quorate::inline v1 {
 
-/// A node that runs on a thread and an `io_context` of its own. Use it if your context has several
-/// threads, or if your program has no context.
+/// A node that runs on a thread and an `io_context` of its own. Use it if your program has no
+/// context, or to keep the node off a context with several threads. Throughput is highest if the
+/// handlers of writes run on the node's thread too.
 ///
 /// It has all functions of `node`, and any thread may call them. A handler runs on its associated
 /// executor, so a coroutine resumes on the executor that it was spawned on. A handler without one
 /// runs on the node's thread, where it must neither block nor throw.
 ///
-/// The destructor stops the node without a leadership transfer, and waits until the log is closed
-/// and all other work on `get_executor()` has ended. If it is called on the node's thread, it
-/// returns at once and the node stops in the background. The executors in the options and those of
-/// pending handlers must keep running until the node has stopped. Do not move the `node` base out
-/// of this object.
+/// The destructor stops the node as `async_stop` does, and waits until the log is closed. If it is
+/// called on the node's thread, it returns at once, and the node stops in the background without a
+/// leadership transfer. The executors in the options must keep running until the node has stopped.
+/// Do not move the `node` base out of this object.
 template <class Machine, class Policies = default_policies>
 class threaded_node : private service::context_thread, public node<Machine, Policies> {
 public:
@@ -30,6 +32,19 @@ public:
     template <class... MachineOrFactory>
     explicit threaded_node(typename node<Machine, Policies>::options o, MachineOrFactory... machine)
         : node<Machine, Policies>{thread_executor(), std::move(o), std::move(machine)...} {}
+    threaded_node(threaded_node const&) = delete;
+    threaded_node& operator=(threaded_node const&) = delete;
+    ~threaded_node() {
+        if (thread_executor().running_in_this_thread()) return;
+        std::promise<void> end;
+        auto const stopped = end.get_future();
+        // `async_stop` completes at once if another call is already stopping the node.
+        this->async_stop([this, end = std::move(end)](error_code const&) mutable {
+            this->async_wait(until::stopped,
+                             [end = std::move(end)](auto const&...) mutable { end.set_value(); });
+        });
+        stopped.wait();
+    }
 };
 
 }  // namespace quorate::inline v1

@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <future>
 #include <memory>
+#include <quorate/node/retry.hpp>
 #include <quorate/threaded_node.hpp>
 #include <support/lone_node.hpp>
 #include <support/temporary_directory.hpp>
@@ -101,6 +102,16 @@ BOOST_FIXTURE_TEST_CASE(the_destructor_completes_all_calls_and_closes_the_log, f
     BOOST_TEST(applied <= result_of(again.async_propose(0, asio::use_future)));
 }
 
+BOOST_FIXTURE_TEST_CASE(the_destructor_waits_for_a_stop_that_is_in_progress, fixture) {
+    bool has_stopped = false;
+    {
+        threaded node{options};
+        start(node);
+        node.async_stop([&](error_code ec) { has_stopped = !ec; });
+    }
+    BOOST_TEST(has_stopped);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_handler_on_the_nodes_thread_may_destroy_it, fixture) {
     auto node = std::make_unique<threaded>(options);
     start(*node);
@@ -118,6 +129,29 @@ BOOST_FIXTURE_TEST_CASE(a_handler_on_the_nodes_thread_may_destroy_it, fixture) {
     result_of(std::move(ended));
     threaded again{options};
     start(again);
+}
+
+// The operation holds work and a timer of the node's context while it calls this handler.
+BOOST_FIXTURE_TEST_CASE(the_handler_of_a_retried_write_may_destroy_it, fixture) {
+    options.proposals_max = 1;
+    asio::thread_pool application{1};
+    auto node = std::make_unique<threaded>(options);
+    start(*node);
+    std::promise<void> submitted;
+    std::promise<error_code> written;
+    auto const destroy = [&](error_code ec, std::int64_t) {
+        submitted.get_future().wait();
+        node.reset();
+        written.set_value(ec);
+    };
+    asio::post(node->get_executor(), [&] {
+        node->async_propose(1, [](error_code, std::int64_t) {});  // the next one finds no room
+        quorate::async_propose_until(*node, 1, std::chrono::seconds{60},
+                                     asio::bind_executor(application, destroy));
+    });
+    submitted.set_value();
+    BOOST_TEST(!result_of(written.get_future()));
+    application.join();
 }
 
 BOOST_AUTO_TEST_SUITE_END()

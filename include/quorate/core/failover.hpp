@@ -157,8 +157,8 @@ bool yields_to(state<Rules> const& s, candidate const& c, member_id rival, log_i
 /// Decides on a pre-vote that this node would otherwise grant. During a failover, all survivors
 /// campaign at nearly the same time. Each supports one pre-candidate at a time, itself included, so
 /// that two of them do not both pass and then split the vote (rule: one-early-candidate).
-/// A supporter switches to a newer log, because its candidate gives up for that log too. Asking
-/// again does not extend the support, or a candidate that cannot win would block the others.
+/// A supporter switches to a newer log, because its candidate may have given up for that log.
+/// Asking again does not extend the support, or a candidate that cannot win would block the others.
 template <class Rules>
 bool support_pre_vote(state<Rules>& s, member_id asker, log_id last, effects& out) {
     if (!is_failing_over(s)) return true;

@@ -159,7 +159,7 @@ struct repeated_write {
     }
     template <class Self>
     void operator()(Self& self, error_code why) {
-        if (!goes_on(self, why, steps.take(why))) self.complete(why);
+        if (!goes_on(self, why, steps.take(why))) end(self, why);
     }
     template <class Self>
     void operator()(Self& self, error_code why, result given)
@@ -171,6 +171,7 @@ struct repeated_write {
 private:
     template <class Self, class... Given>
     void end(Self& self, error_code why, Given... given) {
+        timer.reset();  // the handler may destroy the timer's context
         if constexpr (std::is_same_v<typename Steps::signature, void(error_code)>)
             self.complete(why);
         else if constexpr (sizeof...(Given) == 0) self.complete(why, steps.told(result{}));

@@ -5,8 +5,11 @@
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/post.hpp>
+#include <future>
 #include <memory>
 #include <thread>
+#include <utility>
 
 namespace quorate::inline v1::service {
 
@@ -16,23 +19,45 @@ public:
     using context_executor = boost::asio::io_context::executor_type;
 
     /// Throws std::system_error if the thread cannot be started.
-    context_thread() : thread_{[context = context_] { context->run(); }} {}
+    context_thread() {
+        std::promise<bool> is_idle;
+        is_idle_ = is_idle.get_future();
+        thread_ = std::thread{run, context_, std::move(is_idle)};
+    }
     context_thread(context_thread const&) = delete;
     context_thread& operator=(context_thread const&) = delete;
-    /// Waits until the context has no work left. A thread cannot wait for itself, so if a handler
-    /// calls this, the thread finishes the work afterwards and then destroys the context.
+    /// Waits for the handlers that are ready, but not for other work: the caller may be the final
+    /// handler of a composed operation, which counts as work until it returns. If work remains, or
+    /// if this is called on the thread itself, the thread finishes it and destroys the context.
     ~context_thread() {
-        work_.reset();
-        if (thread_.get_id() == std::this_thread::get_id()) thread_.detach();
-        else thread_.join();
+        if (thread_executor().running_in_this_thread()) {
+            thread_.detach();
+            return;
+        }
+        boost::asio::post(*context_, [work = std::move(work_)]() mutable {
+            work.reset();
+            work.get_executor().context().stop();
+        });
+        if (is_idle_.get()) thread_.join();
+        else thread_.detach();
     }
 
     context_executor thread_executor() const { return context_->get_executor(); }
 
 private:
+    static void run(std::shared_ptr<boost::asio::io_context> const& context,
+                    std::promise<bool> is_idle) {
+        context->run();
+        context->restart();
+        context->poll();
+        is_idle.set_value(context->stopped());
+        context->run();
+    }
+
     std::shared_ptr<boost::asio::io_context> context_ =
         std::make_shared<boost::asio::io_context>(1);
     boost::asio::executor_work_guard<context_executor> work_{context_->get_executor()};
+    std::future<bool> is_idle_;
     std::thread thread_;
 };
 
