@@ -71,7 +71,7 @@ struct long_log {
 /// Entries of 1,000 bytes, in batches that are several times as large as the reader's window.
 struct busy_log {
     static constexpr std::uint32_t batch = 300;
-    static constexpr std::uint64_t entries = 10 * batch;
+    static constexpr std::uint64_t entries = std::uint64_t{10} * batch;
     static constexpr std::size_t payload = 1000 - entry_header_size;
     temporary_directory dir;
     store s{{.directory = dir.path(), .segment_bytes = 1U << 20U, .files = {}}};
