@@ -261,11 +261,14 @@ private:
     /// the disk, and come in a later batch.
     template <class Raft>
     void fetch(Raft const& raft, bool has_callers) {
+        // This comes first, because `due` may have fallen during a read. A turn that ended before
+        // the applied entry would never finish.
+        if (due(raft) <= cursor_.applied()) return;
         if (!read_.empty()) {
             runs_ = still_in_log(std::exchange(read_, {}), raft, raft.last_index());
             return;
         }
-        if (asked_for_ || due(raft) <= cursor_.applied()) return;
+        if (asked_for_) return;
         auto const first = next(cursor_.applied());
         auto count = entries_max;
         if (store_type::blocking && has_callers && !traits().prefers_large_turns)
