@@ -242,22 +242,22 @@ BOOST_FIXTURE_TEST_CASE(entries_from_the_disk_wait_while_a_snapshot_waits_for_a_
     struct lagging_disk {
         log_index stable{3};
         log_index stable_index() const { return stable; }
-        static log_index commit() { return {7}; }
-        static log_index last_index() { return {7}; }
+        static log_index commit() { return {6}; }
+        static log_index last_index() { return {6}; }
         static std::optional<term> term_at(log_index) { return term{1}; }
     } raft;
     auto const begin = [&] { return lane.begin(raft, waiters.reads, false, {}, {}); };
     lane.start_at({5}, {});
     BOOST_REQUIRE(!begin());  // it asks the disk for entry 6
     lane.stay_within_disk(true);
-    BOOST_REQUIRE(!lane.on_read({6}, {testing::make_run(1, 6, 2, sizeof(machine::command))}));
+    BOOST_REQUIRE(!lane.on_read({6}, {testing::make_run(1, 6, 1, 0, entry_kind::blank)}));
     BOOST_REQUIRE(!begin());
 
-    raft.stable = {7};
+    raft.stable = {6};
     BOOST_REQUIRE(begin());
     lane.run();
     BOOST_TEST(!lane.end(waiters.reads));
-    BOOST_TEST(lane.applied().value == 7U);
+    BOOST_TEST(lane.applied().value == 6U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
