@@ -217,7 +217,6 @@ quorate_bench(failover quorate::compiled)
 quorate_bench(frozen_store)
 quorate_bench(growth)
 quorate_bench(kv_floor)
-add_dependencies(bench_growth bench_kv_floor)  # for kv_growth.py, which runs after it
 quorate_bench(open_loop quorate::compiled)
 quorate_bench(restart)
 quorate_bench(service)

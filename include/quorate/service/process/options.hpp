@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_PROCESS_OPTIONS_HPP
 
 #include <cstdint>
-#include <optional>
 #include <quorate/node/start.hpp>
 #include <quorate/types.hpp>
 #include <string>

@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_PROCESS_STANDARD_FLAGS_HPP
 
 #include <algorithm>
-#include <optional>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
