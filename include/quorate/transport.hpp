@@ -35,6 +35,7 @@ struct parcel {
     /// Of a forward: the encoded command; of a forward_reply that is ok: the encoded result; of a
     /// chunk_reply that is ok: the chunk, or the head.
     shared_bytes body;
+    std::uint64_t group = 0;  ///< used only by endpoints of `transports::any_group`
 };
 
 /// What a node says about itself in the handshake.
@@ -131,6 +132,10 @@ template <class Receiver>
 void report_down([[maybe_unused]] Receiver& receiver, [[maybe_unused]] node_id id) {
     if constexpr (requires { receiver.on_down(id); }) receiver.on_down(id);
 }
+
+/// The `group` option of an endpoint that carries the parcels of all groups of a host. It sends
+/// each parcel under `parcel::group`, and of a parcel's sender it checks only the id.
+inline constexpr std::uint64_t any_group = ~std::uint64_t{0};
 
 /// The smallest receiver, with which `check_transport` tries an endpoint.
 struct archetype_receiver {

@@ -23,6 +23,10 @@ struct strong_number {
 /// The number that an operator gives to a node, unique in its cluster at any one time.
 using node_id = strong_number<struct node_id_tag>;
 
+/// The number that a program gives to one of the Raft groups of its hosts (host.hpp). 0 and the
+/// highest number are reserved.
+using group_id = strong_number<struct group_id_tag>;
+
 /// Orders the leaders (Raft 5.1). Terms may be compared; only a term policy makes new ones.
 using term = strong_number<struct term_tag>;
 

@@ -32,6 +32,9 @@ NODE = {"node", "src"}
 SERVICE = {"admin_server", "client", "client_tls", "json", "right", "serve", "serve_tls", "server",
            "threaded_node", "with_tls"}
 
+# Many groups in one process. quorate.hpp includes none of it.
+HOSTING = {"host", "host_src"}
+
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
 
@@ -80,9 +83,11 @@ ALLOWED = {
                       "snapshot_stores"},
     "backups": PROTOCOL | {"log_stores", "snapshot_stores", "status", "calls", "driver",
                            "node values", "node", "backups"},
+    "hosting": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
+                           "status", "calls", "driver", "node values", "node", "hosting"},
     "sim": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
                        "testing", "status", "calls", "driver", "node values", "node", "machines",
-                       "sim"},
+                       "hosting", "sim"},
     "service": BASE | {"quorums", "membership", "analysis", "log_stores", "snapshot_stores",
                        "transports", "observers", "status", "calls", "node values", "node",
                        "driver", "backups", "machines", "clocks", "service"},
@@ -113,6 +118,8 @@ def layer_of(name):
         return "node"
     if name.removesuffix(".hpp") in SERVICE:
         return "service"
+    if name.removesuffix(".hpp") in HOSTING:
+        return "hosting"
     if name.startswith(CALLS):
         return "calls"
     if name.removesuffix(".hpp") in BITS:

@@ -47,15 +47,15 @@ BANNED = {
     r"\b__COUNTER__\b": ("differs between translation units", set()),
 }
 
-# The service layer is compiled once for all policies, and a node does not pay for these.
+# A node does not pay for these in the service layer, or where a host manages its groups.
 ERASED_IN_SERVICE = (r"\bstd::(move_only_)?function\b", r"\bany_io_executor\b", r"\bshared_ptr\b")
 SERVICE = ("include/quorate/service/", "include/quorate/client.hpp",
            "include/quorate/client_tls.hpp", "include/quorate/server.hpp",
-           "include/quorate/with_tls.hpp")
+           "include/quorate/with_tls.hpp", "include/quorate/host.hpp", "include/quorate/hosting/")
 
 # Time, threads and chance come from policies. These would escape the simulator.
 SIMULATED_FOLDERS = ("", "node", "driver", "log_stores", "core", "sim", "membership", "quorums",
-                     "analysis")
+                     "analysis", "hosting")
 SIMULATED_BANNED = {
     r"\bsteady_timer\b": ("timers come from the clock policy", set()),
     r"\bthread_pool\b(?!::executor_type|.hpp|`)": ("the library owns no thread", set()),

@@ -271,8 +271,10 @@ public:
             auto const met = met_.find(m.id);
             if (!own && met == met_.end()) return std::nullopt;
             if (!own) level = levels::common(level, met->second.level_most);
-            e.members.push_back(
-                {{m.id, own ? self.store : met->second.store}, own ? own_address : m.address});
+            e.members.push_back({{m.id, own ? self.store : met->second.store},
+                                 own ? own_address : m.address,
+                                 {},
+                                 m.priority});
         }
         membership::configuration<Quorum> c{std::move(e), std::nullopt};
         if (level != 0) c.era = {cluster_of(self.store), level};

@@ -60,6 +60,9 @@ public:
 
     explicit context_link(Executor const& executor)
         : executor_{executor}, strand_{std::in_place, executor} {}
+    /// The same on a strand that others use too.
+    context_link(Executor const& executor, strand_type const& shared)
+        : executor_{executor}, strand_{shared} {}
 
     Executor const& executor() const { return executor_; }
     /// Called on the strand only.

@@ -87,6 +87,14 @@ private:
         }
     };
 
+    /// A transport that several nodes share names the strand on which they must all run.
+    static link_type make_link(executor_type const& executor,
+                               [[maybe_unused]] auto const& transport) {
+        if constexpr (requires { link_type{executor, transport.shared_strand()}; })
+            return {executor, transport.shared_strand()};
+        else return link_type{executor};
+    }
+
     /// Wakes the strand of this engine.
     static void wake(pointer const& engine) { engine->link_.post(posted_batch{engine, false}); }
     /// Runs another batch soon: one, however often it is asked for.
@@ -140,7 +148,7 @@ running_engine<Policies>::running_engine(executor_type const& executor,
                                          node_options<Policies> options, hosted_machine machine)
     : engine<Policies>{executor},
       options_{completed(std::move(options))},
-      link_{executor},
+      link_{make_link(executor, options_.transport)},
       mail_{[](void* e) { static_cast<running_engine*>(e)->schedule(); }, this},
       replica_{options_, link_, mail_, std::move(machine)} {}
 

@@ -13,7 +13,8 @@ namespace quorate::inline v1 {
 /// One of the first members of a cluster. The bootstrapping node is one of them.
 struct first_member {
     node_id id;
-    std::string address;  ///< "host:port", where the other members reach it
+    std::string address;        ///< "host:port", where the other members reach it
+    std::uint8_t priority = 0;  ///< a leader hands over to a voter with a higher one
 };
 
 /// What a start turned out to be, whichever call it was.

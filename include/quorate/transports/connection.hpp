@@ -159,9 +159,9 @@ public:
         return on(event::understood);
     }
     action replied() { return why_ || only_asked_ ? on(event::failed) : on(event::welcome); }
-    /// Whether a message may come over it.
-    failure check(message const& m) const {
-        if (m.from != peer_.who)
+    /// Whether a message may come over it. Each replica of a host is a store of its own.
+    failure check(message const& m, bool of_host = false) const {
+        if (of_host ? m.from.id != peer_.who.id : m.from != peer_.who)
             return {
                 errc::frame_corrupt,
                 codecs::concat({name(), ": a message from another node than the handshake named"})};

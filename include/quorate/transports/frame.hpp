@@ -130,6 +130,7 @@ struct frame {
     std::uint8_t kind = 0;
     bytes_view message;   ///< valid until the reader is next touched
     shared_bytes beside;  ///< shares the receive buffer, unless it is small
+    std::uint64_t group = 0;
 };
 
 /// May bytes lie beside this message? Beside an append lie entries.
@@ -146,7 +147,7 @@ inline bool takes_body(message const& m) {
 inline std::optional<parcel> to_parcel(frame&& f) {
     auto m = decode_message(f.kind, f.message, f.version);
     if (!m) return std::nullopt;
-    parcel p{*m, {}, {}};
+    parcel p{*m, {}, {}, f.group};
     if (auto const* append = std::get_if<messages::append>(&p.message.body)) {
         if (append->count == 0)
             return f.beside.empty() ? std::optional{std::move(p)} : std::nullopt;
@@ -257,7 +258,7 @@ public:
             code != errc::ok)
             return fail(code);
         frame f{version, p[10], seen.subspan(frame_header_size, message),
-                beside_bytes(message, length - message)};
+                beside_bytes(message, length - message), boost::endian::load_little_u64(p + 16)};
         begin_ += size;
         return f;
     }
@@ -295,7 +296,7 @@ private:
         if (codecs::crc32c(0, summed.subspan(4)) != boost::endian::load_little_u32(p))
             return errc::frame_corrupt;
         bool const is_ours = boost::endian::load_little_u64(p + 16) == bounds_.group;
-        return is_ours ? errc::ok : errc::wrong_group;
+        return is_ours || bounds_.group == any_group ? errc::ok : errc::wrong_group;
     }
     /// How much memory the incomplete frame may have now, in bytes.
     std::size_t affordable() const {

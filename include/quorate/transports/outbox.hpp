@@ -30,6 +30,12 @@ inline bool is_bulk(message const& m) {
            std::holds_alternative<messages::forward_reply>(m.body);
 }
 
+/// The same for a parcel of an endpoint of `group`. What hosts tell each other in group 0 is never
+/// bulk: a vote must not overtake the introduction of its sender.
+inline bool is_bulk(std::uint64_t group, parcel const& p) {
+    return is_bulk(p.message) && (group != any_group || p.group != 0);
+}
+
 /// Bytes that will leave, in order: small ones are copied, large ones are shared.
 class byte_queue {
 public:
@@ -128,7 +134,7 @@ public:
     bool add(std::uint64_t group, parcel const& p) {
         auto const beside = beside_size(p);
         if (beside > bounds_.frame_bytes_max - frame_head_max) return false;
-        bool const bulk = is_bulk(p.message);
+        bool const bulk = is_bulk(group, p);
         auto const& leaving = bulk ? sending_ : said_;
         auto& lane = bulk ? bulk_ : control_;
         auto const parcels = lane.frames.size() + leaving.frames.size() - leaving.next;
@@ -136,7 +142,7 @@ public:
         if (parcels != 0 && (parcels >= bounds_.parcels_max || bytes > bounds_.bytes_max))
             return false;
         group_ = group;
-        encode_head(head_, group, p, version_);
+        encode_head(head_, group == any_group ? p.group : group, p, version_);
         auto const before = lane.bytes.size();
         lane.bytes.copy(head_.view());
         for (auto const& run : p.entries) lane.bytes.share(run.bytes);

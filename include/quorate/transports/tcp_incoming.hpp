@@ -175,7 +175,7 @@ private:
             return {
                 errc::frame_corrupt,
                 codecs::concat({state_.name(), ": a frame's message or entries do not decode"})};
-        if (auto bad = state_.check(p->message)) return bad;
+        if (auto bad = state_.check(p->message, owner_->options().group == any_group)) return bad;
         auto const owner = owner_;
         owner->receive(std::move(*p), peer().cluster);
         return {};

@@ -25,6 +25,7 @@ struct tcp_options {
     /// the node is.
     std::string advertise;
     /// The group that this endpoint speaks for. A frame for another group ends its connection.
+    /// A host sets `any_group`.
     std::uint64_t group = 1;
     /// The largest frame, in bytes; below 4 GiB, and at least frame_bytes_least, so that one entry
     /// of the largest size fits. Memory is taken as the bytes arrive. A node that has named no
