@@ -201,6 +201,22 @@ concept log_submitter = std::same_as<typename S::submitter, S> && requires(S& s,
     { s.confirm_sync() } -> std::same_as<bool>;
 };
 
+/// An optional refinement: the store shares its log, and its syncs, with other stores on the node's
+/// strand. It is `blocking`, but only `open` blocks. The node makes all later calls in place, on
+/// the strand, and asks for no durable mark. The store names itself as `sharer`, as a
+/// log_submitter does; a store that wraps it does the same and passes `when_durable` on.
+template <class S>
+concept log_sharer = std::same_as<typename S::sharer, S> && requires(S& s, void (*handler)()) {
+    // Called after begin_sync. True: `handler()` is called once, later and on the strand, when the
+    // outcome of the sync is known. False: it is known now. In both cases `sync` follows, and gives
+    // the outcome without waiting. The handler is movable and no larger than three pointers.
+    { s.when_durable(handler) } -> std::same_as<bool>;
+};
+
+/// Stands for the node in the store of a host. No node has this id, so nodes and hosts refuse each
+/// other's directories before they write anything.
+inline constexpr node_id owner_host{};
+
 }  // namespace quorate::inline v1::log_stores
 
 namespace quorate::inline v1 {

@@ -114,8 +114,8 @@ private:
         complete_batch(gathered_now);
     }
     void complete_batch(gathered& calls);
-    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so.
-    /// False if a job must make the call, or finish it.
+    /// Begins the disk's next call on the strand, if it is a sync that the store can begin so, or
+    /// any call of a log_sharer but `open`. False if a job must make the call, or finish it.
     bool submit_sync();
     /// Ends the submitted sync when the system has signalled its end.
     void await_sync();
@@ -196,16 +196,23 @@ void running_engine<Policies>::complete_batch(gathered& calls) {
 
 template <class Policies>
 bool running_engine<Policies>::submit_sync() {
-    if constexpr (std::is_same_v<signal_type, no_sync_signal<strand_type>>) {
+    [[maybe_unused]] auto& disk = replica_.disk();
+    if constexpr (log_stores::log_sharer<typename Policies::log_store>) {
+        if (disk.call() == disk_call::open) return false;
+        auto const make_call = [this] {
+            return [self = pointer{this}] {
+                self->run_job(lane::disk);
+                self->run_batch([&] { self->replica_.end(lane::disk); });
+            };
+        };
+        if (disk.call() != disk_call::sync || !disk.store().when_durable(make_call()))
+            link_.defer(make_call());
+        return true;
+    } else if constexpr (std::is_same_v<signal_type, no_sync_signal<strand_type>>) {
         return false;
     } else {
-        auto& disk = replica_.disk();
-        if (!replica_.is_open() || !disk.store().submits() || !disk.may_submit()) return false;
-        // Without an executor for the disk, a job of the node's own waits for the answer. Such a
-        // context can count on it that `poll` leaves no sync under way.
-        if (!options_.disk) return static_cast<void>(disk.submit(-1)), false;
-        int const signal = signal_.open(link_.strand());
-        if (signal < 0 || !disk.submit(signal)) return false;
+        if (!replica_.is_open()) return false;
+        if (!disk.submit_with(signal_, link_.strand(), options_.disk.has_value())) return false;
         await_sync();
         return true;
     }

@@ -123,7 +123,7 @@ public:
     /// The node is idle for a while: asks for a sync in which the store leaves its durable mark
     /// behind what was synced last. Without that mark, damage of the last batch would be taken for
     /// a torn tail and cut (rule: damage-is-no-torn-tail; Z12).
-    void want_mark() { mark_wanted_ = unmarked_; }
+    void want_mark() { mark_wanted_ = unmarked_ && !log_stores::log_sharer<Store>; }
     /// When the last sync ended.
     instant synced_at() const { return synced_at_; }
     /// The size of the state machine's turns that suits this disk.
@@ -161,6 +161,8 @@ public:
         return call_.what != disk_call::none;
     }
 
+    /// The call that `begin` took, until `end`.
+    disk_call call() const { return call_.what; }
     /// Whether the call that `begin` took is a sync that should be offered to `submit`. A slow disk
     /// gains nothing by that.
     bool may_submit() const {
@@ -169,6 +171,17 @@ public:
     /// In place of `run`, on the strand (log_submitter). False if `run` must follow.
     bool submit(int signal) {
         return attempt([&] { return store_.submit_sync(signal); });
+    }
+    /// Submits the call if it may be. True: the caller waits for the sync_signal. False: `run` must
+    /// follow. `has_executor`: there is one for the disk.
+    template <class Signal, class Strand>
+    bool submit_with(Signal& signal, Strand const& strand, bool has_executor) {
+        if (!store_.submits() || !may_submit()) return false;
+        // Without an executor for the disk, a job on the caller's own waits for the answer. Such a
+        // context can count on it that `poll` leaves no sync under way.
+        if (!has_executor) return static_cast<void>(submit(-1)), false;
+        int const descriptor = signal.open(strand);
+        return 0 <= descriptor && submit(descriptor);
     }
     /// On the strand, after a signal. False: the signal was early, and `confirm` would wait.
     bool has_ended() const {

@@ -34,7 +34,9 @@ enum class file_mode : std::uint8_t {
     create,  ///< a new, empty file, to read and write; fails if the name is taken
 };
 
-/// What a file policy does with names. A path is a string with '/' between its parts.
+/// What a file policy does with names. A path is a string with '/' between its parts. If it has
+/// `remove_directory(path)`, which removes an empty directory, and `list` names directories too, a
+/// host leaves nothing behind of the replicas that it drops.
 template <class F>
 concept file_directory = requires(F& f, std::string const& path, std::vector<std::string>& names) {
     // Makes the directory and its parents, durably. Succeeds if it is there already.

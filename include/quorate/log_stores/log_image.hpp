@@ -27,6 +27,12 @@ struct log_outline {
     std::vector<term_run> terms;
     std::vector<stored_configuration> configurations;
 
+    /// The entry at i of a log with this base. Precondition: base.index <= i <= last.
+    log_id id_at(log_index i, log_id base) const {
+        auto const above = std::ranges::upper_bound(terms, i, {}, &term_run::first);
+        return above == terms.begin() ? base : log_id{(above - 1)->term, i};
+    }
+
     /// Precondition: the entry stands behind the last one.
     void append(log_id id) {
         if (terms.empty() || terms.back().term != id.term) terms.push_back({id.term, id.index});
@@ -147,10 +153,7 @@ struct log_image : log_outline {
     /// Precondition: the stream begins in the middle.
     bool is_hollow() const { return base_at == stream_position{} || state.base.index < missing; }
     /// The entry at i. Precondition: base <= i <= last, and the log is not hollow.
-    log_id id_at(log_index i) const {
-        auto const above = std::ranges::upper_bound(terms, i, {}, &term_run::first);
-        return above == terms.begin() ? state.base : log_id{(above - 1)->term, i};
-    }
+    log_id id_at(log_index i) const { return log_outline::id_at(i, state.base); }
 
     /// What an opening tells of it.
     void report(recovered_log& out) const {

@@ -106,19 +106,31 @@ public:
                 {errc::store_foreign, "the store of node " + std::to_string(identity_.node.value) +
                                           ", not of node " + std::to_string(request.node.value)}};
         start_.value += 1;
-        return {{.identity = identity_,
-                 .start = start_,
-                 .created = made,
-                 .ballot = ballot_,
-                 .joined = joined_,
-                 .base = base_,
-                 .last = entries_.last(),
-                 .terms = outline_.terms,
-                 .configurations = outline_.configurations,
-                 .note = {}},
-                {}};
+        auto found = contents();
+        found.created = made;
+        return {std::move(found), failure{}};
     }
     void close() {}
+
+    /// What `open` would report of all that was staged, with the start number of the last opening.
+    recovered_log contents() const {
+        return {.identity = identity_,
+                .start = start_,
+                .ballot = ballot_,
+                .joined = joined_,
+                .base = base_,
+                .last = entries_.last(),
+                .terms = outline_.terms,
+                .configurations = outline_.configurations,
+                .note = {}};
+    }
+    log_outline const& outline() const { return outline_; }
+    log_id base() const { return base_; }
+    log_index last() const { return entries_.last(); }
+    /// Precondition: base().index <= i <= last().
+    log_id id_at(log_index i) const { return outline_.id_at(i, base_); }
+    /// The bytes of the entries in memory, which `bytes_max` bounds.
+    std::uint64_t bytes() const { return entries_.bytes(); }
 
 private:
     void note(entry_run const& run) {

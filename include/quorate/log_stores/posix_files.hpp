@@ -95,6 +95,8 @@ public:
     failure sync_directory(std::string const& path);
     failure rename(std::string const& from, std::string const& to);
     failure remove(std::string const& path);
+    /// Removes an empty directory.
+    failure remove_directory(std::string const& path);
     failure lock(std::string const& path, file& out);
     failure open(std::string const& path, file_mode mode, file& out);
     failure write(file& f, std::uint64_t offset, std::span<bytes_view const> parts);
@@ -315,6 +317,10 @@ inline failure posix_files::rename(std::string const& from, std::string const& t
 
 inline failure posix_files::remove(std::string const& path) {
     return ::unlink(path.c_str()) == 0 ? failure{} : refused(path, "remove", errno);
+}
+
+inline failure posix_files::remove_directory(std::string const& path) {
+    return ::rmdir(path.c_str()) == 0 ? failure{} : refused(path, "remove the directory", errno);
 }
 
 /// Opens a regular file, and refuses at once whatever else has its name. To open a pipe could wait

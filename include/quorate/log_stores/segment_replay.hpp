@@ -100,10 +100,13 @@ failure segment_replay<Files>::check_header(std::size_t k, node_id node,
                                 ", this program knows ", format_version,
                                 "; start the program that wrote it, or replace this "
                                 "node"})};
+    auto const owner = [](node_id id) {
+        return id == owner_host ? "a host of many groups" : codecs::concat({"node ", id.value});
+    };
     if (h.begin.state.identity.node != node)
         return {errc::store_foreign,
-                codecs::concat({path, ": the store of node ", h.begin.state.identity.node.value,
-                                ", not of node ", node.value})};
+                codecs::concat({path, ": the store of ", owner(h.begin.state.identity.node),
+                                ", not of ", owner(node)})};
     if (segment_name{h.sequence, h.begin.at} != stream_.segments()[k])
         return bad("the header is of another segment");
     auto const& s = h.begin.state;

@@ -80,6 +80,8 @@ public:
     failure sync_directory(std::string const& path);
     failure rename(std::string const& from, std::string const& to);
     failure remove(std::string const& path);
+    /// Removes an empty directory.
+    failure remove_directory(std::string const& path);
     failure lock(std::string const& path, file& out);
     failure open(std::string const& path, file_mode mode, file& out);
     failure write(file& f, std::uint64_t offset, std::span<bytes_view const> parts);
@@ -375,6 +377,12 @@ inline failure windows_files::remove(std::string const& path) {
         return {errc::store_io, path + ": is a directory, and must be a regular file"};
     auto const error = remove(f.handle(), path);
     return error == 0 ? failure{} : windows_error(path, "remove", error);
+}
+
+inline failure windows_files::remove_directory(std::string const& path) {
+    auto const name = to_system(path);
+    if (!name.empty() && ::RemoveDirectoryW(name.c_str())) return {};
+    return windows_error(path, "remove the directory", ::GetLastError());
 }
 
 /// Opens a regular file, and refuses whatever else has its name. A link could lead to a file that

@@ -1,0 +1,212 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_RECORDS_HPP
+#define QUORATE_HOSTING_RECORDS_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/entry.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/types.hpp>
+#include <span>
+#include <string_view>
+#include <utility>
+#include <variant>
+
+/// The records in the entries of a host's log. doc/formats/host.md describes the format.
+namespace quorate::inline v1::hosting::records {
+
+inline constexpr std::uint32_t version = 1;
+
+/// The largest command, in bytes, for which an entry of the shared log has room.
+inline constexpr std::size_t command_bytes_max = entry_payload_max - (1U << 20U);
+
+enum class kind : std::uint8_t {
+    start = 1,
+    begin,
+    end,
+    gone,
+    ballot,
+    joined,
+    cluster,
+    entries,
+    truncate,
+    compact,
+    reset,
+    // 12 is reserved for a small snapshot.
+};
+
+/// The host was opened. This is the only record of group 0.
+struct start {};
+/// An image of the group begins.
+struct begin {
+    incarnation store;
+};
+/// The image is complete, and replaces what the group had.
+struct end {};
+/// The group was dropped.
+struct gone {};
+
+// These, `ballot` and `cluster_id` are the staging calls of log_store.hpp.
+struct joined {
+    log_index at;
+};
+struct entries {
+    log_index first;
+    std::uint32_t count = 0;
+    bytes_view bytes;  ///< not checked yet; valid as long as the input of `decode`
+};
+struct truncate {
+    log_index last;
+};
+struct compact {
+    log_base to;
+};
+struct reset {
+    log_base to;
+};
+
+struct record {
+    group_id group;
+    std::variant<start, begin, end, gone, ballot, joined, cluster_id, entries, truncate, compact,
+                 reset>
+        content;
+};
+
+inline void put_head(writer& out, group_id group, kind k) {
+    out.number(group);
+    out.u8(static_cast<std::uint8_t>(k));
+}
+inline void put_id(writer& out, log_id id) {
+    out.number(id.term);
+    out.number(id.index);
+}
+inline void put_base(writer& out, log_base const& base) {
+    put_id(out, base.at);
+    out.u8(static_cast<std::uint8_t>(base.configurations.size()));
+    for (auto const& c : base.configurations) {
+        put_id(out, c.at);
+        out.u32(static_cast<std::uint32_t>(c.payload.size()));
+        out.bytes(c.payload.view());
+    }
+}
+
+inline void encode(writer& out, group_id group, start) { put_head(out, group, kind::start); }
+inline void encode(writer& out, group_id group, begin const& r) {
+    put_head(out, group, kind::begin);
+    out.uuid(r.store);
+}
+inline void encode(writer& out, group_id group, end) { put_head(out, group, kind::end); }
+inline void encode(writer& out, group_id group, gone) { put_head(out, group, kind::gone); }
+inline void encode(writer& out, group_id group, ballot const& r) {
+    put_head(out, group, kind::ballot);
+    out.number(r.term);
+    out.number(r.voted_for.id);
+    out.uuid(r.voted_for.store);
+}
+inline void encode(writer& out, group_id group, joined r) {
+    put_head(out, group, kind::joined);
+    out.number(r.at);
+}
+inline void encode(writer& out, group_id group, cluster_id const& r) {
+    put_head(out, group, kind::cluster);
+    out.uuid(r);
+}
+/// Writes one `entries` record. Precondition: there is a run, and the runs are consecutive.
+inline void encode(writer& out, group_id group, entry_runs const& runs) {
+    std::size_t size = 0;
+    for (auto const& run : runs) size += run.bytes.size();
+    put_head(out, group, kind::entries);
+    out.number(runs.front().first);
+    out.u32(static_cast<std::uint32_t>(runs.back().last() - runs.front().first + 1));
+    out.u32(static_cast<std::uint32_t>(size));
+    for (auto const& run : runs) out.bytes(run.bytes.view());
+}
+inline void encode(writer& out, group_id group, truncate r) {
+    put_head(out, group, kind::truncate);
+    out.number(r.last);
+}
+inline void encode(writer& out, group_id group, compact const& r) {
+    put_head(out, group, kind::compact);
+    put_base(out, r.to);
+}
+inline void encode(writer& out, group_id group, reset const& r) {
+    put_head(out, group, kind::reset);
+    put_base(out, r.to);
+}
+
+inline log_id get_id(reader& in) { return {in.number<term>(), in.number<log_index>()}; }
+inline log_base get_base(reader& in) {
+    log_base base{get_id(in), {}};
+    auto const count = in.u8();
+    if (2 < count) in.fail();
+    for (int i = 0; i < count && in.ok(); ++i)
+        base.configurations.push_back({get_id(in), shared_bytes::copy_of(in.bytes(in.u32()))});
+    if (!base.is_lawful()) in.fail();
+    return base;
+}
+
+/// Reads the next record. Total: it fails with store_version for a kind that a newer program may
+/// write, and with store_corrupt for anything else that is no record.
+inline failure decode(reader& in, record& out) {
+    out.group = in.number<group_id>();
+    auto const k = static_cast<kind>(in.u8());
+    if (kind::reset < k)
+        return {errc::store_version,
+                codecs::concat({"a record has the unknown kind ", static_cast<std::uint8_t>(k)})};
+    auto& c = out.content;
+    switch (k) {
+        case kind::start: c = start{}; break;
+        case kind::begin: c = begin{in.uuid<incarnation>()}; break;
+        case kind::end: c = end{}; break;
+        case kind::gone: c = gone{}; break;
+        case kind::ballot:
+            c = ballot{in.number<term>(), {in.number<node_id>(), in.uuid<incarnation>()}};
+            break;
+        case kind::joined: c = joined{in.number<log_index>()}; break;
+        case kind::cluster: c = in.uuid<cluster_id>(); break;
+        case kind::entries:
+            c = entries{in.number<log_index>(), in.u32(), in.bytes(in.u32())};
+            break;
+        case kind::truncate: c = truncate{in.number<log_index>()}; break;
+        case kind::compact: c = compact{get_base(in)}; break;
+        case kind::reset: c = reset{get_base(in)}; break;
+        default: in.fail();
+    }
+    if (!in.ok() || (k == kind::start) == static_cast<bool>(out.group))
+        return {errc::store_corrupt, "a record is malformed"};
+    return {};
+}
+
+inline constexpr std::string_view label_magic = "\xFFquorate host";
+
+/// The *label* of a host's log: the payload of its only configuration, which no node can decode.
+inline shared_bytes encode_label(node_id host) {
+    writer out;
+    out.bytes(std::as_bytes(std::span{label_magic}));
+    out.u32(version);
+    out.number(host);
+    return shared_bytes::copy_of(out.view());
+}
+/// Gives the id of the host, or store_corrupt or store_version. Total.
+inline std::pair<node_id, failure> decode_label(bytes_view payload) {
+    reader in{payload};
+    for (char const c : label_magic)
+        if (in.u8() != static_cast<std::uint8_t>(c)) in.fail();
+    auto const found = in.u32();
+    if (in.ok() && found != version)
+        return {{},
+                {errc::store_version, codecs::concat({"the records have version ", found,
+                                                      ", and this program reads ", version})}};
+    auto const host = in.number<node_id>();
+    if (!in.done()) return {{}, {errc::store_corrupt, "the label is malformed"}};
+    return {host, {}};
+}
+
+}  // namespace quorate::inline v1::hosting::records
+
+#endif

@@ -1,0 +1,140 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_REPLAY_HPP
+#define QUORATE_HOSTING_REPLAY_HPP
+
+#include <cstdint>
+#include <memory>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/match.hpp>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/entry.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/group_image.hpp>
+#include <quorate/hosting/records.hpp>
+#include <quorate/log_stores/memory.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/types.hpp>
+#include <set>
+#include <utility>
+
+namespace quorate::inline v1::hosting {
+
+/// Rebuilds the images of all groups from the records of a host's log. Total: any input gives
+/// images that a journal could have had, or a failure. It copies what it keeps, and takes memory
+/// in proportion to its input.
+///
+/// An image counts from its `end` on. A crash may have cut it short, and then the `start` of the
+/// next run discards it (rule: images-are-whole).
+class replay {
+public:
+    /// `was_cut`: the log has lost its first entries, so it may begin with obsolete records.
+    explicit replay(bool was_cut) : was_cut_{was_cut}, may_begin_inside_{was_cut} {}
+
+    /// Applies the records of the next entry, which is at `where`.
+    failure take(bytes_view payload, log_offset where) {
+        records::record r;
+        for (reader in{payload}; in.remaining() != 0;) {
+            at_ = where;
+            at_.offset += payload.size() - in.remaining();
+            if (auto f = records::decode(in, r)) return f;
+            if (!codecs::match(r.content,
+                               [&](auto const& content) { return apply(r.group, content); }))
+                return {errc::store_corrupt,
+                        codecs::concat({"a record of group ", r.group.value,
+                                        " does not follow from those before it"})};
+        }
+        return {};
+    }
+    /// Call it after the last entry.
+    failure finish(image_list& out) {
+        if (!without_image_.empty())
+            return {errc::store_corrupt, codecs::concat({"group ", without_image_.begin()->value,
+                                                         " has records, but no image"})};
+        out = std::move(images_);
+        return {};
+    }
+
+private:
+    using memory = log_stores::memory;
+
+    // Each of these returns false if the record cannot stand here.
+
+    bool apply(group_id, records::start) {
+        unfinished_.reset();
+        return true;
+    }
+    bool apply(group_id group, records::begin const& r) {
+        auto const old = images_.find(group);
+        if (unfinished_ || (old && old->store != r.store)) return false;
+        unfinished_ = std::make_shared<group_image>(group_image{group, r.store});
+        unfinished_->begun = at_;
+        may_begin_inside_ = false;
+        return true;
+    }
+    bool apply(group_id group, records::end) {
+        if (!unfinished_) return may_begin_inside_ && skip(group);
+        if (unfinished_->group != group) return false;
+        images_.put(std::exchange(unfinished_, {}));
+        without_image_.erase(group);
+        return true;
+    }
+    bool apply(group_id group, records::gone) {
+        if (unfinished_ || (!images_.find(group) && !was_cut_)) return false;
+        images_.erase(group);
+        without_image_.erase(group);
+        return true;
+    }
+    template <class Change>
+    bool apply(group_id group, Change const& r) {
+        if (unfinished_) return unfinished_->group == group && change(unfinished_->log, r);
+        auto const image = images_.find(group);
+        return image ? change(image->log, r) : skip(group);
+    }
+    /// The image to which this record belongs was cut off. So a newer one, or `gone`, must follow.
+    bool skip(group_id group) {
+        without_image_.insert(group);
+        return was_cut_;
+    }
+
+    static bool change(memory& log, ballot const& r) { return log.save_ballot(r), true; }
+    static bool change(memory& log, records::joined r) { return log.save_joined(r.at), true; }
+    static bool change(memory& log, cluster_id const& r) { return log.bind_cluster(r), true; }
+    static bool change(memory& log, records::entries const& r) {
+        if (r.first != next(log.last()) || log.last() + r.count <= log.last()) return false;
+        auto run = check_run(r.first, r.count, shared_bytes::copy_of(r.bytes));
+        if (!run) return false;
+        bool ascend = true;
+        auto before = log.id_at(log.last()).term;
+        for_each_entry(*run, [&](entry_view const& e) {
+            ascend = ascend && before <= e.header.term;
+            before = e.header.term;
+        });
+        if (ascend) log.append(std::move(*run));
+        return ascend;
+    }
+    static bool change(memory& log, records::truncate r) {
+        if (r.last < log.base().index || log.last() <= r.last) return false;
+        log.truncate_after(r.last);
+        return true;
+    }
+    static bool change(memory& log, records::compact const& r) {
+        auto const at = r.to.at;
+        if (at.index <= log.base().index || log.last() < at.index || log.id_at(at.index) != at)
+            return false;
+        log.compact_to(r.to);
+        return true;
+    }
+    static bool change(memory& log, records::reset const& r) { return log.reset_to(r.to), true; }
+
+    bool was_cut_;
+    bool may_begin_inside_;  ///< no `begin` has come, so an `end` may lack its own
+    log_offset at_;          ///< of the present record
+    image_list images_;
+    image_list::pointer unfinished_;
+    std::set<group_id> without_image_;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#endif

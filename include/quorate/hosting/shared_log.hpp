@@ -1,0 +1,500 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_SHARED_LOG_HPP
+#define QUORATE_HOSTING_SHARED_LOG_HPP
+
+#include <algorithm>
+#include <boost/asio/post.hpp>
+#include <boost/asio/strand.hpp>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <cassert>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/driver/alarm.hpp>
+#include <quorate/driver/blocking_job.hpp>
+#include <quorate/driver/context_link.hpp>
+#include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/sync_signal.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/group_image.hpp>
+#include <quorate/hosting/journal.hpp>
+#include <quorate/hosting/log_figures.hpp>
+#include <quorate/hosting/records.hpp>
+#include <quorate/hosting/snapshot_directories.hpp>
+#include <quorate/hosting/sync_waiter.hpp>
+#include <quorate/log_store.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/log_stores/shared.hpp>
+#include <quorate/log_stores/wal.hpp>
+#include <quorate/observer.hpp>
+#include <quorate/options_of.hpp>
+#include <quorate/snapshot_store.hpp>
+#include <quorate/snapshot_stores/lazy_files.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
+#include <string>
+#include <tuple>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// The size of a replica's snapshot chunks: the default, or that of this store if it is smaller.
+template <class SnapshotStore>
+consteval std::uint32_t group_chunk_bytes() {
+    if constexpr (requires { SnapshotStore::chunk_bytes; })
+        return std::min<std::uint32_t>(SnapshotStore::chunk_bytes,
+                                       snapshot_stores::chunk_bytes_default);
+    else return snapshot_stores::chunk_bytes_default;
+}
+
+/// The one log of a host: it runs a journal over the `wal` of the policies, and gives each replica
+/// its log store and its snapshot store. A sync covers all groups that have staged something
+/// (rule: one-sync-for-all). A failure of the `wal` is final for all of them.
+///
+/// Everything is called on the strand unless it says otherwise. The last reference may be dropped
+/// on any thread, also after the execution context is gone. That context holds a reference until
+/// `async_close` has completed, and destroys pending handlers uncalled when it ends.
+template <class Policies>
+class shared_log : public boost::intrusive_ref_counter<shared_log<Policies>> {
+    using wal_type = typename Policies::log_store;
+    using wal_options = typename options_of<wal_type>::type;
+    using files_type = decltype(wal_options::files);
+    using image_type = group_image;
+    friend log_stores::shared<shared_log>;
+
+public:
+    using executor_type = typename Policies::executor;
+    using strand_type = boost::asio::strand<executor_type>;
+    using pointer = boost::intrusive_ptr<shared_log>;
+    using group_store = log_stores::shared<shared_log>;
+    using group_snapshots =
+        snapshot_stores::lazy_files<files_type,
+                                    group_chunk_bytes<typename Policies::snapshot_store>()>;
+
+    /// A group with a larger command stops with store_full.
+    static constexpr std::size_t command_bytes_max = records::command_bytes_max;
+
+    struct settings {
+        wal_options store;  ///< memory_bytes_max is ignored: the groups have their entries
+        std::optional<typename Policies::blocking_executor> disk{};  ///< as in node_options
+        typename Policies::clock clock{};
+        typename Policies::observer observer{};
+        /// The log is cleaned when it is longer than three times the live bytes plus this.
+        std::uint64_t slack_bytes = 64U << 20U;
+        /// A group whose entries take more bytes stops with store_full.
+        std::uint64_t group_bytes_max = 256U << 20U;
+    };
+
+    /// May be called from any thread.
+    static pointer make(executor_type const& executor, strand_type const& strand, settings s) {
+        s.store.directory = log_stores::resolved<files_type>(std::move(s.store.directory));
+        s.store.memory_bytes_max = 0;
+        pointer made{new shared_log{executor, strand, std::move(s)}};
+        made->link_.park(driver::context_watch<pointer>{made});
+        return made;
+    }
+
+    /// Opens the log, and makes it first, with its directory, if there is none. A new log gets the
+    /// UUID `fresh`, and is bound to `id` and `name`. `done` is posted. It gets store_foreign for
+    /// the directory of another id or name, or of a single node, and not_running if `async_close`
+    /// came first. `on_failure` is posted once if the log fails after it was opened.
+    /// Precondition: it is the first call.
+    void async_open(node_id id, incarnation fresh, cluster_id name,
+                    std::function<void(failure)> done, std::function<void(failure)> on_failure) {
+        assert(!on_open_ && !is_open_ && !is_closing());
+        id_ = id;
+        name_ = name;
+        on_open_ = std::move(done);
+        on_failure_ = std::move(on_failure);
+        disk_.want_open({open_mode::create_if_missing, log_stores::owner_host, fresh, &progress_});
+        schedule();
+    }
+
+    // ---- once `async_open` has succeeded
+
+    incarnation store() const { return store_; }
+    start_number start() const { return start_; }
+    /// One line for the operator, such as that a torn tail was cut; mostly empty.
+    std::string note() const { return note_; }
+    /// In ascending order. There are none while the log is not open.
+    std::vector<group_id> groups() const {
+        return is_open_ ? journal_.images().groups() : std::vector<group_id>{};
+    }
+    bool has(group_id group) const { return find(group) != nullptr; }
+
+    /// Stages the image of a new replica. Precondition: !has(group), and the group is not 0.
+    void create(group_id group, incarnation store) {
+        if (!is_open_) return;
+        journal_.create(group, store);
+        schedule();
+    }
+    /// Stages that the replica is gone. Its snapshots are removed when that is durable. Does
+    /// nothing unless has(group). Precondition: its node has stopped.
+    void drop(group_id group) {
+        auto const image = find(group);
+        if (!image) return;
+        journal_.drop(*image);
+        dropped_.emplace_back(journal_.last(), directories_.path_of(*image));
+        schedule();
+    }
+    /// Posts `done` once everything staged so far is durable, or the log has failed or closed.
+    /// After `async_close` has completed nothing can be posted, and it is called in place.
+    void when_durable(std::function<void(failure)> done) {
+        if (is_closed_) return done(failed_);
+        callers_.emplace_back(is_open_ ? journal_.last() : log_index{1}, std::move(done));
+        schedule();
+    }
+    /// For the options of the group's node. Make that node only after `when_durable`: it takes
+    /// all that it finds as durable.
+    typename group_store::options store_options(group_id group) { return {this, find(group)}; }
+    typename group_snapshots::options snapshot_options(group_id group) {
+        auto const image = find(group);
+        return {image ? directories_.path_of(*image) : std::string{}, settings_.store.files};
+    }
+
+    /// Syncs what is staged, unlocks the directory, and posts `done`. It may be called at any time
+    /// once all nodes have stopped. If the log is closed already, `done` is called in place.
+    void async_close(std::function<void()> done) {
+        if (is_closed_) return done();
+        on_close_.push_back(std::move(done));
+        progress_.must_end = true;
+        schedule();
+    }
+
+    /// As of the last sync. May be called from any thread.
+    log_figures figures() const {
+        std::lock_guard const lock{figures_guard_};
+        return figures_;
+    }
+
+private:
+    using disk_call = driver::disk_call;
+    using lane = driver::lane;
+    using signal_type = driver::sync_signal_for<wal_type, strand_type>;
+    friend driver::context_watch<pointer>;
+    friend driver::blocking_job<shared_log>;
+
+    /// Snapshots are removed beside the syncs, so that they do not delay them.
+    static constexpr lane removal_lane = lane::save;
+    /// After so long without a sync, the `wal` writes its durable mark.
+    static constexpr duration quiet_time = std::chrono::milliseconds{100};
+
+    shared_log(executor_type const& executor, strand_type const& strand, settings s)
+        : settings_{std::move(s)},
+          link_{executor, strand},
+          disk_{settings_.store},
+          journal_{{.slack_bytes = settings_.slack_bytes}},
+          directories_{settings_.store.files, settings_.store.directory} {}
+
+    image_list::pointer find(group_id group) const {
+        return is_open_ ? journal_.images().find(group) : nullptr;
+    }
+    bool is_closing() const { return !on_close_.empty(); }
+    template <class Event>
+    void tell(Event const& e) {
+        events::notify(settings_.observer, e);
+    }
+
+    // ---- for group_store
+
+    node_id id() const { return id_; }
+    std::uint64_t group_bytes_max() const { return settings_.group_bytes_max; }
+    /// Calls the handler when this entry is durable or never will be. False if that is so now.
+    template <class Handler>
+    bool await(log_index entry, Handler handler) {
+        if (entry <= durable_ || failed_) return false;
+        (entry <= taken_ ? in_this_sync_ : in_next_sync_).emplace_back(std::move(handler));
+        if (taken_ < entry && disk_.call() == disk_call::none) schedule();
+        return true;
+    }
+    failure outcome(log_index entry) const {
+        if (failed_ || entry <= durable_) return failed_;
+        return {errc::store_io, "a store of a shared log was synced without when_durable"};
+    }
+
+    // ---- rounds
+
+    /// Runs one round after the batches that are queued, so that their records share a sync.
+    void schedule() {
+        if (std::exchange(is_scheduled_, true)) return;
+        link_.defer([self = pointer{this}] {
+            self->is_scheduled_ = false;
+            self->run_round();
+        });
+    }
+    void run_round() {
+        if (is_closed_) return;
+        auto const now = settings_.clock.now();
+        answer_callers();
+        remove_snapshots();
+        use_disk(now);
+        set_alarm();
+        resume_groups();  // some are left if a handler has thrown
+    }
+    void use_disk(instant now) {
+        bool const has_work = is_open_ && !failed_ &&
+                              (journal_.has_records() || (journal_.is_cleaning() && !is_closing()));
+        bool const is_idle = disk_.call() == disk_call::none;
+        if (has_work && is_idle) journal_.hand_over(disk_.store());
+        if (is_closing() && removing_.empty()) {
+            bool const is_synced = is_idle && (failed_ || !disk_.store().staged());
+            // A shortage may last, so closing does not wait for its end.
+            if (is_synced || disk_.is_short()) disk_.want_close();
+        }
+        if (mark_due_ <= now) {
+            mark_due_ = instant::max();
+            disk_.want_mark();
+        }
+        if ((!is_open_ && !on_open_ && !is_closing()) || !disk_.begin(bool{failed_}, now)) return;
+        if (is_idle && disk_.call() == disk_call::sync) {
+            taken_ = journal_.last();
+            mark_due_ = instant::max();
+            in_this_sync_.swap(in_next_sync_);
+        }
+        if (!submit_sync()) start_job(lane::disk);
+    }
+    void set_alarm() {
+        auto const at = std::min(mark_due_, disk_.deadline());
+        if (at == instant::max()) return;
+        if (!alarm_.is_open()) alarm_.open(settings_.clock, link_.strand());
+        alarm_.set(at, [self = pointer{this}] {
+            self->alarm_.fired();
+            self->run_round();
+        });
+    }
+
+    // ---- the disk
+
+    bool submit_sync() {
+        if constexpr (std::is_same_v<signal_type, driver::no_sync_signal<strand_type>>) {
+            return false;
+        } else {
+            if (!disk_.submit_with(signal_, link_.strand(), settings_.disk.has_value()))
+                return false;
+            await_sync();
+            return true;
+        }
+    }
+    void await_sync() {
+        if constexpr (!std::is_same_v<signal_type, driver::no_sync_signal<strand_type>>)
+            signal_.async_wait([self = pointer{this}](bool has_come) {
+                if (has_come && !self->disk_.has_ended()) return self->await_sync();
+                if (!has_come || !self->disk_.confirm()) return self->start_job(lane::disk);
+                self->end_disk();
+            });
+    }
+    void start_job(lane which) {
+        link_.hold();
+        driver::blocking_job<shared_log> job{pointer{this},
+                                             driver::job_allocator<std::byte>{job_memory_}, which};
+        if (settings_.disk) boost::asio::post(*settings_.disk, std::move(job));
+        else boost::asio::post(link_.executor(), std::move(job));
+    }
+    /// Blocks.
+    void run_job(lane which) {
+        if (which == removal_lane) {
+            static_cast<void>(driver::guarded("the file policy", [&] {
+                for (auto const& path : removing_) directories_.remove(path);
+                return failure{};
+            }));
+            return;
+        }
+        disk_.run();
+        if (auto* const opened = disk_.opened())
+            opened->bad = driver::guarded("the log store", [&] { return read_log(opened->log); });
+    }
+    /// Blocks. Until `is_open_`, the strand touches neither the journal nor `dropped_`.
+    failure read_log(recovered_log const& log) {
+        if (auto f = journal_.open(disk_.store(), log, id_, name_, progress_))
+            return {f.code, codecs::concat({settings_.store.directory, ": ", f.text, advice(f)})};
+        for (auto& path : directories_.leftovers(journal_.images()))
+            dropped_.emplace_back(log_index{}, std::move(path));
+        return {};
+    }
+    static char const* advice(failure const& f) {
+        if (f.code == errc::store_foreign) return "; check the host's id, name and directory";
+        if (f.code == errc::store_version) return "; start a newer program";
+        if (f.code == errc::store_corrupt) return "; replace this host by one with a new id";
+        return "";
+    }
+    void end_job(lane which) {
+        link_.unhold();
+        if (which == lane::disk) return end_disk();
+        removing_.clear();
+        schedule();
+    }
+    void end_disk() {
+        auto const now = settings_.clock.now();
+        bool const was_short = disk_.is_short();
+        if (disk_.put_off(now)) {
+            if (!was_short)
+                tell(events::notice{disk_.shortage() + "; it is tried again until it succeeds"});
+            return schedule();
+        }
+        auto a = disk_.end(now);
+        if (was_short && !a.bad)
+            tell(events::notice{"the shortage has passed, and the log goes on"});
+        tell(events::disk_used{to_string(a.what), now - a.since});
+        if (a.what == disk_call::close) return on_closed();
+        if (a.bad) fail(std::move(a.bad));
+        else if (a.what == disk_call::open) on_opened(a.log);
+        else if (a.what == disk_call::sync) on_synced(now);
+        // The groups stage more first: the round that begins the next sync comes after them.
+        schedule();
+        resume_groups();
+    }
+    void on_opened(recovered_log& log) {
+        store_ = log.identity.store;
+        start_ = log.start;
+        note_ = std::move(log.note);
+        taken_ = durable_ = log.last;
+        is_open_ = true;
+        callers_.emplace_back(journal_.last(), std::exchange(on_open_, {}));
+        opened_at_ = journal_.last();
+    }
+    void on_synced(instant now) {
+        bool const is_mark = taken_ == durable_;
+        if constexpr (requires { wal_type::mark_bytes; })
+            if (is_mark) journal_.count_overhead(wal_type::mark_bytes);
+        if (!is_mark) mark_due_ = now + quiet_time;
+        durable_ = taken_;
+        make_due(in_this_sync_);
+        {
+            std::lock_guard const lock{figures_guard_};
+            auto const syncs = figures_.syncs + (is_mark ? 0 : 1);
+            figures_ = journal_.figures();
+            figures_.syncs = syncs;
+        }
+        if constexpr (requires { disk_.store().last_sync_path(); })
+            if (auto const path = disk_.store().last_sync_path();
+                path != log_stores::sync_path::cache)
+                tell(events::direct_write_ended{path == log_stores::sync_path::refused});
+    }
+    /// A sync that has failed is not tried again (rule: failed-sync-is-final).
+    void fail(failure why) {
+        if (failed_) return;
+        failed_ = std::move(why);
+        mark_due_ = instant::max();
+        make_due(in_this_sync_);
+        make_due(in_next_sync_);
+        if (on_open_) post(std::exchange(on_open_, {}), failed_);
+        else if (is_open_ && opened_at_ <= durable_ && on_failure_)
+            post(std::exchange(on_failure_, {}), failed_);
+    }
+    void on_closed() {
+        on_failure_ = {};
+        fail({errc::not_running, "the log of the host was closed"});
+        answer_callers();
+        is_open_ = false;
+        is_closed_ = true;
+        journal_ = journal{{}};
+        resume_groups();
+        for (auto& done : on_close_) link_.post(std::move(done));
+        link_.release();
+    }
+
+    // ---- those who wait
+
+    void make_due(std::vector<sync_waiter>& waiters) {
+        for (auto& w : waiters) due_.push_back(std::move(w));
+        waiters.clear();
+    }
+    void resume_groups() {
+        while (resumed_ < due_.size()) sync_waiter{std::move(due_[resumed_++])}();
+        due_.clear();
+        resumed_ = 0;
+    }
+    void post(std::function<void(failure)> done, failure result) {
+        link_.post([done = std::move(done), result = std::move(result)] { done(result); });
+    }
+    void answer_callers() {
+        for (; !callers_.empty() && (failed_ || callers_.front().first <= durable_);
+             callers_.pop_front())
+            post(std::move(callers_.front().second), failed_);
+    }
+    /// Not before `gone` is durable: a crash would bring the replica back without its snapshots.
+    void remove_snapshots() {
+        if (!is_open_ || failed_ || !removing_.empty() || disk_.call() == disk_call::close) return;
+        for (; !dropped_.empty() && dropped_.front().first <= durable_; dropped_.pop_front())
+            removing_.push_back(std::move(dropped_.front().second));
+        if (!removing_.empty()) start_job(removal_lane);
+    }
+
+    /// The context is gone, or the log is closed: drops all that belongs to the context.
+    void on_context_gone() {
+        is_closed_ = true;
+        if (!failed_) failed_ = {errc::not_running, "the execution context is gone"};
+        link_.cut();
+        link_.release();
+        alarm_.close();
+        signal_.close();
+        // Moved out first: the destruction of a handler may run code that comes back here.
+        auto const handlers =
+            std::tuple{std::exchange(in_this_sync_, {}), std::exchange(in_next_sync_, {}),
+                       std::exchange(due_, {}),          std::exchange(callers_, {}),
+                       std::exchange(on_open_, {}),      std::exchange(on_failure_, {}),
+                       std::exchange(on_close_, {})};
+    }
+
+    settings settings_;
+    driver::context_link<executor_type> link_;
+    driver::store_lane<wal_type> disk_;
+    journal journal_;
+    snapshot_directories<files_type> directories_;
+    driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
+    signal_type signal_;
+    boost::intrusive_ptr<driver::job_memory> job_memory_{new driver::job_memory};
+    work_progress progress_;  ///< of the opening
+
+    node_id id_;
+    cluster_id name_;
+    incarnation store_;
+    start_number start_;
+    std::string note_;
+
+    // Entries of the shared log.
+    log_index opened_at_;  ///< the log counts as opened when this one is durable
+    log_index taken_;      ///< the last one of the newest sync
+    log_index durable_;
+
+    instant mark_due_ = instant::max();
+    bool is_scheduled_ = false;
+    bool is_open_ = false;
+    bool is_closed_ = false;
+    failure failed_;
+
+    std::vector<sync_waiter> in_this_sync_;
+    std::vector<sync_waiter> in_next_sync_;
+    std::vector<sync_waiter> due_;
+    std::size_t resumed_ = 0;  ///< of `due_`
+    std::deque<std::pair<log_index, std::function<void(failure)>>> callers_;
+    std::function<void(failure)> on_open_;
+    std::function<void(failure)> on_failure_;
+    std::vector<std::function<void()>> on_close_;
+
+    /// Snapshot directories, each with the entry that must be durable before it is removed.
+    std::deque<std::pair<log_index, std::string>> dropped_;
+    std::vector<std::string> removing_;  ///< belongs to the job that removes them
+
+    mutable std::mutex figures_guard_;
+    log_figures figures_;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

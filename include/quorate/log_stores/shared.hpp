@@ -1,0 +1,175 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_LOG_STORES_SHARED_HPP
+#define QUORATE_LOG_STORES_SHARED_HPP
+
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/entry.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_store.hpp>
+#include <quorate/types.hpp>
+#include <utility>
+
+namespace quorate::inline v1::log_stores {
+
+/// The log store of one replica of a host: its view of a `hosting::shared_log`, which gives the
+/// options. All entries of the replica are in memory. It is a log_sharer, and must be used on the
+/// strand of the shared log. Only `open`, and `read` and `close` before the first staging call, may
+/// run elsewhere. It may be destroyed on any thread, also after the execution context.
+///
+/// What was staged is not lost by `close`. The next store of the same replica may be opened only
+/// when that is durable.
+template <class Log>
+class shared {
+    using image_type = typename Log::image_type;
+
+public:
+    static constexpr bool blocking = true;
+    using sharer = shared;
+
+    struct options {
+        boost::intrusive_ptr<Log> log;
+        std::shared_ptr<image_type> image;  ///< null if the log does not have the group
+    };
+
+    explicit shared(options o) : log_{std::move(o.log)}, image_{std::move(o.image)} {}
+
+    void save_ballot(ballot b) {
+        if (may_stage()) journal().save_ballot(*image_, b);
+    }
+    void save_joined(log_index i) {
+        if (may_stage()) journal().save_joined(*image_, i);
+    }
+    void bind_cluster(cluster_id c) {
+        if (may_stage()) journal().bind_cluster(*image_, c);
+    }
+    void append(entry_run run) {
+        if (Log::command_bytes_max < run.bytes.size())
+            for_each_entry(run, [&](entry_view const& e) { check_size(e.payload.size()); });
+        if (may_stage()) journal().append(*image_, std::move(run));
+    }
+    void truncate_after(log_index i) {
+        if (may_stage()) journal().truncate_after(*image_, i);
+    }
+    void compact_to(log_base base) {
+        check_size(base);
+        if (may_stage()) journal().compact_to(*image_, std::move(base));
+    }
+    void reset_to(log_base base) {
+        check_size(base);
+        if (may_stage()) journal().reset_to(*image_, std::move(base));
+    }
+
+    bool staged() const { return is_staged_ || anew_; }
+    void begin_sync() {
+        begin_repair();
+        is_staged_ = false;
+        taken_ = image_->newest;
+        if (!failed_ && log_->group_bytes_max() < image_->log.bytes())
+            failed_ = {errc::store_full,
+                       codecs::concat({"the log of group ", image_->group.value,
+                                       " has outgrown group_bytes_max (", log_->group_bytes_max(),
+                                       " bytes): raise that, or lower snapshot_log_bytes"})};
+    }
+    template <class Handler>
+    bool when_durable(Handler handler) {
+        return !failed_ && log_->await(taken_, std::move(handler));
+    }
+    failure sync() {
+        if (!failed_) failed_ = log_->outcome(taken_);
+        return failed_;
+    }
+    void end_sync() {}
+
+    std::uint32_t load(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max,
+                       entry_runs& out) const {
+        return failed_ || anew_ ? 0 : image_->log.load(i, entries_max, bytes_max, out);
+    }
+    failure read(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max, entry_runs& out) {
+        static_cast<void>(load(i, entries_max, bytes_max, out));
+        return failed_;
+    }
+    void release(log_index) {}  // does nothing: the shared log is not read again
+
+    /// It does not change the image, which cleaning may be reading on the strand. So a log that
+    /// begins anew is only reported here, and staged before everything else. If a crash comes
+    /// first, the next opening finds the same loss.
+    std::pair<recovered_log, failure> open(open_request const& request) {
+        if (failed_) return {{}, failed_};
+        if (!image_) return {{}, {errc::store_not_found, "the host does not have this group"}};
+        if (request.node != log_->id())
+            return {{},
+                    {errc::store_foreign, codecs::concat({"the store of host ", log_->id().value,
+                                                          ", not of node ", request.node.value})}};
+        auto found = image_->log.contents();
+        found.identity.node = request.node;
+        found.identity.store = image_->store;
+        found.created = image_->is_new && image_->openings == 0;
+        found.start = {(log_->start().value << 32U) + ++image_->openings};
+        anew_.reset();
+        if (request.anew) report_repair(*request.anew, found);
+        return {std::move(found), {}};
+    }
+    void close() {}
+
+private:
+    struct repair {
+        quorate::ballot ballot;
+        log_base base;
+    };
+
+    auto& journal() { return log_->journal_; }
+    /// After a failure nothing is staged any more, so the shared log keeps a prefix.
+    bool may_stage() {
+        begin_repair();
+        is_staged_ = true;
+        return !failed_;
+    }
+    void check_size(std::size_t bytes) {
+        if (failed_ || bytes <= Log::command_bytes_max) return;
+        failed_ = {errc::store_full,
+                   codecs::concat({"group ", image_->group.value, " has an entry of ", bytes,
+                                   " bytes, and the log of a host takes at most ",
+                                   Log::command_bytes_max, ": lower entry_bytes_max"})};
+    }
+    void check_size(log_base const& base) {
+        std::size_t bytes = 0;
+        for (auto const& c : base.configurations) bytes += c.payload.size();
+        check_size(bytes);
+    }
+
+    void report_repair(log_base const& base, recovered_log& found) {
+        // A snapshot may be durable although the term in which it came is not.
+        if (found.ballot.term < base.at.term) found.ballot = {base.at.term, {}};
+        found.joined = in_repair;
+        found.base = base.at;
+        found.last = base.at.index;
+        found.terms.clear();
+        found.configurations = base.configurations;
+        anew_ = {found.ballot, base};
+    }
+    /// The replica gives up its vote before it loses an entry (rule: lost-log-has-no-vote).
+    void begin_repair() {
+        if (!anew_) return;
+        auto todo = *std::exchange(anew_, std::nullopt);
+        save_joined(in_repair);
+        save_ballot(todo.ballot);
+        reset_to(std::move(todo.base));
+    }
+
+    boost::intrusive_ptr<Log> log_;
+    std::shared_ptr<image_type> image_;
+    log_index taken_;  ///< the entry of the shared log for which the sync waits
+    bool is_staged_ = false;
+    std::optional<repair> anew_;  ///< reported by `open`, and not staged yet
+    failure failed_;
+};
+
+}  // namespace quorate::inline v1::log_stores
+
+#endif
