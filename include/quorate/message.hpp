@@ -100,6 +100,7 @@ struct heartbeat {
     session_number session;
     std::uint64_t round = 0;  ///< the leader's newest read round; the leader numbers them (Z43)
     log_index commit;         ///< min(commit, what this follower is known to hold) (Z16)
+    bool rests = false;       ///< the group is idle, so the next heartbeat may take long
     friend bool operator==(heartbeat const&, heartbeat const&) = default;
 };
 

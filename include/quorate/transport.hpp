@@ -124,6 +124,20 @@ concept transport_endpoint = requires(E& e, local_identity const& self, node_id 
 
 namespace quorate::inline v1::transports {
 
+/// A transport policy with `static constexpr bool watches_peers = true;` promises to report a
+/// silent or stopped peer by `on_lost` within about one election timeout, even if nothing is sent,
+/// and each new session by `on_peer`. Idle nodes then rest, and nodes without a leader pause
+/// between campaigns (core/rest.hpp). All members of a group must agree on this.
+///
+/// Its endpoint has two more functions:
+///
+/// - `void set_awake(bool)` is called after each batch, so it must be cheap. The argument is false
+///   while the node rests, pauses or is in no cluster, and last of all before `close`.
+/// - `bool may_wake()` is asked before a caller's write, or a read that needs the leader, wakes the
+///   node. If it returns false, the operation ends with `queue_full`.
+template <class T>
+concept peer_watcher = requires { requires T::watches_peers; };
+
 /// Reports that an attempt to connect found no process at that node's address: the other host
 /// refused it, or closed it before the handshake. Do not call it for a timeout or a local error.
 /// After `on_lost(id, false)` it lets a follower replace its leader early. Without it, a dead

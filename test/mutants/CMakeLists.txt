@@ -60,7 +60,7 @@ set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
     unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
     unit/service/stream/conversation.cpp)
 set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
-    unit/driver/apply_lag.cpp
+    unit/core/rest.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp

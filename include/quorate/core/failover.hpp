@@ -87,6 +87,7 @@ void suspect_leader(state<Rules>& s, effects& out) {
     stop_asking(s, out);
     auto& f = std::get<follower>(s.office);
     f.heard.reset();
+    end_rest(s);
     s.failover = failover{.leader = f.leader,
                           .term = s.ballot.term,
                           .since = s.now,

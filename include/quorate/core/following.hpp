@@ -59,6 +59,7 @@ bool follow(state<Rules>& s, message const& m, effects& out) {
     s.leader_link = {m.start};
     forget_harmless_suspicion(s);
     s.failover.reset();
+    end_rest(s);
     if (auto* c = std::get_if<candidate>(&s.office)) {
         // The leader wanted this pre-vote and goes on leading meanwhile. If its heartbeats ended
         // the pre-vote, the answers would be thrown away (rule: preferred-asks-first).

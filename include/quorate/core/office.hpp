@@ -44,6 +44,7 @@ void become_follower(state<Rules>& s, member_id leader, effects& out) {
         if (l->change_asked) out.change_ended = change_end{errc::outcome_unknown};
     }
     fail_asked_reads(s, out);
+    end_rest(s);
     s.office = follower{leader, leader ? std::optional{s.now} : std::nullopt};
     out.office_changed = true;
     reset_election_timer(s);
@@ -81,6 +82,7 @@ void learn_term(state<Rules>& s, term t, effects& out) {
 template <class Rules>
 void become_leader(state<Rules>& s, effects& out) {
     begin_leases(s);
+    end_rest(s);
     leader l;
     l.blank = next(s.log.last_index());
     // Not at once: the first probes say who leads.

@@ -139,6 +139,10 @@ struct peer {
         if (!active && !was_active) return reachability::no;
         return heard ? reachability::yes : reachability::unknown;
     }
+    /// Whether the member holds a log that ends at `last`, and the leader has nothing to ask it.
+    bool is_caught_up(log_index last) const {
+        return mode == peer_mode::replicate && match == last && !repairs;
+    }
     /// Whether the member keeps refusing entries, without progress.
     bool refuses() const { return refusals == refusals_max; }
     /// Looks again for the last entry that both logs hold, from the one before `from` on. What is

@@ -21,6 +21,7 @@
 #include <quorate/core/office.hpp>
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/replication.hpp>
+#include <quorate/core/rest.hpp>
 #include <quorate/core/rules.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
@@ -75,10 +76,13 @@ struct start_state {
 /// After each input the driver obeys the effects *in order*. When a batch of inputs is done, it
 /// calls `replicate` until that asks for no more loads; so what the batch gathered travels
 /// together.
-template <quorum_system Quorum, term_policy Terms = sequential_terms>
+///
+/// With `Rests` an idle group runs long timers (rest.hpp). The driver must then report every
+/// session that begins or ends.
+template <quorum_system Quorum, term_policy Terms = sequential_terms, bool Rests = false>
 class raft {
 public:
-    using rules_type = rules<Quorum, Terms>;
+    using rules_type = rules<Quorum, Terms, Rests>;
 
     /// `seed` is for the random election timeouts. Nodes with equal seeds would campaign together,
     /// again and again.
@@ -104,6 +108,10 @@ public:
         reset_election_timer(s_);
         // A node that needs no other vote campaigns at once: that disturbs nobody.
         if (s_.voters.elects([&](std::size_t at) { return s_.is_self(at); })) s_.election_at = now;
+        // Any other node cannot win before it has met a peer.
+        if constexpr (Rests)
+            if (now < s_.election_at)
+                start_long_timer(s_, rest_phase::paused, rest_election_timeouts);
         assert_invariants(s_);
     }
 
@@ -119,10 +127,16 @@ public:
             end_transfer(s_, leads ? errc::transfer_failed : errc::leadership_lost, out);
             leave_office_if_retired(s_, out);
         }
+        if constexpr (Rests) {
+            auto* const l = std::get_if<core::leader>(&s_.office);
+            if (l && l->heartbeat_at <= now) plan_rest(s_, *l);
+            if (!l && campaign_at() <= now) plan_campaign(s_, out);
+        }
         if (auto* l = std::get_if<core::leader>(&s_.office)) {
             if (l->heartbeat_at <= now) on_heartbeat_timer(s_, *l, out);
             if (l->check_at <= now) check_quorum(s_, *l, out);
             go_on_after_wait(s_, out);
+            if constexpr (Rests) review_rest(s_);
         } else if (campaign_at() <= now) {
             on_election_timer(s_, out);
         }
@@ -138,7 +152,10 @@ public:
         if (m.to != s_.self || m.from == s_.self || !has_lawful_terms(m)) return;
         checked_step const step{s_};
         s_.now = now;
+        if constexpr (Rests)
+            if (is_woken_by(s_, m)) core::wake(s_, out);
         dispatch(m, entries, out);
+        if constexpr (Rests) rest_after(s_, m, out);
     }
 
     /// Appends `count` commands to the leader's log and asks for the write `append_entries`. Gives
@@ -147,6 +164,7 @@ public:
     std::pair<log_index, errc> propose(std::uint32_t count, instant now, effects& out) {
         checked_step const step{s_};
         s_.now = now;
+        if constexpr (Rests) core::wake(s_, out);
         if (!std::holds_alternative<core::leader>(s_.office))
             return {{}, leader() ? errc::not_leader : errc::no_leader};
         if (s_.transfer) return {{}, errc::transfer_in_progress};
@@ -166,6 +184,7 @@ public:
         assert(c.find(s_.self));
         checked_step const step{s_};
         s_.now = now;
+        end_rest(s_);
         auto const first = Terms::next({}, c.find(s_.self)->number);
         // A bootstrapping node that lost power may find the ballot of its first attempt and no
         // entry. No other node has heard of that attempt, so it may be made again.
@@ -189,6 +208,7 @@ public:
         assert(std::ranges::is_sorted(next.members, {}, [](auto const& m) { return m.who.id; }));
         checked_step const step{s_};
         s_.now = now;
+        if constexpr (Rests) wake_everyone(s_, out);
         return start_change(s_, next, era, out);
     }
 
@@ -197,6 +217,7 @@ public:
     void read(std::uint64_t token, instant now, effects& out) {
         checked_step const step{s_};
         s_.now = now;
+        if constexpr (Rests) core::wake(s_, out);
         if (auto* l = std::get_if<core::leader>(&s_.office))
             take_read(s_, *l,
                       waiting_read{.token = token, .index = {}, .origin = {}, .origin_start = {}},
@@ -211,6 +232,7 @@ public:
     errc transfer(node_id to, instant now, effects& out) {
         checked_step const step{s_};
         s_.now = now;
+        if constexpr (Rests) core::wake(s_, out);
         return start_transfer(s_, to, out);
     }
 
@@ -223,6 +245,7 @@ public:
     {
         checked_step const step{s_};
         s_.now = now;
+        if constexpr (Rests) core::wake(s_, out);
         if (!std::holds_alternative<core::leader>(s_.office)) return std::nullopt;
         auto end = lease_end(s_);
         keep_lease(s_, out);
@@ -307,6 +330,43 @@ public:
         s_.now = now;
         on_peer_answered(s_, who, start, out);
     }
+
+    // Rest (rest.hpp).
+
+    /// A caller needs the group: returns to the short timers. A node without a leader does not
+    /// pause before it has begun another pre-vote. Proposals, reads, transfers and changes wake the
+    /// node by themselves.
+    void wake(instant now, effects& out)
+        requires Rests
+    {
+        checked_step const step{s_};
+        s_.now = now;
+        core::wake(s_, out);
+    }
+    /// A handshake with `node` has succeeded, whichever side dialled.
+    void session_began(node_id node, instant now, effects& out)
+        requires Rests
+    {
+        checked_step const step{s_};
+        s_.now = now;
+        on_session_began(s_, node, out);
+    }
+    /// A connection with `node` is lost. Call it before `unreachable`.
+    void session_ended(node_id node, instant now)
+        requires Rests
+    {
+        checked_step const step{s_};
+        s_.now = now;
+        on_session_ended(s_, node);
+    }
+    /// Whether this node runs the short timers: it neither rests nor pauses.
+    bool is_awake() const
+        requires Rests
+    {
+        return core::is_awake(s_);
+    }
+    /// Whether this node is a leader or follower at rest.
+    bool is_resting() const { return core::is_resting(s_); }
 
     /// Answers a load_request: the driver has `count` entries from load.first on, `bytes` large in
     /// all; 0 if there were none. Gives the append to send with them, or nothing if they are not
@@ -486,7 +546,11 @@ public:
     friend bool operator==(raft const&, raft const&) = default;
 
 private:
-    instant campaign_at() const { return std::min(s_.election_at, early_campaign_at(s_)); }
+    instant campaign_at() const {
+        auto const at = std::min(s_.election_at, early_campaign_at(s_));
+        if constexpr (Rests) return std::max(at, s_.rest.until);
+        else return at;
+    }
 
     void dispatch(message const& m, received_entries<Quorum> const& entries, effects& out) {
         codecs::match(m.body, [&]<class Body>(Body const& body) {

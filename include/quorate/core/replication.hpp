@@ -29,8 +29,10 @@ void send_heartbeat(state<Rules>& s, leader& l, std::size_t at, effects& out) {
     // Never beyond what this follower is known to hold. Behind that it may hold entries of an
     // earlier leader, and would commit them (rule: commit-covers-what-was-checked; Z16).
     p.told_commit = std::min(s.commit, p.match);
-    out.messages.push_back(
-        request(s, s.voters.members()[at], messages::heartbeat{p.session, l.round, p.told_commit}));
+    messages::heartbeat beat{p.session, l.round, p.told_commit};
+    if constexpr (can_rest<Rules>)
+        beat.rests = s.rest.round != 0 && p.is_caught_up(s.log.last_index());
+    out.messages.push_back(request(s, s.voters.members()[at], beat));
 }
 
 /// Sends a heartbeat to each other member. It must not put off the heartbeat timer

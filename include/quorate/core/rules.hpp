@@ -9,11 +9,12 @@
 namespace quorate::inline v1::core {
 
 /// How a cluster decides: by which sets of nodes, and in which terms. The protocol is a template on
-/// nothing else.
-template <quorum_system Quorum, term_policy Terms>
+/// nothing else, except for whether an idle group rests (rest.hpp).
+template <quorum_system Quorum, term_policy Terms, bool Rests = false>
 struct rules {
     using quorum = Quorum;
     using terms = Terms;
+    static constexpr bool rests = Rests;
 };
 
 }  // namespace quorate::inline v1::core

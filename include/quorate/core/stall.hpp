@@ -29,7 +29,7 @@ template <class Rules>
 stalled_work what_stalls(state<Rules> const& s) {
     auto const since = s.now - stall_timeouts * s.options.election_timeout;
     auto const* l = std::get_if<leader>(&s.office);
-    return {s.disk && s.disk->since <= since, l && l->machine.since <= since};
+    return {s.disk && s.disk->since <= since, l && l->machine.since <= since && !is_resting(s)};
 }
 
 /// Could the others decide without the disk of this leader? They can if those that have stored what

@@ -15,6 +15,7 @@
 #include <quorate/core/ledger.hpp>
 #include <quorate/core/log_view.hpp>
 #include <quorate/core/peer.hpp>
+#include <quorate/core/rest_state.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/core/rules.hpp>
 #include <quorate/errc.hpp>
@@ -243,6 +244,7 @@ struct state {
     std::optional<core::failover> failover;
     std::vector<suspicion> suspicions;  ///< at most one for each leader
     [[no_unique_address]] lease_notes_of<Rules> leases;
+    [[no_unique_address]] rest_state_of<Rules> rest;
 
     friend bool operator==(state const&, state const&) = default;
 

@@ -128,6 +128,12 @@ void begin_backoff(state<Rules>& s, member_id who) {
     b->until = s.now + b->wait;
 }
 
+/// Whether this leader would hand over to the member if it had a higher priority.
+template <class Rules>
+bool may_be_preferred(state<Rules> const& s, leader const& l, std::size_t at) {
+    return is_fit_to_lead(s, l, at) && !has_backoff(s, s.voters.members()[at]);
+}
+
 /// Hands over to a voter of a higher priority that answers and has caught up. A preferred node must
 /// not depose a working leader. So before it campaigns it holds a pre-vote: the leader may reach it
 /// while a quorum does not (rule: preferred-asks-first).
@@ -138,8 +144,7 @@ void maybe_prefer(state<Rules>& s, leader& l, effects& out) {
     if (!own || !s.voters.is_voter(*own)) return;  // go_on_with_change hands over for it
     auto preferred = *own;
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
-        bool const may = is_fit_to_lead(s, l, at) && !has_backoff(s, s.voters.members()[at]);
-        if (may && s.priority(preferred) < s.priority(at)) preferred = at;
+        if (may_be_preferred(s, l, at) && s.priority(preferred) < s.priority(at)) preferred = at;
     }
     if (preferred == *own) return;
     begin_backoff(s, s.voters.members()[preferred]);

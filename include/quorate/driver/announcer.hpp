@@ -34,6 +34,7 @@ struct batch_figures {
     std::uint64_t pending_reads = 0;
     bool behind = false;
     std::optional<std::string> leader_client_address{};  ///< only if it may have changed
+    bool resting = false;
 };
 
 /// The status as other threads see it. The numbers are written once per batch; the texts only when
@@ -89,6 +90,7 @@ public:
         status_.removed = raft.is_removed();
         status_.repairs = raft.is_repairing();
         status_.behind = figures.behind;
+        status_.resting = figures.resting;
         auto const began = raft.office_began();
         status_.office_began = began <= figures.applied ? began : log_index{};
     }
@@ -125,6 +127,7 @@ public:
         status_.leader = {};
         status_.leader_client_address.clear();
         status_.office_began = {};
+        status_.resting = false;
     }
     /// `why` is a failure if the node was not told to stop.
     void end(failure const& why) {

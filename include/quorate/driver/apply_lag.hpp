@@ -42,6 +42,8 @@ public:
         }
         return is_late_;
     }
+    /// When `update` changes its answer if nothing more is applied; instant::max() if never.
+    instant deadline() const { return goal_ && !is_late_ ? began_ + limit_ : instant::max(); }
 
 private:
     duration limit_;

@@ -251,8 +251,11 @@ public:
     void note_waiting() { waiting_.look(waits(), pump_.now()); }
     /// When `on_timer` is due, once the store is open.
     instant deadline() const {
-        if (life_.at() != stage::meeting) return waiting_.deadline();
-        return std::min(waiting_.deadline(), identity_.bootstrapping().deadline(pump_.now()));
+        // A node that can pause has no periodic timer for its notices.
+        auto const notice =
+            rules_of<Policies>::rests ? waiting_.first_deadline() : waiting_.deadline();
+        if (life_.at() != stage::meeting) return notice;
+        return std::min(notice, identity_.bootstrapping().deadline(pump_.now()));
     }
     void on_timer() {
         if (waiting_.is_due(pump_.now())) tell_waiting();

@@ -222,7 +222,20 @@ public:
         return out;
     }
 
+    // For a transport that watches its peers.
+
+    void set_awake([[maybe_unused]] bool is_awake) {
+        if constexpr (transports::peer_watcher<Transport>)
+            if (endpoint_) endpoint_->set_awake(is_awake);
+    }
+    bool may_wake()
+        requires transports::peer_watcher<Transport>
+    {
+        return !endpoint_ || endpoint_->may_wake();
+    }
+
     void close() {
+        set_awake(false);
         if (endpoint_) endpoint_->close();
     }
     void reset() { endpoint_.reset(); }

@@ -44,7 +44,8 @@ template <class Policies, class Network>
 class pump {
 public:
     using quorum = quorum_of<Policies>;
-    using raft_type = core::raft<quorum, typename Policies::terms>;
+    static constexpr bool rests = rules_of<Policies>::rests;
+    using raft_type = core::raft<quorum, typename Policies::terms, rests>;
     using store_type = typename Policies::log_store;
 
     pump(Network& network, store_lane<store_type>& disk, waiters<Policies, Network>& callers,
@@ -79,7 +80,12 @@ public:
             lag_.on_leader_commit(raft_->commit());
         return lag_.update(applied, raft_->commit(), now());
     }
-    instant deadline() const { return std::min(raft_->deadline(), disk_.deadline()); }
+    instant deadline() const {
+        auto const at = std::min(raft_->deadline(), disk_.deadline());
+        // At rest no heartbeat starts the batch in which a stuck machine would be noticed.
+        if constexpr (rests) return std::min(at, lag_.deadline());
+        else return at;
+    }
 
     // What has happened in the core since the last such call.
     bool take_configuration_changed() { return std::exchange(news_.configuration_changed, false); }
@@ -135,18 +141,34 @@ public:
     }
 
     void on_lost(node_id id, bool dialled) {
+        if constexpr (rests) raft_->session_ended(id, now());
         if (!dialled) raft_->peer_hung_up(id);
         step([&](auto& raft, auto& effects) { raft.unreachable(id, effects); });
     }
     void on_down(node_id id) {
         if (works()) step([&](auto& raft, auto& effects) { raft.peer_down(id, now(), effects); });
     }
-    /// Only a dialled peer counts, because a caller may claim any identity.
+    /// Only a dialled peer proves a restart, because a caller may claim any identity.
     void on_met(peer_identity const& peer) {
+        if constexpr (rests)
+            if (works())
+                step([&](auto& raft, auto& out) { raft.session_began(peer.who.id, now(), out); });
         if (!works() || peer.answered_at.empty()) return;
         step([&](auto& raft, auto& effects) {
             raft.peer_answered(peer.who, peer.start, now(), effects);
         });
+    }
+
+    /// This node's certificate has expired, or was replaced (Z111).
+    void decline_office(bool does) {
+        if constexpr (rests)
+            if (works() && does != raft_->state().declines) wake();
+        raft_->decline_office(does);
+    }
+    void wake()
+        requires rests
+    {
+        step([&](auto& raft, auto& effects) { raft.wake(now(), effects); });
     }
 
     /// `for_watcher`: a watcher has asked the leader in this batch.

@@ -129,7 +129,11 @@ public:
     }
     /// Completes the calls that wait for what the status says now. The engine has set its alarm and
     /// scheduled the next batch before, so that their handlers do not delay these.
-    void end_batch() { status_waiters_.look(says_.board().now()); }
+    void end_batch() {
+        if constexpr (pump_type::rests)
+            if (is_open()) network_.set_awake(conductor_.runs() && pump_.raft()->is_awake());
+        status_waiters_.look(says_.board().now());
+    }
 
     /// Whether the node was started, and its operations have not ended yet.
     bool is_open() const { return conductor_.is_open(); }
@@ -243,10 +247,7 @@ private:
     void on_letter(mail::answered& a) { admin_.on_answer(a.id, a.peer, a.why); }
     void on_letter(mail::aged& a) {
         says_.show_certificate(a.certificate);
-        if (!pump_.raft()) return;
-        pump_.step([&](auto& raft, auto&) {
-            raft.decline_office(a.certificate.is_expired);  // (Z111)
-        });
+        if (pump_.raft()) pump_.decline_office(a.certificate.is_expired);
     }
 
     // ---- the steps of a batch
@@ -270,6 +271,7 @@ private:
         auto const applied = machine_.applied();
         batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads.size(),
                               pump_.measure_lag(applied)};
+        figures.resting = pump_.raft()->is_resting();
         if (auto const leader = pump_.raft()->leader(); network_.addresses().take_change(leader))
             figures.leader_client_address = network_.addresses().of(leader).client;
         says_.show(*pump_.raft(), figures);

@@ -5,12 +5,14 @@
 
 #include <quorate/core/rules.hpp>
 #include <quorate/node/quorum_of.hpp>
+#include <quorate/transport.hpp>
 
 namespace quorate::inline v1::driver {
 
 /// How a node of these policies decides.
 template <class Policies>
-using rules_of = core::rules<quorum_of<Policies>, typename Policies::terms>;
+using rules_of = core::rules<quorum_of<Policies>, typename Policies::terms,
+                             transports::peer_watcher<typename Policies::transport>>;
 
 }  // namespace quorate::inline v1::driver
 

@@ -29,6 +29,8 @@ public:
         else if (due_ == instant::max()) due_ = now + told_after;
     }
     instant deadline() const { return due_; }
+    /// The same until something was reported, and then never. Later news needs another timer.
+    instant first_deadline() const { return told_.empty() ? due_ : instant::max(); }
     bool is_due(instant now) const { return due_ <= now; }
     /// Gives `text` if it is news, else nothing. Precondition: it is due.
     std::string take(std::string text, instant now) {

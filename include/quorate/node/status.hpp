@@ -111,6 +111,9 @@ struct node_status {
     /// Where clients reach `leader`, as in `member_report::client_address`. Empty if the leader or
     /// its address is unknown.
     std::string leader_client_address{};
+    /// This leader or follower is at rest: its group is idle, and sends next to no heartbeats. Only
+    /// with a transport that watches its peers. Reading the status wakes nobody.
+    bool resting = false;
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

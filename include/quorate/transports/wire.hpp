@@ -241,8 +241,13 @@ static_assert(wire::kind_of<messages::snapshot_reply>() == 14);
 static_assert(wire::kind_of<messages::chunk_request>() == 15);
 static_assert(wire::kind_of<messages::chunk_reply>() == 16);
 
+/// A heartbeat with `rests` set. It has the bytes of any other heartbeat, and only hosts send it.
+inline constexpr std::uint8_t resting_heartbeat_kind = 66;
+
 /// The number of the message's kind, which travels in the frame header.
 inline std::uint8_t message_kind(message const& m) {
+    auto const* const beat = std::get_if<messages::heartbeat>(&m.body);
+    if (beat && beat->rests) return resting_heartbeat_kind;
     return static_cast<std::uint8_t>(m.body.index() + 1);
 }
 
@@ -263,7 +268,10 @@ inline std::optional<message> decode_message(std::uint8_t kind, bytes_view bytes
     message m;
     wire::get io{reader{bytes}, version};
     wire::each(io, m.from, m.to, m.term, m.start);
+    bool const rests = kind == resting_heartbeat_kind;
+    if (rests) kind = wire::kind_of<messages::heartbeat>();
     if (!wire::read_body(io, kind, m.body) || !io.in.done()) return std::nullopt;
+    if (rests) std::get<messages::heartbeat>(m.body).rests = true;
     return m;
 }
 

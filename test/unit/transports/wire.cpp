@@ -41,6 +41,18 @@ BOOST_AUTO_TEST_CASE(every_kind_of_message_survives_the_wire) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_heartbeat_that_announces_rest_differs_only_in_its_kind) {
+    message const plain{{{1}, {1, 1}}, {{2}, {2, 2}}, {5}, {3}, messages::heartbeat{{4}, 9, {17}}};
+    auto resting = plain;
+    std::get<messages::heartbeat>(resting.body).rests = true;
+    BOOST_TEST(message_kind(plain) == 6);
+    BOOST_TEST(message_kind(resting) == 66);
+    std::array<std::byte, message_size_max> out;
+    auto const bytes = bytes_view{out}.first(encode_message(out, resting));
+    BOOST_TEST((decode_message(6, bytes) == plain));
+    BOOST_TEST((decode_message(66, bytes) == resting));
+}
+
 // The same example stands in doc/formats/wire.md.
 BOOST_AUTO_TEST_CASE(a_message_has_the_documented_bytes) {
     message m{

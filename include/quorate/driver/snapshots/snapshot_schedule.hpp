@@ -61,6 +61,7 @@ public:
 
     /// Not for a while behind one that failed, or that a member still receives.
     bool may_begin(instant now) const { return not_before_ <= now; }
+    instant not_before() const { return not_before_; }
     /// Between two points, where all nodes save the same states, there are so many bytes of
     /// commands. It is a power of two, so that states of about one size have the same points. To
     /// write a snapshot costs at most twice as much as to write the log behind the last one did.

@@ -38,6 +38,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// What a node does with snapshots: it begins with one, makes its own, cuts the log behind them,
@@ -197,7 +200,16 @@ public:
         return maker_.runs() || maker_.must_finish() || receiver_.is_busy() || sender_.is_busy() ||
                lender_.is_busy();
     }
-    instant deadline() const { return sender_.deadline(); }
+    instant deadline() const {
+        auto at = sender_.deadline();
+        // At rest no heartbeat starts the batch in which a postponed snapshot would begin.
+        if constexpr (rules_of<Policies>::rests) {
+            auto const retry_at = schedule_.not_before();
+            if (pump_.now() < retry_at && schedule_.is_due(machine_.applied_bytes(), retry_at))
+                at = std::min(at, retry_at);
+        }
+        return at;
+    }
 
 private:
     static constexpr std::uint32_t chunk_bytes() {
@@ -400,5 +412,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

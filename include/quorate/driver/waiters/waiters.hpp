@@ -80,6 +80,7 @@ public:
         }
         auto const& raft = *pump.raft();
         fail_if_removed(raft);
+        if constexpr (requires { pump.wake(); }) wake_or_refuse(g, pump);
         seek_leader(g, raft);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
@@ -216,6 +217,25 @@ public:
     }
 
 private:
+    /// Wakes the node for the calls that need a leader, unless the transport has no room for
+    /// another node that is awake. Calls that wait for a leader wake it in every batch, so it keeps
+    /// campaigning (rule: callers-wake-or-are-refused).
+    template <class Pump>
+    void wake_or_refuse(gathered& g, Pump& pump) {
+        auto const read_count = static_cast<std::uint64_t>(
+            std::ranges::count_if(g.reads, [](pending_read const& r) { return !!r.op; }));
+        bool const has_write =
+            std::ranges::any_of(g.writes, [](submitted_write const& w) { return !!w.write; });
+        if (read_count == 0 && !has_write) {
+            g.reads.clear();  // all were cancelled, so the leader need not be asked
+            if (!awaits_leader()) return;
+        }
+        auto const& raft = *pump.raft();
+        if (!network_.cluster() || raft.is_removed()) return;
+        if (raft.is_awake() || awaits_leader() || network_.may_wake()) return pump.wake();
+        writes.budget().note_end(errc::queue_full, read_count);
+        refuse(g, errc::queue_full);
+    }
     /// As leader: appends all writes that have gathered, own ones first, or rejects all of them.
     template <class Pump>
     void propose(gathered& g, Pump& pump) {

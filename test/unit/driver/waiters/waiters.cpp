@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/core/raft.hpp>
 #include <quorate/driver/waiters/waiters.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/node/policies.hpp>
@@ -54,7 +55,11 @@ constexpr member_id other{{2}, {2, 2}};
 
 struct fixture {
     struct no_endpoint {
+        bool has_room = true;
         bool send(parcel&&) { return false; }
+        cluster_id cluster() const { return {1, 1}; }
+        bool reaches(member_id) const { return false; }
+        bool may_wake() const { return has_room; }
     };
 
     boost::asio::io_context context;
@@ -258,6 +263,62 @@ BOOST_FIXTURE_TEST_CASE(entries_from_the_disk_wait_while_a_snapshot_waits_for_a_
     lane.run();
     BOOST_TEST(!lane.end(waiters.reads));
     BOOST_TEST(lane.applied().value == 6U);
+}
+
+namespace {
+
+/// The pump of a node that is paused, and has no leader.
+struct paused_pump {
+    core::raft<majority, sequential_terms, true> node{{}, {}, 1, {}};
+    int wakes = 0;
+
+    auto const* raft() const { return &node; }
+    bool works() const { return true; }
+    failure bad() const { return {}; }
+    void ask_index(std::uint64_t) { BOOST_ERROR("there is no leader to ask"); }
+    errc append(auto, auto) { return errc::no_leader; }
+    void wake() {
+        core::effects out;
+        node.wake({}, out);
+        ++wakes;
+    }
+};
+
+}  // namespace
+
+// (rule: callers-wake-or-are-refused)
+BOOST_AUTO_TEST_CASE(a_caller_that_needs_a_leader_wakes_the_node_if_the_transport_has_room) {
+    fixture d;
+    d.options.leader_wait = std::chrono::seconds{5};
+    paused_pump pump;
+    auto const submit = [&](std::size_t n, bool by_position) {
+        driver::gathered calls;
+        calls.reads.push_back(d.read(n));
+        calls.has_conditions = by_position;
+        if (by_position)
+            calls.reads.back().condition = std::make_unique<driver::read_condition>(
+                driver::read_condition{{d.endpoint.cluster(), {1}}, {}});
+        d.waiters.on_requests(calls, pump);
+        d.run();
+    };
+    d.endpoint.has_room = false;
+    submit(0, true);
+    submit(1, false);
+    BOOST_TEST(!d.ended[0]);
+    BOOST_TEST((d.ended[1] == errc::queue_full));
+    BOOST_TEST(d.waiters.writes.budget().take_rejected() == 1U);
+    BOOST_TEST(!pump.node.is_awake());
+
+    d.endpoint.has_room = true;
+    submit(2, false);
+    BOOST_TEST(!d.ended[2]);
+    BOOST_TEST(pump.node.is_awake());
+
+    // The waiting read wakes the node in every later batch.
+    d.endpoint.has_room = false;
+    driver::gathered nothing;
+    d.waiters.on_requests(nothing, pump);
+    BOOST_TEST(pump.wakes == 2);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
