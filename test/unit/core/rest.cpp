@@ -250,7 +250,6 @@ BOOST_AUTO_TEST_CASE(a_member_that_repairs_its_log_gets_it_back_before_the_group
 
 // ---- callers
 
-// (rule: vote-request-wakes-the-follower)
 BOOST_AUTO_TEST_CASE(a_caller_at_one_follower_replaces_a_leader_that_hangs) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         idle_group g{{.voters = 5, .seed = seed}};
@@ -261,12 +260,13 @@ BOOST_AUTO_TEST_CASE(a_caller_at_one_follower_replaces_a_leader_that_hangs) {
     }
 }
 
+// (rule: vote-request-wakes-the-follower)
 BOOST_AUTO_TEST_CASE(a_follower_that_lost_only_its_own_link_deposes_no_leader) {
     idle_group g;
     auto const term = g[g.head].current_term();
     g.set_link(g.head, g.first, false);
     g.run(600 * timeout);
-    BOOST_TEST((g[g.second].current_term() == term));
+    for (id n = 1; n <= 3; ++n) BOOST_TEST((g[n].current_term() == term));
 }
 
 // (rule: woken-follower-wakes-its-leader)
