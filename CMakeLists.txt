@@ -227,6 +227,12 @@ function(quorate_optimized target)
     set_target_properties(${target} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endfunction()
 
+# The engine of hosts with the default policies, once for all examples and tests.
+file(CONFIGURE OUTPUT hosted_engine.cpp CONTENT "#include <quorate/host_src.hpp>\n")
+add_library(quorate_hosted STATIC EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/hosted_engine.cpp")
+quorate_compile(quorate_hosted)
+quorate_calls_only(quorate_hosted)
+
 add_library(quorate_simulated STATIC EXCLUDE_FROM_ALL test/support/simulated_engine.cpp)
 quorate_compile(quorate_simulated)
 quorate_calls_only(quorate_simulated)

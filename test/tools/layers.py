@@ -110,7 +110,7 @@ SYSTEM_HEADER = "driver/sync_signal.hpp"
 def layer_of(name):
     """name: a path below include/quorate."""
     parts = pathlib.PurePath(name).parts
-    if name == "node/status.hpp":
+    if name in ("node/status.hpp", "hosting/status.hpp", "hosting/log_figures.hpp"):
         return "status"
     if name.removesuffix(".hpp") in NODE_VALUES:
         return "node values"

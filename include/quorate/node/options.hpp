@@ -18,6 +18,28 @@
 #include <quorate/types.hpp>
 #include <string>
 
+namespace quorate::inline v1::option_checks {
+
+/// Checks the options that a single node and the nodes of a host have in common.
+template <class Options>
+failure validate_limits(node_id id, Options const& o) {
+    auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
+    if (!id) return bad("id: must not be zero");
+    if (o.proposals_max == 0) return bad("proposals_max: must be positive");
+    if (o.proposal_bytes_max == 0) return bad("proposal_bytes_max: must be positive");
+    if (o.entry_bytes_max == 0) return bad("entry_bytes_max: must be positive");
+    if (o.entry_bytes_max > entry_payload_max)
+        return bad("entry_bytes_max: must not exceed 64 MiB");
+    if (o.entry_bytes_max > o.proposal_bytes_max)
+        return bad("entry_bytes_max: must not exceed proposal_bytes_max");
+    if (o.reads_max == 0) return bad("reads_max: must be positive");
+    if (o.forward_timeout <= duration{0}) return bad("forward_timeout: must be positive");
+    if (o.leader_wait < duration{0}) return bad("leader_wait: must not be negative");
+    return validate(o.core);
+}
+
+}  // namespace quorate::inline v1::option_checks
+
 namespace quorate::inline v1 {
 
 /// What a node is started with: its id, the options of its policies, and the bounds of its queues.
@@ -100,21 +122,10 @@ struct node_options {
 /// policies check their own options when the node starts.
 template <class Policies>
 failure validate(node_options<Policies> const& o) {
-    auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
-    if (!o.id) return bad("id: must not be zero");
-    if (o.proposals_max == 0) return bad("proposals_max: must be positive");
-    if (o.proposal_bytes_max == 0) return bad("proposal_bytes_max: must be positive");
-    if (o.entry_bytes_max == 0) return bad("entry_bytes_max: must be positive");
-    if (o.entry_bytes_max > entry_payload_max)
-        return bad("entry_bytes_max: must not exceed 64 MiB");
-    if (o.entry_bytes_max > o.proposal_bytes_max)
-        return bad("entry_bytes_max: must not exceed proposal_bytes_max");
-    if (o.reads_max == 0) return bad("reads_max: must be positive");
-    if (o.snapshot_receivers_max == 0) return bad("snapshot_receivers_max: must be positive");
-    if (o.forward_timeout <= duration{0}) return bad("forward_timeout: must be positive");
-    if (o.leader_wait < duration{0}) return bad("leader_wait: must not be negative");
-    if (auto f = announcements::validate("client_address", o.client_address)) return f;
-    return validate(o.core);
+    if (auto f = option_checks::validate_limits(o.id, o)) return f;
+    if (o.snapshot_receivers_max == 0)
+        return {errc::option_invalid, "snapshot_receivers_max: must be positive"};
+    return announcements::validate("client_address", o.client_address);
 }
 
 }  // namespace quorate::inline v1

@@ -123,6 +123,14 @@ private:
     stalled_work stalled_;
 };
 
+inline void put_certificate(exposition& out, certificate_status const& own) {
+    out.gauge("quorate_certificate_expiry_timestamp_seconds",
+              "When the node's certificate expires; 0 if it has none.",
+              static_cast<std::uint64_t>(own.expires));
+    out.gauge("quorate_certificate_needs_renewal", "1 if that is soon, or has been.",
+              !own.warning.empty());
+}
+
 /// The gauges that tell who the node is and what it does.
 inline void put_node(exposition& out, node_status const& now) {
     out.begin("gauge", "quorate_node_info", "Who the node is; always 1.");
@@ -143,11 +151,7 @@ inline void put_node(exposition& out, node_status const& now) {
     out.gauge("quorate_repairs", "1 if the disk has lost entries and the node has no vote.",
               now.repairs);
     out.gauge("quorate_behind", "1 if the node is far behind in applying the log.", now.behind);
-    out.gauge("quorate_certificate_expiry_timestamp_seconds",
-              "When the node's certificate expires; 0 if it has none.",
-              static_cast<std::uint64_t>(now.certificate.expires));
-    out.gauge("quorate_certificate_needs_renewal", "1 if that is soon, or has been.",
-              !now.certificate.warning.empty());
+    put_certificate(out, now.certificate);
     out.gauge("quorate_term", "The term that the node is in.", now.term.value);
     out.gauge("quorate_leader_id", "The node that leads; 0 if unknown here.", now.leader.value);
     out.gauge("quorate_members", "Members of the newest configuration.", now.members.size());

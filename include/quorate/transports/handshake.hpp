@@ -140,6 +140,10 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
                 codecs::concat({both, ": protocol versions ", span_of(other.versions), " and ",
                                 span_of(version_range{}),
                                 " do not overlap; update the older program"})};
+    if ((other.group == any_group) != (group == any_group))
+        return {
+            errc::wrong_group,
+            both + ": one is a host of many groups, the other a single node; check the address"};
     if (other.group != group)
         return {errc::wrong_group,
                 codecs::concat({both, ": they speak for groups ", other.group, " and ", group})};
@@ -152,11 +156,14 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
     if (other.sender.self.id == self.self.id && !asks_itself)
         return {errc::wrong_identity, both + ": two nodes with one id; give one of them another"};
     if (other.sender.cluster && self.cluster && other.sender.cluster != self.cluster)
-        return {errc::wrong_cluster,
-                codecs::concat(
-                    {them, " belongs to cluster ", to_text(other.sender.cluster), ", ",
-                     name_of(self), " to cluster ", to_text(self.cluster),
-                     "; one of them was bootstrapped again or has another cluster's address"})};
+        return {
+            errc::wrong_cluster,
+            codecs::concat(
+                {them, " belongs to cluster ", to_text(other.sender.cluster), ", ", name_of(self),
+                 " to cluster ", to_text(self.cluster),
+                 group == any_group
+                     ? "; give both hosts the same name, or check the address"
+                     : "; one of them was bootstrapped again or has another cluster's address"})};
     if (auto bad = check_types(self, other.sender)) return bad;
     if (other.sender.terms != self.terms)
         return {

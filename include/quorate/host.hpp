@@ -1,0 +1,239 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOST_HPP
+#define QUORATE_HOST_HPP
+
+#include <boost/asio/associated_cancellation_slot.hpp>
+#include <concepts>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <quorate/hosting/host_engine.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/hosting/preferred_leader.hpp>
+#include <quorate/hosting/status.hpp>
+#include <quorate/node.hpp>
+#include <quorate/node/default_parts.hpp>
+#include <string>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1 {
+
+/// Runs the replicas of many Raft groups on one port, one log and one strand (doc/groups.md).
+///
+/// Each replica is an ordinary `node`, which the host owns. `Policies` are those of a node: its
+/// `transport` and `log_store` are what all groups share, and each group has its own value of
+/// `quorum`. The host owns no thread. Every function may be called from any thread.
+///
+/// Every `async_` function takes a completion token, and has the signature void(error_code). For an
+/// error, `message_of` says what is wrong. Handlers are called as those of `node` are.
+template <class Machine, class Policies = default_policies>
+class host {
+    using engine_type = hosting::host_engine<Machine, Policies>;
+    using operation = typename engine_type::operation;
+
+public:
+    using executor_type = typename Policies::executor;
+    using options = host_options<Policies>;
+    using node_type = typename engine_type::node_type;
+    using quorum = typename node_type::quorum;
+    using default_token = driver::token_or_none<executor_type>;
+    /// The `transport` policy of a node that uses this host's links; see `transport_for`.
+    using shared_transport = transports::shared<hosting::links<Policies>>;
+
+    /// Makes an idle host, which opens nothing before `async_open`. It accepts every group, and
+    /// their state machines are default-constructed.
+    host(executor_type const& executor, options o)
+        requires requires { Machine{}; }
+        : host{executor, std::move(o), [](group_id) { return Machine{}; }} {}
+
+    /// The same with state machines from `make(group)`, which returns none to decline the group.
+    /// It is called on the host's strand when a replica starts, and again for each snapshot that
+    /// is loaded. Those calls come on `options::disk`, possibly several at a time. If it throws,
+    /// that replica fails with machine_failed. What it refers to must live until the host has
+    /// stopped.
+    host(executor_type const& executor, options o, hosting::machine_maker<Machine> make)
+        : engine_{engine_type::make(executor, std::move(o), std::move(make))} {}
+
+    host(host&&) noexcept = default;
+    host(host const&) = delete;
+    host& operator=(host const&) = delete;
+    host& operator=(host&&) = delete;
+
+    /// Stops the host and its nodes in the background, without leadership transfers.
+    ~host() {
+        if (engine_) engine_->post([](engine_type& e) { e.abandon(); });
+    }
+
+    executor_type get_executor() const { return engine_->executor(); }
+
+    /// Opens or creates the directory, listens, and starts the replicas that the log has, at the
+    /// rate of `wakes_per_second`. A replica that cannot start is listed in `status()`.
+    ///
+    /// Completes when all of them have started. Errors: already_running, not_running,
+    /// option_invalid, store_*, address_in_use, address_invalid. After any but the first, the host
+    /// has stopped. Cancellation: none; use `async_stop`.
+    template <class Token = default_token>
+    auto async_open(Token&& token = default_token()) {
+        return call<Token>(token, [](engine_type& e, operation op) { e.open(std::move(op)); });
+    }
+
+    /// Creates a group on these hosts, of which this must be one. A majority of them decides. The
+    /// other hosts need no call, but all must be up. If no member has a priority, `spread_leader`
+    /// chooses the preferred leader.
+    ///
+    /// Repeating the call does no harm, here or at another member, and it resumes a creation that
+    /// a crash has interrupted. It also restarts a replica whose node has stopped. Never use the
+    /// number of a destroyed group again.
+    ///
+    /// Completes when this host's replica knows a leader, however long that takes. Errors:
+    /// not_running, option_invalid (a reserved number), configuration_invalid, queue_full
+    /// (`groups_max`), wrong_group (declined on this host), machine_failed, wrong_cluster (the
+    /// group exists without this host), change_in_progress (it is being dropped), store_*,
+    /// cancelled. Cancellation (`terminal`, `partial`): ends the wait; the creation continues.
+    template <class Token = default_token>
+        requires(!std::convertible_to<Token, quorum>)
+    auto async_create(group_id group, std::vector<first_member> members,
+                      Token&& token = default_token()) {
+        auto all = driver::majority_of<quorum>(members);
+        return async_create(group, std::move(members), std::move(all), std::forward<Token>(token));
+    }
+
+    /// The same with a quorum system, as for `node::async_bootstrap`.
+    template <class Token = default_token>
+    auto async_create(group_id group, std::vector<first_member> members, quorum q,
+                      Token&& token = default_token()) {
+        return driver::initiate<Token, void(error_code)>(initiate_create{{engine_}}, token, group,
+                                                         std::move(members), std::move(q));
+    }
+
+    /// Deletes a group from all its hosts. Call it at the host whose replica leads. It removes the
+    /// other members, waits until they have dropped their replicas or `forward_timeout` has passed,
+    /// and drops its own. The replica of a host that is down remains as an orphan.
+    ///
+    /// Completes when this host's replica is durably gone. Errors: not_running, wrong_group (no
+    /// such replica here), and those of `node::async_change_membership`, such as not_leader. After
+    /// an error, repeat the call. Cancellation: none.
+    template <class Token = default_token>
+        requires(!std::convertible_to<Token, quorum>)
+    auto async_destroy(group_id group, Token&& token = default_token()) {
+        static_assert(std::constructible_from<quorum, majority>,
+                      "async_destroy: a majority is no value of this host's quorum system; pass "
+                      "one in which this host alone decides");
+        return async_destroy(group, driver::majority_of<quorum>({{engine_->id(), {}}}),
+                             std::forward<Token>(token));
+    }
+
+    /// The same for any quorum system. In `alone`, this host must be the only member.
+    template <class Token = default_token>
+    auto async_destroy(group_id group, quorum alone, Token&& token = default_token()) {
+        return call<Token>(
+            token, [group, q = std::move(alone)](engine_type& e, operation op) mutable {
+                e.with_replicas(
+                    op, [&](auto& all) { all.destroy(group, std::move(q), std::move(op)); });
+            });
+    }
+
+    /// Stops this host's replica of a group and deletes its data, without asking the group. Use it
+    /// for an orphan: for a member, it is the loss of a disk. A replica that a membership change
+    /// removes is dropped without this call.
+    ///
+    /// Completes when the replica is durably gone. Errors: not_running, wrong_group, store_*.
+    /// Cancellation: none.
+    template <class Token = default_token>
+    auto async_drop(group_id group, Token&& token = default_token()) {
+        return call<Token>(token, [group](engine_type& e, operation op) {
+            e.with_replicas(op, [&](auto& all) { all.drop(group, std::move(op)); });
+        });
+    }
+
+    /// Stops the host. Its leaders first hand over, for `forward_timeout` at most. Then the links
+    /// close and all nodes stop, which takes up to an election timeout.
+    ///
+    /// Completes when the log is closed. Errors: not_running (it had stopped). Cancellation: none.
+    template <class Token = default_token>
+    auto async_stop(Token&& token = default_token()) {
+        return call<Token>(token, [](engine_type& e, operation op) { e.stop(std::move(op)); });
+    }
+
+    /// Completes when the host has stopped: with success if it was told to, and otherwise with the
+    /// cause, such as a failed sync of the shared log. Cancellation: none.
+    template <class Token = default_token>
+    auto async_wait_stopped(Token&& token = default_token()) {
+        return call<Token>(token,
+                           [](engine_type& e, operation op) { e.wait_stopped(std::move(op)); });
+    }
+
+    /// The node of this host's replica; null if there is none, or if it is still starting. The
+    /// pointer may outlive the replica and the host: its calls then fail with not_running.
+    std::shared_ptr<node_type> find(group_id group) const { return engine_->board().find(group); }
+    /// The groups of which this host has a replica, in ascending order.
+    std::vector<group_id> groups() const { return engine_->board().groups(); }
+    /// Reads the status of every node, in time linear in their number. It wakes no group, and does
+    /// not wait for the strand.
+    host_status status() const { return engine_->status(); }
+    /// Where other hosts reach this one; empty before it listens.
+    std::string local_address() const { return engine_->board().address(); }
+
+    /// The transport options for a `node` with a log of its own, for a state that is too large for
+    /// the shared log. Its policies name `shared_transport`, and it has the id and the executor of
+    /// this host. Start it after `async_open`, and let `make` decline its group.
+    typename shared_transport::options transport_for(group_id group) const {
+        return {engine_->over(), group};
+    }
+
+private:
+    struct initiation {
+        using executor_type = host::executor_type;
+        executor_type get_executor() const noexcept { return engine->executor(); }
+
+        template <class Handler, class Request>
+        void operator()(Handler&& handler, Request request) const {
+            auto op = driver::make_operation<error_code>(std::forward<Handler>(handler),
+                                                         engine->executor());
+            engine->post([op = std::move(op), request = std::move(request)](
+                             engine_type& e) mutable { request(e, std::move(op)); });
+        }
+
+        typename engine_type::pointer engine;
+    };
+
+    struct initiate_create : initiation {
+        template <class Handler>
+        void operator()(Handler&& handler, group_id group, std::vector<first_member> members,
+                        quorum q) const {
+            auto const id = this->engine->next_id();
+            auto slot = boost::asio::get_associated_cancellation_slot(handler);
+            if (slot.is_connected())
+                slot.assign(
+                    [engine = this->engine, group, id](boost::asio::cancellation_type type) {
+                        using kind = boost::asio::cancellation_type;
+                        if ((type & (kind::terminal | kind::partial)) == kind::none) return;
+                        engine->post([group, id](engine_type& e) { e.cancel_creation(group, id); });
+                    });
+            initiation::operator()(std::forward<Handler>(handler),
+                                   [group, id, members = std::move(members), q = std::move(q)](
+                                       engine_type& e, operation op) mutable {
+                                       e.with_replicas(op, [&](auto& all) {
+                                           all.create(group, std::move(members), std::move(q),
+                                                      std::move(op), id);
+                                       });
+                                   });
+        }
+    };
+
+    /// Runs `request(engine_type&, operation)` on the strand.
+    template <class Token, class Request>
+    auto call(Token& token, Request request) {
+        return driver::initiate<Token, void(error_code)>(initiation{engine_}, token,
+                                                         std::move(request));
+    }
+
+    typename engine_type::pointer engine_;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,261 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_GROUP_SESSIONS_HPP
+#define QUORATE_HOSTING_GROUP_SESSIONS_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/match.hpp>
+#include <quorate/hosting/introduction.hpp>
+#include <quorate/hosting/link_table.hpp>
+#include <quorate/transport.hpp>
+#include <quorate/transports/handshake.hpp>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// One call to a node's transport receiver (transport.hpp), to be made later.
+struct group_event {
+    enum class kind : std::uint8_t { peer, lost, down, refused, answer, certificate };
+
+    kind what = kind::peer;
+    node_id id{};
+    bool dialled = false;
+    peer_identity peer{};
+    failure why{};
+};
+
+/// What `group_sessions` asks of its host. The host carries it out in this order.
+struct session_effects {
+    struct presence {
+        node_id at;
+        bool is_present;  ///< whether that host runs a replica of the group
+    };
+
+    std::vector<std::pair<node_id, introduction>> introductions;  ///< to send
+    std::vector<duration> retries;  ///< call `refresh` at these times of the link table
+    std::vector<presence> presences;
+    std::vector<group_event> events;
+};
+
+/// What all groups of a host go by.
+struct session_context {
+    link_table const& links;
+    duration retry_min;  ///< the first pause after a refused hello
+    duration timeout;    ///< the first wait for a reply; the longest pause is 60 times this
+    session_effects out{};
+};
+
+/// The sessions of one replica with its peers, as a state machine without I/O. A session replaces
+/// the two connections between single nodes. One hello and its reply begin it for both sides, and
+/// it ends with the link. If the sides disagree because an introduction was lost, the next message
+/// is answered with `ended`, and the session begins again.
+class group_sessions {
+public:
+    group_sessions(group_id group, local_identity self) : group_{group}, self_{std::move(self)} {}
+
+    group_id group() const { return group_; }
+    /// Whether the replica dials that host, asks it, or has a session with it.
+    bool knows(node_id id) const { return find(id) != nullptr; }
+    /// Whether messages may be sent to that host.
+    bool reaches(node_id id) const {
+        auto const* const p = find(id);
+        return p && p->is_reached;
+    }
+    /// The cluster that this replica named for its session; none if it has no session.
+    cluster_id cluster_of(member_id sender) const {
+        auto const* const p = find(sender.id);
+        return p && p->who == sender ? p->cluster : cluster_id{};
+    }
+
+    // ---- what the node calls (transport.hpp)
+
+    void introduce(local_identity const& self) { transports::reintroduce(self_, self); }
+    void bind_cluster(cluster_id cluster, session_context& c) {
+        self_.cluster = cluster;
+        for (peer& p : peers_)
+            if (p.who || p.awaits_reply) say_hello(p, c);
+    }
+    /// The hello follows in `refresh`.
+    void connect(node_id id, std::string const& address, session_context& c) {
+        auto& p = at(id, c);
+        if (std::exchange(p.address, address) == address) return;
+        p.is_reached = false;
+        p.pause = p.retry_at = {};
+    }
+    void disconnect(node_id id, session_context& c) {
+        auto const* const p = find(id);
+        if (p && (p->who || p->awaits_reply)) say(id, introduction::ended{}, c);
+        std::erase_if(peers_, [id](peer const& each) { return each.id == id; });
+    }
+    /// Precondition: that host has answered at `address`. The question follows in `refresh`.
+    void ask(node_id id, std::string const& address, session_context& c) {
+        if (id == self_.self.id) return answer(id, transports::to_peer(self_, address), {}, c);
+        auto& p = at(id, c);
+        p.question = address;
+        p.is_question_due = true;
+    }
+    /// The replica stops. Its host goes on sending pulses, so the peers must be told
+    /// (rule: stopping-is-announced).
+    void close(session_context& c) {
+        for (peer const& p : peers_) say(p.id, introduction::absent{}, c);
+        peers_.clear();
+    }
+
+    // ---- what the host calls
+
+    /// Tells the node what has become of its links, and sends the hellos and questions that are
+    /// due. Call it before `on`, and before a message is delivered or sent.
+    void refresh(session_context& c) {
+        for (peer& p : peers_) {
+            auto const* const l = c.links.find(p.id);
+            if (auto const epoch = l ? l->epoch : 0; epoch != p.epoch) {
+                p.may_be_dead = p.may_be_dead || p.who;
+                end_session(p, c);
+                p.epoch = epoch;
+                p.pause = p.retry_at = {};
+            }
+            if (l && l->is_dead && std::exchange(p.may_be_dead, false))
+                c.out.events.push_back({group_event::kind::down, p.id});
+            if (p.epoch == 0) continue;
+            if (!p.address.empty() && !p.is_reached && p.retry_at <= c.links.now()) say_hello(p, c);
+            if (std::exchange(p.is_question_due, false))
+                say(p.id, transports::hello{{}, group_.value, p.id, self_, true}, c);
+        }
+        std::erase_if(peers_, [](peer const& p) {
+            return p.address.empty() && p.question.empty() && !p.who && !p.may_be_dead;
+        });
+    }
+
+    /// An introduction has arrived over a link that is up.
+    void on(node_id from, introduction const& i, session_context& c) {
+        codecs::match(i.what, [&](auto const& what) { this->take(at(from, c), what, c); });
+    }
+
+private:
+    struct peer {
+        node_id id;
+        std::uint64_t epoch = 0;  ///< of the link, as the node knows it
+        std::string address{};    ///< where the node dials it; empty if it does not
+        std::string question{};   ///< the address of a question without an answer
+        member_id who{};          ///< of the session; none if there is none
+        start_number start{};
+        cluster_id cluster{};
+        duration retry_at{};
+        duration pause{};           ///< doubles with each hello that begins no session
+        bool is_reached = false;    ///< the node was told that this peer answers at `address`
+        bool awaits_reply = false;  ///< to a hello
+        bool may_be_dead = false;   ///< a session ended with its link
+        bool is_question_due = false;
+    };
+
+    void take(peer& p, transports::hello const& h, session_context& c) {
+        transports::hello_reply const reply{transports::judge(self_, group_.value, h),
+                                            {{}, group_.value, {}, self_}};
+        if (h.only_asks) return say(p.id, introduction::answer{reply}, c);
+        say(p.id, reply, c);
+        if (reply.refusal) refuse(p, reply.refusal, c);
+        else begin_session(p, h.sender, c);
+    }
+    void take(peer& p, transports::hello_reply const& r, session_context& c) {
+        if (!p.awaits_reply) return;
+        if (auto why = transports::judge_reply(self_, group_.value, p.id, r)) refuse(p, why, c);
+        else begin_session(p, r.identity.sender, c);
+    }
+    void take(peer& p, introduction::answer const& a, session_context& c) {
+        if (p.question.empty()) return;
+        answer(p.id, transports::to_peer(a.reply.identity.sender, std::exchange(p.question, {})),
+               transports::judge_reply(self_, group_.value, p.id, a.reply), c);
+    }
+    void take(peer& p, introduction::absent, session_context& c) {
+        c.out.presences.push_back({p.id, false});
+        take(p, introduction::ended{}, c);
+        if (p.question.empty()) return;
+        answer(
+            p.id, transports::peer_at(std::exchange(p.question, {})),
+            {errc::wrong_group, codecs::concat({"host ", p.id.value, " runs no replica of group ",
+                                                group_.value, ": see that host's status"})},
+            c);
+    }
+    static void take(peer& p, introduction::ended, session_context& c) {
+        end_session(p, c);
+        if (!p.address.empty()) retry_after(p, std::max(p.pause, c.retry_min), c);
+    }
+
+    static void begin_session(peer& p, local_identity const& other, session_context& c) {
+        bool const is_same_run = p.who == other.self && p.start == other.start;
+        bool const is_stale = is_same_run ? p.cluster && !other.cluster
+                                          : p.who == other.self && other.start < p.start;
+        if (is_stale) return;
+        if (!is_same_run) end_session(p, c);
+        p.who = other.self;
+        p.start = other.start;
+        p.cluster = other.cluster;
+        p.is_reached = !p.address.empty();
+        p.awaits_reply = p.may_be_dead = false;
+        p.pause = p.retry_at = {};
+        c.out.presences.push_back({p.id, true});
+        if (p.is_reached || p.cluster)
+            c.out.events.push_back(
+                {group_event::kind::peer, p.id, false, transports::to_peer(other, p.address)});
+    }
+    static void end_session(peer& p, session_context& c) {
+        if (p.is_reached) c.out.events.push_back({group_event::kind::lost, p.id, true});
+        if (p.is_reached || p.cluster) c.out.events.push_back({group_event::kind::lost, p.id});
+        p.who = {};
+        p.cluster = {};
+        p.is_reached = p.awaits_reply = false;
+    }
+    static void refuse(peer& p, failure const& why, session_context& c) {
+        take(p, introduction::ended{}, c);
+        c.out.events.push_back({group_event::kind::refused, p.id, false, {}, why});
+    }
+    static void answer(node_id id, peer_identity who, failure why, session_context& c) {
+        c.out.events.push_back(
+            {group_event::kind::answer, id, false, std::move(who), std::move(why)});
+    }
+
+    void say_hello(peer& p, session_context& c) {
+        say(p.id, transports::hello{{}, group_.value, p.id, self_}, c);
+        p.awaits_reply = true;
+        if (p.is_reached) return;
+        auto const longest = 60 * std::min(c.timeout, clocks::timeout_max / 600);
+        p.pause = std::min(std::max(2 * p.pause, c.retry_min), longest);
+        retry_after(p, std::min(std::max(10 * p.pause, c.timeout), longest), c);
+    }
+    static void retry_after(peer& p, duration pause, session_context& c) {
+        p.retry_at = c.links.now() + pause;
+        c.out.retries.push_back(p.retry_at);
+    }
+    template <class What>
+    void say(node_id to, What what, session_context& c) const {
+        c.out.introductions.emplace_back(to, introduction{group_, std::move(what)});
+    }
+
+    peer const* find(node_id id) const {
+        auto const p = std::ranges::find(peers_, id, &peer::id);
+        return p == peers_.end() ? nullptr : &*p;
+    }
+    peer& at(node_id id, session_context const& c) {
+        if (auto const p = std::ranges::find(peers_, id, &peer::id); p != peers_.end()) return *p;
+        auto const* const l = c.links.find(id);
+        return peers_.emplace_back(peer{id, l ? l->epoch : 0});
+    }
+
+    group_id group_;
+    local_identity self_;
+    std::vector<peer> peers_;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,98 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_HOSTED_POLICIES_HPP
+#define QUORATE_HOSTING_HOSTED_POLICIES_HPP
+
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/hosting/links.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/hosting/shared_log.hpp>
+#include <quorate/node/options.hpp>
+#include <quorate/observer.hpp>
+#include <quorate/transports/shared.hpp>
+#include <type_traits>
+#include <utility>
+
+namespace quorate::inline v1::hosting {
+
+/// Passes a node's events to the program's observer, and names the group in their texts.
+template <class Observer>
+struct group_observer {
+    Observer inner;
+    group_id group;
+
+    /// The host reports these once, for all its groups.
+    template <class Event>
+    static constexpr bool is_of_host =
+        std::is_same_v<Event, events::waiting> || std::is_same_v<Event, events::opening> ||
+        std::is_same_v<Event, events::disk_used> || std::is_same_v<Event, events::state_changed>;
+
+    template <class Event>
+        requires(events::heard_by<Observer, Event> && !is_of_host<Event>)
+    void on(Event const& e) {
+        if constexpr (requires { e.text; }) {
+            auto const text = codecs::concat({"group ", group.value, ": ", e.text});
+            auto named = e;
+            named.text = text;
+            inner.on(std::as_const(named));
+        } else {
+            inner.on(e);
+        }
+    }
+};
+
+/// The randomness of a host's node, from a seed of its own. Copies of the host's entropy policy
+/// might all give the same numbers. It draws only timeouts, because the host draws the UUIDs.
+struct seeded_entropy {
+    std::uint64_t state = 0;
+    std::uint64_t operator()() { return codecs::splitmix64(state); }
+};
+
+/// What the nodes of a `host<Machine, Policies>` are made of: their transport and stores are views
+/// of the host's.
+template <class Policies>
+struct hosted_policies : Policies {
+    using transport = transports::shared<links<Policies>>;
+    using log_store = typename shared_log<Policies>::group_store;
+    using snapshot_store = typename shared_log<Policies>::group_snapshots;
+    using entropy = seeded_entropy;
+    using observer = group_observer<typename Policies::observer>;
+};
+
+/// The options of a host's node, with views that the host has made.
+template <class Policies, class Hosted = hosted_policies<Policies>>
+node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
+                                      typename Hosted::log_store::options store,
+                                      typename Hosted::snapshot_store::options snapshots,
+                                      typename links<Policies>::pointer over) {
+    auto const observer = [&]() -> typename Policies::observer {
+        if constexpr (requires { std::as_const(o.observer).for_group(group); })
+            return std::as_const(o.observer).for_group(group);
+        else return o.observer;
+    };
+    return {.id = o.id,
+            .core = o.node.core,
+            .store = std::move(store),
+            .snapshots = std::move(snapshots),
+            .transport = {std::move(over), group},
+            .clock = o.clock,
+            .entropy = {o.entropy()},
+            .observer = {observer(), group},
+            .disk = o.disk,
+            .machine = o.machine,
+            .proposals_max = o.node.proposals_max,
+            .proposal_bytes_max = o.node.proposal_bytes_max,
+            .entry_bytes_max = o.node.entry_bytes_max,
+            .reads_max = o.node.reads_max,
+            .snapshot_log_bytes = o.node.snapshot_log_bytes,
+            .snapshot_bytes_per_second = o.node.snapshot_bytes_per_second,
+            .forward_timeout = o.node.forward_timeout,
+            .leader_wait = o.node.leader_wait,
+            .addresses = o.addresses};
+}
+
+}  // namespace quorate::inline v1::hosting
+
+#endif

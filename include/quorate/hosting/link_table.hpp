@@ -1,0 +1,193 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_LINK_TABLE_HPP
+#define QUORATE_HOSTING_LINK_TABLE_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <quorate/failure.hpp>
+#include <quorate/peer_identity.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// What a host knows of its two connections with another host. A link is *up* once the connection
+/// that this host dialled is established and a frame has arrived. Times are those of `link_table`.
+struct link {
+    /// Differs each time that the link is up, and is 0 while it is down.
+    std::uint64_t epoch = 0;
+    std::vector<std::string> addresses;  ///< all that were named, the newest first
+    std::string dialled_at;              ///< what the transport was last told to dial
+    std::string verified;                ///< where the other host last answered a question
+    member_id who;                       ///< from the last handshake
+    start_number start;                  ///< likewise
+    duration heard{};                    ///< when a frame last arrived, or the dial succeeded
+    duration down_since{};
+    failure why;                ///< of the last refused or failed dial
+    bool is_dialled = false;    ///< the connection that this host dialled is established
+    bool is_dead = false;       ///< since the link went down, a dial has found no process
+    bool must_close = false;    ///< both connections are still to be closed
+    bool was_reported = false;  ///< the observer knows that the link is down
+
+    bool is_up() const { return epoch != 0; }
+};
+
+/// The links of one host, as a state machine without I/O.
+///
+/// Its time advances only as far as the host's timer was planned to run. A host that was paused or
+/// overloaded therefore does not take the others for silent (rule: pulses-are-not-delayed).
+class link_table {
+public:
+    /// A link goes down after `silence_max` without a frame.
+    explicit link_table(duration silence_max) : silence_max_{silence_max} {}
+
+    duration now() const { return now_; }
+    /// Changes whenever the groups have something to learn about a link.
+    std::uint64_t version() const { return version_; }
+    std::map<node_id, link> const& all() const { return links_; }
+    link const* find(node_id id) const {
+        auto const at = links_.find(id);
+        return at == links_.end() ? nullptr : &at->second;
+    }
+    /// The links that have come up, gone down or been found dead since the last call.
+    std::vector<node_id> take_changed() { return std::exchange(changed_, {}); }
+
+    /// Adds the link if it is new, and these addresses, which are separated by commas. Returns true
+    /// if one of them is new.
+    bool name(node_id id, std::string_view addresses) {
+        auto const [at, is_new_link] = links_.try_emplace(id);
+        auto& known = at->second.addresses;
+        if (is_new_link) at->second.down_since = now_;
+        bool is_new = false;
+        while (!addresses.empty()) {
+            auto const one = addresses.substr(0, addresses.find(','));
+            addresses.remove_prefix(std::min(addresses.size(), one.size() + 1));
+            if (one.empty() || std::ranges::find(known, one) != known.end()) continue;
+            known.emplace(known.begin(), one);
+            known.resize(std::min(known.size(), addresses_max));
+            is_new = true;
+        }
+        return is_new;
+    }
+    void forget(node_id id) { links_.erase(id); }
+
+    /// A handshake with another host has succeeded, whichever side dialled.
+    void on_peer(peer_identity const& peer) {
+        name(peer.who.id, peer.address);
+        auto& l = links_[peer.who.id];
+        // A host that lost power and is back has closed none of its old connections.
+        if (l.who != peer.who || l.start != peer.start) go_down(peer.who.id, l);
+        l.who = peer.who;
+        l.start = peer.start;
+        if (peer.answered_at.empty()) return;
+        l.is_dialled = true;
+        l.heard = now_;
+    }
+    /// A frame has arrived. Returns whether the link is up.
+    bool on_frame(node_id from) {
+        auto* const l = at(from);
+        if (!l) return false;
+        l->heard = now_;
+        if (l->is_up() || !l->is_dialled || l->must_close) return l->is_up();
+        l->epoch = note_change(from);
+        l->is_dead = l->was_reported = false;
+        l->why = {};
+        return true;
+    }
+    void on_lost(node_id id, bool dialled) {
+        auto* const l = at(id);
+        if (!l) return;
+        if (dialled) l->is_dialled = false;
+        go_down(id, *l);
+    }
+    /// A dial has found no process.
+    void on_down(node_id id) {
+        auto* const l = at(id);
+        if (l && !l->is_up() && !std::exchange(l->is_dead, true)) note_change(id);
+    }
+    /// Returns true if the reason is new.
+    bool on_refused(node_id id, failure const& why) {
+        auto* const l = at(id);
+        return l && !l->is_up() && std::exchange(l->why, why) != why;
+    }
+    void on_verified(node_id id, std::string const& address) {
+        name(id, address);
+        links_[id].verified = address;
+    }
+
+    /// Lets time pass, and takes silent links down.
+    void advance(duration planned) {
+        now_ += planned;
+        for (auto& [id, l] : links_) {
+            if (!l.is_dialled || now_ <= l.heard + silence_max_) continue;
+            go_down(id, l);
+            l.why = {errc::node_not_found, "it is connected, but has been silent"};
+            l.must_close = true;
+        }
+    }
+
+    /// Calls `disconnect` and `connect` of the endpoint for each link that needs it. A link that
+    /// went down is closed in both directions, so that the other host ends its sessions too
+    /// (rule: down-closes-both-directions). A working connection is kept when an address is added.
+    template <class Endpoint>
+    void settle(Endpoint& endpoint) {
+        for (auto& [id, l] : links_) {
+            if (std::exchange(l.must_close, false)) {
+                endpoint.disconnect(id);
+                l.is_dialled = false;
+                l.dialled_at.clear();
+            }
+            if (l.is_dialled) continue;
+            std::string all;
+            for (auto const& address : l.addresses) all += (all.empty() ? "" : ",") + address;
+            if (std::exchange(l.dialled_at, all) != all) endpoint.connect(id, all);
+        }
+    }
+
+    /// Calls `f(node_id, link const&)` once for each link that has been down for `patience`.
+    template <class F>
+    void report_long_down(duration patience, F f) {
+        for (auto& [id, l] : links_)
+            if (!l.is_up() && l.down_since + patience <= now_ &&
+                !std::exchange(l.was_reported, true))
+                f(id, std::as_const(l));
+    }
+
+private:
+    static constexpr std::size_t addresses_max = 8;
+
+    link* at(node_id id) { return const_cast<link*>(find(id)); }
+    std::uint64_t note_change(node_id id) {
+        changed_.push_back(id);
+        return ++version_;
+    }
+    void go_down(node_id id, link& l) {
+        if (!l.is_up()) return;
+        l.epoch = 0;
+        l.down_since = now_;
+        l.must_close = true;
+        l.verified.clear();
+        note_change(id);
+    }
+
+    duration silence_max_;
+    duration now_{};
+    std::uint64_t version_ = 0;
+    std::map<node_id, link> links_;
+    std::vector<node_id> changed_;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,602 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_LINKS_HPP
+#define QUORATE_HOSTING_LINKS_HPP
+
+#include <algorithm>
+#include <boost/asio/strand.hpp>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <boost/unordered/unordered_map.hpp>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <queue>
+#include <quorate/certificate_status.hpp>
+#include <quorate/driver/alarm.hpp>
+#include <quorate/driver/context_link.hpp>
+#include <quorate/hosting/group_sessions.hpp>
+#include <quorate/hosting/introduction.hpp>
+#include <quorate/hosting/link_table.hpp>
+#include <quorate/hosting/snapshot_turns.hpp>
+#include <quorate/hosting/wake_budget.hpp>
+#include <quorate/options_of.hpp>
+#include <quorate/transport.hpp>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// What `links` tells its host, on the strand and never inside a call from a node. Each function
+/// may be empty.
+struct link_listener {
+    /// A hello has arrived for a group without a node. Returns true if the node is about to start:
+    /// the hello is then kept for it, until `links::forget`.
+    std::function<bool(group_id, bool is_invitation)> on_unknown_group;
+    /// Another host has said whether it runs a replica of a group that runs here.
+    std::function<void(group_id, node_id, bool is_present)> on_presence;
+    /// `links::table()` has changed.
+    std::function<void()> on_change;
+    /// A link has been down for five seconds. Called once until it has been up again.
+    std::function<void(node_id, link const&)> on_long_down;
+    std::function<void(certificate_status const&)> on_certificate;
+};
+
+/// The one transport endpoint of a host, which carries the messages of all its groups. It does the
+/// I/O for `link_table` and each group's `group_sessions`. It also paces the *sweep*: the queue in
+/// which groups wait to hear of a link, and in which the host starts its nodes.
+///
+/// Of `Policies` it uses `executor`, `transport` and `clock`. All calls except `make` and `strand`
+/// come on the strand.
+template <class Policies>
+class links : public boost::intrusive_ref_counter<links<Policies>> {
+public:
+    using executor_type = typename Policies::executor;
+    using strand_type = boost::asio::strand<executor_type>;
+    using pointer = boost::intrusive_ptr<links>;
+
+    /// host_options describes these.
+    struct settings {
+        typename options_of<typename Policies::transport>::type transport{};
+        typename Policies::clock clock{};
+        duration heartbeat_interval = std::chrono::milliseconds{100};
+        duration election_timeout = std::chrono::seconds{1};
+        std::uint32_t wakes_per_second = 2000;
+        std::uint32_t awake_groups_max = 4096;
+        std::uint32_t snapshot_transfers_max = 8;
+    };
+
+    /// The place of one group's node.
+    struct port {
+        group_sessions sessions;
+        void* receiver;
+        void (*on_parcel)(void*, parcel&&, cluster_id);
+        void (*on_event)(void*, group_event const&, certificate_status const&);
+        std::uint64_t serial;       ///< tells it from earlier ports of its group
+        std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
+        bool is_awake = false;
+        bool is_queued = false;  ///< in the sweep
+        bool knows_expired = false;
+    };
+
+    /// The object lives until `release`, or until the execution context is destroyed.
+    static pointer make(executor_type const& executor, strand_type const& strand, settings s) {
+        pointer made{new links{executor, strand, std::move(s)}};
+        made->home_.park(driver::context_watch<pointer>{made});
+        return made;
+    }
+    /// Precondition: `release` was not called, and the execution context exists.
+    strand_type const& strand() const { return home_.strand(); }
+
+    // ---- for the host
+
+    /// Listens as the host `self`. Errors: those of the transport's `listen`.
+    failure open(local_identity const& self, link_listener listener) {
+        auto& o = settings_.transport;
+        if constexpr (requires { o.group; }) o.group = transports::any_group;
+        if constexpr (requires { o.queue_parcels_max; })
+            o.queue_parcels_max = std::max<std::size_t>(o.queue_parcels_max, 1U << 20U);
+        if (auto bad = endpoint_.emplace(strand(), o, inbox_).listen(self)) {
+            endpoint_.reset();
+            return bad;
+        }
+        self_ = self.self;
+        address_ = endpoint_->local_address();
+        listener_ = std::move(listener);
+        alarm_.open(settings_.clock, strand());
+        ticked_at_ = pulse_at_ = settings_.clock.now();
+        set_alarm();
+        return {};
+    }
+    /// Sends what is queued, and ends all connections. Nodes and listener hear nothing more.
+    void close() {
+        if (endpoint_) endpoint_->flush();
+        end_io();
+    }
+    /// The host is gone. Precondition: it is not open.
+    void release() {
+        home_.cut();
+        home_.release();
+    }
+
+    /// Calls `task` when the sweep has room for one more group; never after `close`.
+    void pace(std::function<void()> task) {
+        sweep_.push_back({{}, std::move(task)});
+        schedule_round();
+    }
+    /// The group for which hellos are kept gets no node after all.
+    void forget(group_id group) {
+        for (auto const& k : take_kept(group)) say(k.from, {group, introduction::absent{}});
+    }
+    link_table const& table() const { return table_; }
+    std::string const& local_address() const { return address_; }
+
+    // ---- for transports::shared
+
+    template <class Receiver>
+    std::pair<port*, failure> attach(group_id group, local_identity self, Receiver& receiver) {
+        if (auto bad = check_attach(group, self.self.id)) return {nullptr, std::move(bad)};
+        if (self.address.empty()) self.address = address_;
+        port made{{group, std::move(self)},
+                  &receiver,
+                  [](void* r, parcel&& p, cluster_id c) {
+                      static_cast<Receiver*>(r)->on_parcel(std::move(p), c);
+                  },
+                  [](void* r, group_event const& e, certificate_status const& own) {
+                      tell(*static_cast<Receiver*>(r), e, own);
+                  },
+                  ++ports_made_};
+        auto& p = ports_.emplace(group.value, std::move(made)).first->second;
+        // The node dials its peers right after this call, and the hellos should find that done.
+        if (kept_.contains(group)) attached_.push_back(group);
+        refresh(p);
+        schedule_round();
+        return {&p, {}};
+    }
+    void detach(port& p) {
+        p.sessions.close(context_);
+        carry_out(p);
+        set_awake(p, false);
+        ports_.erase(p.sessions.group().value);
+    }
+    void bind_cluster(port& p, cluster_id c) {
+        refresh(p);
+        p.sessions.bind_cluster(c, context_);
+        carry_out(p);
+    }
+    void connect(port& p, node_id id, std::string const& address) {
+        if (table_.name(id, address)) on_table_changed();
+        p.sessions.connect(id, address, context_);
+        refresh(p);
+    }
+    void disconnect(port& p, node_id id) {
+        p.sessions.disconnect(id, context_);
+        carry_out(p);
+    }
+    /// The link may use another address, so the host is asked at this one first
+    /// (rule: asked-before-admitted).
+    void ask(port& p, node_id id, std::string const& address) {
+        if (auto const* l = table_.find(id); l && l->is_up() && l->verified == address) {
+            p.sessions.ask(id, address, context_);
+            refresh(p);
+        } else if (endpoint_) {
+            unverified_[{id, address}].insert(p.sessions.group());
+            endpoint_->ask(id, address);
+        }
+    }
+    bool send(port& from, parcel&& p) {
+        if (from.version != table_.version()) refresh(from);
+        auto const to = p.message.to.id;
+        p.group = from.sessions.group().value;
+        if (auto const* chunk = std::get_if<messages::chunk_reply>(&p.message.body))
+            turns_.on_reply(p.group, to, *chunk, table_.now());
+        if (!endpoint_ || !from.sessions.reaches(to)) return false;
+        schedule_round();
+        return endpoint_->send(std::move(p));
+    }
+    /// A node has finished a batch. The messages of all nodes leave together, after the batches
+    /// that are queued. If those take long, pulses and messages leave in between
+    /// (rule: pulses-are-not-delayed).
+    void flush() {
+        if (!endpoint_) return;
+        auto const now = settings_.clock.now();
+        bool const is_pulse_late = pulse_at_ + round_max <= now;
+        if (!is_pulse_late && (!round_began_ || now < *round_began_ + round_max)) return;
+        if (is_pulse_late) pulse(now);
+        if (round_began_) round_began_ = now;
+        endpoint_->flush();
+    }
+    void set_awake(port& p, bool is_awake) {
+        if (std::exchange(p.is_awake, is_awake) == is_awake) return;
+        if (is_awake) budget_.on_woken();
+        else budget_.on_resting();
+    }
+    bool may_wake() { return budget_.admits_caller(settings_.clock.now() - tick_at_); }
+
+private:
+    friend driver::context_watch<pointer>;
+
+    static constexpr duration round_max = std::chrono::milliseconds{10};
+    static constexpr duration reported_after = std::chrono::seconds{5};
+    /// A link that no group uses is forgotten after this many election timeouts without contact.
+    static constexpr int unused_timeouts = 10;
+
+    /// The receiver of the host's endpoint.
+    struct inbox {
+        links& of;
+
+        void on_parcel(parcel&& p, cluster_id) { of.on_parcel(std::move(p)); }
+        void on_peer(peer_identity const& peer) {
+            of.table_.on_peer(peer);
+            // The link is up for the other host as soon as a frame arrives.
+            if (!peer.answered_at.empty()) of.pulse(peer.who);
+            of.on_table_changed();
+        }
+        void on_lost(node_id id, bool dialled) {
+            of.table_.on_lost(id, dialled);
+            of.on_table_changed();
+        }
+        void on_down(node_id id) {
+            auto const before = of.table_.version();
+            of.table_.on_down(id);
+            if (before != of.table_.version()) of.on_table_changed();
+        }
+        void on_refused(node_id id, failure const& why) {
+            if (of.table_.on_refused(id, why)) of.on_table_changed();
+        }
+        void on_answer(node_id id, peer_identity const& peer, failure const& why) {
+            of.on_answer(id, peer, why);
+        }
+        void on_certificate(certificate_status const& own) { of.on_certificate(own); }
+    };
+    struct kept_hello {
+        node_id from;
+        std::uint64_t epoch;
+        introduction hello;
+    };
+    struct queued_event {
+        group_id group;
+        std::uint64_t serial;
+        std::variant<group_event, session_effects::presence> what;
+    };
+    struct sweep_item {
+        group_id group;  ///< to refresh; none for a task
+        std::function<void()> task;
+    };
+    using retry = std::pair<duration, group_id>;
+
+    links(executor_type const& executor, strand_type const& shared, settings s)
+        : settings_{std::move(s)},
+          home_{executor, shared},
+          table_{settings_.election_timeout},
+          context_{table_, settings_.heartbeat_interval, settings_.election_timeout},
+          budget_{settings_.wakes_per_second, settings_.awake_groups_max,
+                  settings_.heartbeat_interval},
+          turns_{settings_.snapshot_transfers_max, settings_.election_timeout} {}
+
+    failure check_attach(group_id group, node_id id) const {
+        if (!endpoint_) return {errc::not_running, "the host is not open: call its async_open"};
+        if (id != self_.id)
+            return {errc::option_invalid,
+                    codecs::concat({"id: must be that of the host, ", self_.id.value})};
+        if (!is_usable(group))
+            return {errc::option_invalid, codecs::concat({"group ", group.value, " is reserved"})};
+        if (!ports_.contains(group.value)) return {};
+        return {errc::address_in_use,
+                codecs::concat({"the host has another node of group ", group.value})};
+    }
+    port* find(group_id group) {
+        auto const at = ports_.find(group.value);
+        return at == ports_.end() ? nullptr : &at->second;
+    }
+
+    // ---- from the endpoint
+
+    void on_parcel(parcel&& p) {
+        auto const before = table_.version();
+        if (!table_.on_frame(p.message.from.id)) return;
+        if (before != table_.version()) on_table_changed();
+        if (p.group != 0) return route(std::move(p));
+        if (auto i = to_introduction(p)) on_introduction(p.message.from.id, std::move(*i));
+        deliver_events();
+    }
+
+    /// A group hears of a lost link before any message. Otherwise a follower would refuse its vote
+    /// for the sake of a dead leader until the sweep reaches it (rule: link-loss-comes-first).
+    void route(parcel&& p) {
+        group_id const group{p.group};
+        auto* to = find(group);
+        if (to && to->version != table_.version()) refresh(*to);
+        if (deliver_events()) to = find(group);
+        auto const cluster = to ? to->sessions.cluster_of(p.message.from) : cluster_id{};
+        if (!cluster) return say(p.message.from.id, {group, introduction::ended{}});
+        bool const asks_for_chunk = std::holds_alternative<messages::chunk_request>(p.message.body);
+        if (asks_for_chunk && !turns_.admit(p, table_.now())) return;
+        to->on_parcel(to->receiver, std::move(p), cluster);
+    }
+
+    void on_introduction(node_id from, introduction i) {
+        if (auto* const p = find(i.group)) {
+            refresh(*p);
+            p->sessions.on(from, i, context_);
+            return refresh(*p);
+        }
+        auto const* const hello = std::get_if<transports::hello>(&i.what);
+        if (auto const at = kept_.find(i.group); at != kept_.end())
+            std::erase_if(at->second, [&](kept_hello const& k) { return k.from == from; });
+        if (!hello) return;
+        auto const& ask = listener_.on_unknown_group;
+        if (!ask || !ask(i.group, is_invitation(*hello)))
+            return say(from, {i.group, introduction::absent{}});
+        auto& kept = kept_[i.group];
+        kept.push_back({from, table_.find(from)->epoch, std::move(i)});
+    }
+    std::vector<kept_hello> take_kept(group_id group) {
+        auto found = kept_.extract(group);
+        auto kept = found ? std::move(found.mapped()) : std::vector<kept_hello>{};
+        std::erase_if(kept, [this](kept_hello const& k) {
+            auto const* const l = table_.find(k.from);
+            return !l || l->epoch != k.epoch;
+        });
+        return kept;
+    }
+
+    void on_answer(node_id id, peer_identity const& peer, failure const& why) {
+        auto const asked = unverified_.extract({id, peer.answered_at});
+        if (!asked) return;
+        if (!why && id != self_.id) {
+            table_.on_verified(id, peer.answered_at);
+            on_table_changed();
+        }
+        for (group_id const group : asked.mapped()) {
+            auto* const p = find(group);
+            if (!p) continue;
+            if (why)
+                context_.out.events.push_back({group_event::kind::answer, id, false, peer, why});
+            else p->sessions.ask(id, peer.answered_at, context_);
+            refresh(*p);
+        }
+    }
+
+    void on_certificate(certificate_status const& own) {
+        if (listener_.on_certificate) listener_.on_certificate(own);
+        if (std::exchange(certificate_, own).is_expired == own.is_expired) return;
+        for (group_id const group : groups_where([](port const&) { return true; })) enqueue(group);
+    }
+
+    // ---- what the sessions ask for
+
+    void refresh(port& p) {
+        p.version = table_.version();
+        p.sessions.refresh(context_);
+        if (std::exchange(p.knows_expired, certificate_.is_expired) != certificate_.is_expired)
+            context_.out.events.push_back({group_event::kind::certificate});
+        carry_out(p);
+    }
+    void carry_out(port const& p) {
+        auto& out = context_.out;
+        auto const group = p.sessions.group();
+        for (auto const& [to, i] : out.introductions) say(to, i);
+        for (duration const at : out.retries) retries_.emplace(at, group);
+        for (auto const& presence : out.presences) events_.push_back({group, p.serial, presence});
+        for (auto& e : out.events) events_.push_back({group, p.serial, std::move(e)});
+        effects_done_ += out.introductions.size() + out.events.size();
+        out.introductions.clear();
+        out.retries.clear();
+        out.presences.clear();
+        out.events.clear();
+        if (!events_.empty()) schedule_round();
+    }
+    void say(node_id to, introduction const& i) {
+        auto const* const l = table_.find(to);
+        if (!endpoint_ || !l || !l->is_up()) return;
+        endpoint_->send(to_parcel(self_, l->who, i));
+        schedule_round();
+    }
+
+    /// Calls the nodes' receivers, which may close their endpoints. Returns true if it called any.
+    bool deliver_events() {
+        if (events_.empty()) return false;
+        for (; !events_.empty() && endpoint_; events_.pop_front()) {
+            auto const& [group, serial, what] = events_.front();
+            auto const* const p = find(group);
+            if (!p || p->serial != serial) continue;
+            if (auto const* e = std::get_if<group_event>(&what)) {
+                p->on_event(p->receiver, *e, certificate_);
+            } else if (listener_.on_presence) {
+                auto const [at, is_present] = std::get<session_effects::presence>(what);
+                listener_.on_presence(group, at, is_present);
+            }
+        }
+        return true;
+    }
+    template <class Receiver>
+    static void tell(Receiver& r, group_event const& e, certificate_status const& own) {
+        switch (e.what) {
+            case group_event::kind::peer: return r.on_peer(e.peer);
+            case group_event::kind::lost: return r.on_lost(e.id, e.dialled);
+            case group_event::kind::down: return transports::report_down(r, e.id);
+            case group_event::kind::refused: return r.on_refused(e.id, e.why);
+            case group_event::kind::answer: return r.on_answer(e.id, e.peer, e.why);
+            case group_event::kind::certificate: return r.on_certificate(own);
+        }
+    }
+
+    // ---- the sweep
+
+    /// In ascending order, which does not depend on the hash table.
+    template <class Predicate>
+    std::vector<group_id> groups_where(Predicate holds) const {
+        std::vector<group_id> groups;
+        for (auto const& [group, p] : ports_)
+            if (holds(p)) groups.push_back({group});
+        std::ranges::sort(groups);
+        return groups;
+    }
+    void enqueue(group_id group) {
+        auto* const p = find(group);
+        if (!p || std::exchange(p->is_queued, true)) return;
+        sweep_.push_back({group, {}});
+        schedule_round();
+    }
+    /// A group that has heard everything already does not count against the budget.
+    void sweep() {
+        while (endpoint_ && !sweep_.empty() && budget_.has_room()) {
+            auto const item = std::move(sweep_.front());
+            sweep_.pop_front();
+            auto const before = effects_done_;
+            if (auto* const p = find(item.group)) {
+                p->is_queued = false;
+                refresh(*p);
+            }
+            if (item.task || before != effects_done_) budget_.take();
+            if (item.task) item.task();
+        }
+    }
+
+    // ---- rounds and ticks
+
+    void on_table_changed() {
+        has_table_changed_ = true;
+        schedule_round();
+    }
+    void schedule_round() {
+        if (round_began_ || !endpoint_) return;
+        round_began_ = settings_.clock.now();
+        home_.defer([self = pointer{this}] { self->end_round(); });
+    }
+    void end_round() {
+        if (endpoint_ && std::exchange(has_table_changed_, false)) {
+            table_.settle(*endpoint_);
+            for (node_id const id : table_.take_changed())
+                for (auto const group : groups_where(
+                         [id](port const& p) { return !p.is_queued && p.sessions.knows(id); }))
+                    enqueue(group);
+            if (listener_.on_change) listener_.on_change();
+        }
+        for (group_id const group : std::exchange(attached_, {}))
+            for (auto& k : take_kept(group)) on_introduction(k.from, std::move(k.hello));
+        for (auto& request : turns_.release(table_.now())) route(std::move(request));
+        sweep();
+        deliver_events();
+        round_began_.reset();
+        if (!endpoint_) return;
+        endpoint_->flush();
+        if (has_table_changed_ || !attached_.empty()) schedule_round();
+        set_alarm();
+    }
+
+    void set_alarm() {
+        auto const at =
+            sweep_.empty() ? pulse_at_ : std::min(pulse_at_, ticked_at_ + wake_budget::period);
+        if (tick_at_ <= at) return;
+        // A tick that was never planned for the past must not count as late.
+        tick_at_ = std::max(at, settings_.clock.now());
+        alarm_.set(tick_at_, [self = pointer{this}] { self->tick(); });
+    }
+    void tick() {
+        alarm_.fired();
+        auto const now = settings_.clock.now();
+        auto const planned = std::exchange(tick_at_, instant::max());
+        budget_.on_tick(now - planned);
+        auto const before = table_.version();
+        table_.advance(
+            std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
+        for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
+        has_table_changed_ |= before != table_.version();
+        for (; !retries_.empty() && retries_.top().first <= table_.now(); retries_.pop())
+            enqueue(retries_.top().second);
+        if (pulse_at_ <= now) pulse(now);
+        forget_unused_links();
+        if (listener_.on_long_down) table_.report_long_down(reported_after, listener_.on_long_down);
+        if (round_began_) return endpoint_->flush();
+        round_began_ = now;
+        end_round();
+    }
+    void pulse(instant now) {
+        pulse_at_ = now + settings_.heartbeat_interval;
+        for (auto const& [id, l] : table_.all())
+            if (l.is_dialled) pulse(l.who);
+    }
+    void pulse(member_id to) {
+        endpoint_->send({{self_, to, {}, {}, messages::heartbeat{}}, {}, {}});
+    }
+
+    void forget_unused_links() {
+        auto const patience =
+            unused_timeouts * std::min(settings_.election_timeout, clocks::timeout_max / 100);
+        if (table_.now() < checked_at_ + patience) return;
+        std::vector<node_id> unused;
+        for (auto const& [id, l] : table_.all()) {
+            auto const uses = [other = id](auto const& p) {
+                return p.second.sessions.knows(other);
+            };
+            if (!l.is_up() && l.down_since <= checked_at_ && std::ranges::none_of(ports_, uses))
+                unused.push_back(id);
+        }
+        checked_at_ = table_.now();
+        for (node_id const id : unused) {
+            endpoint_->disconnect(id);
+            table_.forget(id);
+            has_table_changed_ = true;
+        }
+    }
+
+    void end_io() {
+        endpoint_.reset();
+        alarm_.close();
+        sweep_.clear();
+        kept_.clear();
+    }
+    void on_context_gone() {
+        home_.cut();
+        home_.release();
+        end_io();
+    }
+
+    settings settings_;
+    driver::context_link<executor_type> home_;
+    inbox inbox_{*this};
+    std::optional<typename Policies::transport::template endpoint<strand_type, inbox>> endpoint_;
+    driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
+    link_listener listener_;
+    member_id self_;
+    std::string address_;
+    certificate_status certificate_;
+
+    link_table table_;
+    session_context context_;
+    wake_budget budget_;
+    snapshot_turns turns_;
+    boost::unordered_map<std::uint64_t, port> ports_;
+    std::map<group_id, std::vector<kept_hello>> kept_;  ///< for nodes that are about to start
+    std::vector<group_id> attached_;                    ///< nodes that have yet to get those
+    /// The groups whose questions wait until a host has answered at an address.
+    std::map<std::pair<node_id, std::string>, std::set<group_id>> unverified_;
+    std::deque<queued_event> events_;
+    std::deque<sweep_item> sweep_;
+    std::priority_queue<retry, std::vector<retry>, std::greater<>> retries_;
+
+    std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
+    instant tick_at_ = instant::max();    ///< when the alarm is due
+    instant ticked_at_{};
+    instant pulse_at_{};
+    duration checked_at_{};  ///< for unused links, in the time of the table
+    std::uint64_t ports_made_ = 0;
+    std::uint64_t effects_done_ = 0;
+    bool has_table_changed_ = false;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,83 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_OPTIONS_HPP
+#define QUORATE_HOSTING_OPTIONS_HPP
+
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <quorate/failure.hpp>
+#include <quorate/node/check_policies.hpp>
+#include <quorate/node/policies.hpp>
+#include <quorate/options.hpp>
+#include <quorate/options_of.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <string>
+
+namespace quorate::inline v1 {
+
+/// The options of each node of a host. They mean the same as in `node_options`. The defaults are
+/// smaller, because each group keeps its log in memory and shares its links with all others.
+struct group_options {
+    /// The two intervals also apply to links, so all hosts should have the same values.
+    core_options core{.inflight_bytes_max = 1U << 20U};
+    std::uint32_t proposals_max = 65536;
+    std::uint64_t proposal_bytes_max = 64U << 20U;
+    std::uint64_t entry_bytes_max = 1U << 20U;
+    std::uint32_t reads_max = 65536;
+    std::uint64_t snapshot_log_bytes = 64U << 10U;
+    std::uint64_t snapshot_bytes_per_second = 64U << 20U;
+    duration forward_timeout = std::chrono::seconds{5};
+    /// Not zero by default: a group without a leader may hold its election only once it is called.
+    duration leader_wait = std::chrono::seconds{5};
+};
+
+/// What a `host` is constructed with.
+template <class Policies = default_policies>
+struct host_options {
+    static_assert(check_policies<Policies>());
+
+    node_id id;  ///< not zero, and unique among the hosts; also the id of each of its replicas
+    /// The same for all hosts that work together. Hosts of another name are refused, and so is a
+    /// directory that was created under another name. Not empty.
+    std::string name;
+    std::string directory;  ///< of the shared log and the snapshots; created if it is missing
+    /// The one endpoint of all groups. The host sets `group`, and raises `queue_parcels_max`.
+    typename options_of<typename Policies::transport>::type transport{};
+    /// As in `node_options`. Give `disk` a thread pool, or each sync blocks all groups.
+    std::optional<typename Policies::blocking_executor> disk{};
+    std::optional<typename Policies::blocking_executor> machine{};
+    group_options node{};
+    /// The options of the shared log, except its directory.
+    typename options_of<typename Policies::log_store>::type store{};
+    typename Policies::clock clock{};
+    typename Policies::entropy entropy{};
+    /// The host and each node get a copy, and call it on the host's strand. If the observer has
+    /// `for_group(group_id) const`, a node gets the result of that instead.
+    typename Policies::observer observer{};
+    /// Further addresses of other hosts, as in `node_options`.
+    std::map<node_id, std::string> addresses{};
+
+    /// Replicas on this host. Beyond that, creation fails with queue_full and invitations are
+    /// declined. At least 1.
+    std::uint32_t groups_max = 100'000;
+    /// While this many groups are awake, a write or read that would wake another one is rejected
+    /// with queue_full. A host whose timer is a heartbeat interval late admits a sixteenth of it.
+    /// At least 1. Too many: heartbeats are late under load, and elections follow.
+    std::uint32_t awake_groups_max = 4096;
+    /// How many groups the host starts, or tells of a changed link, per second. A twentieth of it
+    /// while the host is overloaded. At least 100.
+    std::uint32_t wakes_per_second = 2000;
+    /// Snapshots that the host sends at a time, for all groups together. At least 1.
+    std::uint32_t snapshot_transfers_max = 8;
+    /// The shared log is cleaned while it exceeds three times its live bytes by this many bytes.
+    std::uint64_t log_slack_bytes = 64U << 20U;
+    /// A group whose log exceeds this many bytes stops with store_full. The others keep running.
+    std::uint64_t group_log_bytes_max = 256U << 20U;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,39 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_REPLICA_FATE_HPP
+#define QUORATE_HOSTING_REPLICA_FATE_HPP
+
+#include <cstdint>
+#include <quorate/node/status.hpp>
+#include <quorate/node/until.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// What a host knows of a replica besides its node's status.
+struct replica_intent {
+    bool must_drop = false;     ///< the program has asked for that
+    bool must_restart = false;  ///< the host has stopped the node, and needs it again
+    bool bootstraps = false;    ///< the node began to bootstrap a store without a cluster
+};
+
+/// What becomes of a replica whose node has stopped.
+enum class replica_fate : std::uint8_t { keep, restart, drop };
+
+/// The host may stop a node that is no member any more. A leader first hands over by itself.
+inline constexpr condition has_left_its_group{
+    [](node_status const& s, std::uint64_t) { return s.removed && !s.is_leader(); }};
+
+/// `last` is the status after the stop: a leader may have admitted the node again just before, and
+/// counts on what it has acknowledged since. Nothing that other hosts say, such as that they lack
+/// the group, makes a host drop data (rule: only-removed-replicas-are-dropped). A failed creation
+/// leaves nothing, if its store has never belonged to a cluster.
+inline replica_fate fate_of(node_status const& last, replica_intent const& intent) {
+    if (intent.must_drop || last.removed) return replica_fate::drop;
+    if (intent.must_restart) return replica_fate::restart;
+    bool const is_empty = intent.bootstraps && !last.cluster;
+    return last.failure && is_empty ? replica_fate::drop : replica_fate::keep;
+}
+
+}  // namespace quorate::inline v1::hosting
+
+#endif

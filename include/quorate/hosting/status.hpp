@@ -1,0 +1,123 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_STATUS_HPP
+#define QUORATE_HOSTING_STATUS_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/certificate_status.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/log_figures.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/types.hpp>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1 {
+
+/// The state of a host's link to another host.
+struct link_status {
+    node_id id;
+    std::string address;  ///< where it is dialled; several addresses are separated by commas
+    bool is_up = false;
+    failure why;  ///< why the last dial failed or was refused; none while the link is up
+};
+
+/// What is wrong with a replica, the worst first.
+enum class trouble : std::uint8_t {
+    stopped,     ///< its node has failed or was stopped, or the program has declined the group
+    orphan,      ///< it has no leader, and another member's host says that it lacks the group
+    stalled,     ///< its disk or its state machine makes no progress
+    leaderless,  ///< it knows no leader, or waits for its group to be created
+};
+
+inline char const* to_string(trouble t) {
+    switch (t) {
+        case trouble::stopped: return "stopped";
+        case trouble::orphan: return "orphan";
+        case trouble::stalled: return "stalled";
+        case trouble::leaderless: return "leaderless";
+    }
+    return "unknown";
+}
+
+/// A replica that cannot serve callers.
+struct group_trouble {
+    group_id group;
+    trouble what = trouble::leaderless;
+    std::string text;  ///< one line: why, and what to do
+};
+
+/// What a host reports about itself and its replicas.
+struct host_status {
+    static constexpr std::size_t troubles_max = 20;
+
+    node_id id;
+    run_state state = run_state::idle;  ///< never `waiting`
+    std::string address;                ///< where other hosts reach it; empty before it listens
+    quorate::failure failure;           ///< why it has stopped by itself; empty otherwise
+    certificate_status certificate;     ///< if its transport has one
+    std::vector<link_status> links;     ///< ascending by id
+    hosting::log_figures log;
+
+    std::size_t groups = 0;  ///< all replicas, including those that are starting
+    std::size_t leading = 0;
+    std::size_t resting = 0;
+    // Each replica in trouble counts in exactly one of these four.
+    std::size_t stopped = 0;
+    std::size_t orphans = 0;
+    std::size_t stalled = 0;
+    std::size_t leaderless = 0;
+    std::vector<group_trouble> troubles;  ///< the worst `troubles_max` of them
+};
+
+}  // namespace quorate::inline v1
+
+namespace quorate::inline v1::hosting {
+
+/// Counts a replica in trouble, and lists it if it is among the worst. `text()` says why.
+template <class Text>
+void count_trouble(host_status& all, group_id group, trouble what, Text text) {
+    std::size_t* const counts[] = {&all.stopped, &all.orphans, &all.stalled, &all.leaderless};
+    ++*counts[static_cast<std::size_t>(what)];
+    auto const at = std::ranges::upper_bound(all.troubles, what, {}, &group_trouble::what);
+    if (at == all.troubles.end() && all.troubles.size() == host_status::troubles_max) return;
+    all.troubles.insert(at, {group, what, text()});
+    if (all.troubles.size() > host_status::troubles_max) all.troubles.pop_back();
+}
+
+/// Counts the node of a replica. `absent`: the hosts that have said that they lack its group.
+inline void count_node(host_status& all, group_id group, node_status const& s,
+                       std::span<node_id const> absent) {
+    auto const add = [&](trouble what, auto text) { count_trouble(all, group, what, text); };
+    if (s.is_leader()) ++all.leading;
+    if (s.resting && s.state == run_state::running) ++all.resting;
+    if (run_state::running < s.state)
+        return add(trouble::stopped, [&] { return s.failure ? s.failure.text : "it was stopped"; });
+    if (s.stalled.disk || s.stalled.machine)
+        return add(trouble::stalled, [&]() -> std::string {
+            return s.stalled.disk ? "the disk hangs" : "the state machine applies nothing";
+        });
+    if (s.leader) return;
+    for (auto const& m : s.members)
+        if (std::ranges::find(absent, m.who.id) != absent.end())
+            return add(trouble::orphan, [&] {
+                return codecs::concat({"host ", m.who.id.value,
+                                       " runs no replica of it; if the group was destroyed or "
+                                       "has moved, call async_drop"});
+            });
+    add(trouble::leaderless, [&]() -> std::string {
+        return s.state == run_state::running
+                   ? "it knows no leader"
+                   : "its creation or move is not finished; if that was given up, repeat it or "
+                     "call async_drop";
+    });
+}
+
+}  // namespace quorate::inline v1::hosting
+
+#endif

@@ -1,0 +1,66 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_WAKE_BUDGET_HPP
+#define QUORATE_HOSTING_WAKE_BUDGET_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <quorate/time.hpp>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// Decides how many groups may wake, by how many are awake and by how late the host's timer fires.
+/// A host cannot run the timers of all its groups at once: heartbeats would be late, and the
+/// resulting elections would add to the load.
+class wake_budget {
+public:
+    /// How often `on_tick` should be called while groups wait for `take`.
+    static constexpr duration period = std::chrono::milliseconds{10};
+
+    wake_budget(std::uint32_t per_second, std::uint32_t awake_max, duration heartbeat_interval)
+        : per_period_{std::max(1U, per_second / 100)},
+          awake_max_{awake_max},
+          heartbeat_interval_{heartbeat_interval},
+          left_{per_period_} {}
+
+    std::uint32_t awake() const { return awake_; }
+    void on_woken() { ++awake_; }
+    void on_resting() { --awake_; }
+
+    /// The host's timer has fired this late. A strained host wakes groups at a twentieth of the
+    /// usual rate, and leaves a quarter of `awake_max` to callers (rule: wakes-are-paced).
+    void on_tick(duration delay) {
+        delay_ = delay;
+        bool const is_strained = period < delay || awake_max_ - awake_max_ / 4 <= awake_;
+        left_ = is_strained ? std::max(1U, per_period_ / 20) : per_period_;
+    }
+    /// Whether the host may start or notify one more group before the next tick.
+    bool has_room() const { return left_ != 0; }
+    /// Precondition: `has_room()`.
+    void take() { --left_; }
+
+    /// Whether a caller may wake one more group (rule: overload-is-refused). `overdue`: for how
+    /// long the next tick has been due. A host that is a heartbeat late admits a sixteenth.
+    bool admits_caller(duration overdue) const {
+        bool const is_late = heartbeat_interval_ < std::max(delay_, overdue);
+        return awake_ < (is_late ? std::max(1U, awake_max_ / 16) : awake_max_);
+    }
+
+private:
+    std::uint32_t per_period_;
+    std::uint32_t awake_max_;
+    duration heartbeat_interval_;
+    std::uint32_t left_;
+    std::uint32_t awake_ = 0;
+    duration delay_{};
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,50 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_OBSERVERS_HOST_METRICS_HPP
+#define QUORATE_OBSERVERS_HOST_METRICS_HPP
+
+#include <quorate/hosting/status.hpp>
+#include <quorate/observers/exposition.hpp>
+#include <quorate/observers/metrics.hpp>
+#include <quorate/version.hpp>
+#include <string>
+
+namespace quorate::inline v1::observers {
+
+/// All metrics of a host in the text format of Prometheus, version 0.0.4. The counters are those of
+/// a node, summed over all groups; no series has a group as a label. From any thread:
+/// `to_prometheus(numbers, host.status())`, where the host's observer is `metrics{numbers}`.
+inline std::string to_prometheus(metrics::numbers const& n, host_status const& now) {
+    exposition out;
+    out.begin("gauge", "quorate_host_info", "Who the host is; always 1.");
+    out.sample(1, {{"id", std::to_string(now.id.value)},
+                   {"address", now.address},
+                   {"version", QUORATE_VERSION_STRING}});
+    out.gauge("quorate_host_running", "1 if the host is open.", now.state == run_state::running);
+    out.gauge("quorate_host_failed", "1 if the host has stopped by itself.", bool{now.failure});
+    put_certificate(out, now.certificate);
+    out.gauge("quorate_host_groups", "Replicas on this host.", now.groups);
+    out.gauge("quorate_host_groups_leading", "Replicas that lead.", now.leading);
+    out.gauge("quorate_host_groups_resting", "Replicas that rest.", now.resting);
+    out.begin("gauge", "quorate_host_groups_in_trouble", "Replicas that cannot serve callers.");
+    out.sample(now.stopped, {{"trouble", to_string(trouble::stopped)}});
+    out.sample(now.orphans, {{"trouble", to_string(trouble::orphan)}});
+    out.sample(now.stalled, {{"trouble", to_string(trouble::stalled)}});
+    out.sample(now.leaderless, {{"trouble", to_string(trouble::leaderless)}});
+    out.begin("gauge", "quorate_host_link_up", "1 if the link to that host is up.");
+    for (link_status const& l : now.links)
+        out.sample(l.is_up, {{"peer", std::to_string(l.id.value)}});
+    out.gauge("quorate_host_log_bytes", "The length of the shared log.", now.log.bytes);
+    out.gauge("quorate_host_log_live_bytes", "What the groups still need of the shared log.",
+              now.log.live_bytes);
+    out.counter("quorate_host_log_moved_bytes_total", "Written again to clean the shared log.",
+                now.log.moved_bytes);
+    out.counter("quorate_host_log_syncs_total", "Syncs of the shared log.", now.log.syncs);
+    put_cluster_counts(out, n);
+    put_work_counts(out, n);
+    return out.take();
+}
+
+}  // namespace quorate::inline v1::observers
+
+#endif

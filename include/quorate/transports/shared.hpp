@@ -1,0 +1,88 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_TRANSPORTS_SHARED_HPP
+#define QUORATE_TRANSPORTS_SHARED_HPP
+
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <quorate/transport.hpp>
+#include <string>
+#include <utility>
+
+namespace quorate::inline v1::transports {
+
+/// The transport of one group of a host: all groups share the host's port and its connections
+/// (hosting/links.hpp). A node with this transport runs on the host's strand, and rests while it is
+/// idle. The host's own replicas use it. A node with a log of its own gets the options from
+/// `host::transport_for`, and must be constructed before that host is destroyed.
+template <class Links>
+struct shared {
+    static constexpr bool watches_peers = true;
+
+    struct options {
+        boost::intrusive_ptr<Links> links{};
+        group_id group{};
+
+        /// Precondition: `links` is not null.
+        auto const& shared_strand() const { return links->strand(); }
+    };
+
+    template <class Executor, class Receiver>
+    class endpoint;
+};
+
+template <class Links>
+template <class Executor, class Receiver>
+class shared<Links>::endpoint {
+public:
+    endpoint(Executor const&, options const& o, Receiver& receiver)
+        : links_{o.links}, group_{o.group}, receiver_{receiver} {}
+    endpoint(endpoint const&) = delete;
+    endpoint& operator=(endpoint const&) = delete;
+    ~endpoint() { close(); }
+
+    /// Errors: not_running (the host is not open), option_invalid (the id is not the host's, or the
+    /// group is reserved), address_in_use (the host has another node of this group).
+    failure listen(local_identity const& self) {
+        auto [port, bad] = links_->attach(group_, self, receiver_);
+        port_ = port;
+        return bad;
+    }
+    void bind_cluster(cluster_id c) {
+        if (port_) links_->bind_cluster(*port_, c);
+    }
+    void introduce(local_identity const& self) {
+        if (port_) port_->sessions.introduce(self);
+    }
+    void connect(node_id id, std::string const& address) {
+        if (port_) links_->connect(*port_, id, address);
+    }
+    void disconnect(node_id id) {
+        if (port_) links_->disconnect(*port_, id);
+    }
+    void ask(node_id id, std::string const& address) {
+        if (port_) links_->ask(*port_, id, address);
+    }
+    bool send(parcel&& p) { return port_ && links_->send(*port_, std::move(p)); }
+    void flush() {
+        if (port_) links_->flush();
+    }
+    void close() {
+        if (port_) links_->detach(*std::exchange(port_, nullptr));
+    }
+    std::string local_address() const { return links_->local_address(); }
+
+    void set_awake(bool is_awake) {
+        if (port_) links_->set_awake(*port_, is_awake);
+    }
+    bool may_wake() { return links_->may_wake(); }
+
+private:
+    boost::intrusive_ptr<Links> links_;
+    group_id group_;
+    Receiver& receiver_;
+    typename Links::port* port_ = nullptr;  ///< from `listen` until `close`
+};
+
+}  // namespace quorate::inline v1::transports
+
+#endif
