@@ -35,6 +35,7 @@ FAMILIES = {"quorate/message.hpp": "messages", "quorate/codec.hpp": "codecs",
             "quorate/node/retry.hpp": "retries", "quorate/node/session.hpp": "retries",
             "quorate/node/rehearsal.hpp": "rehearsals",
             "quorate/node/announced_address.hpp": "announcements",
+            "quorate/node/options.hpp": "option_checks",
             "quorate/known_types.hpp": "levels",
             "quorate/state_machine.hpp": "machines", "quorate/observer.hpp": "events"}
 
