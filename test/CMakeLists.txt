@@ -50,8 +50,8 @@ quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
          node/server.cpp node/threaded.cpp node/tokens.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere}
     LINK ${tls} $<LINK_ONLY:quorate::service>
-    ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/json.cpp unit/log_stores
-         unit/service unit/snapshot_stores unit/transports
+    ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/hosting unit/json.cpp
+         unit/log_stores unit/service unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
@@ -200,6 +200,7 @@ quorate_fuzz(resp)
 quorate_fuzz(stream)
 quorate_fuzz(codec LONG)
 quorate_fuzz(core LONG)
+quorate_fuzz(host_log LONG)
 quorate_fuzz(json LONG LINK $<LINK_ONLY:quorate::service>)
 quorate_fuzz(recovery LONG)
 quorate_test_program(fuzz_record EXCLUDE_FROM_ALL fuzz/record.cpp)  # for test/fuzz/record

@@ -31,6 +31,7 @@
 #include <quorate/testing/log_facts.hpp>
 #include <string>
 #include <string_view>
+#include <support/journal_rig.hpp>
 #include <support/json_samples.hpp>
 #include <support/served_machine.hpp>
 #include <utility>
@@ -528,6 +529,29 @@ void record_json(corpus& to) {
     }
 }
 
+/// The log of a host after so many syncs, for host_log.cpp.
+void record_host_log(corpus& to, int syncs) {
+    log_stores::memory store;
+    hosting::journal journal{{.slack_bytes = 500, .entry_bytes = 300}};
+    static_cast<void>(journal_rig::open(journal, store));
+    std::uint64_t seed = 1;
+    for (int i = 0; i < 3 * syncs; ++i) {
+        journal_rig::change_something(journal, seed);
+        if (i % 3 == 2) journal.hand_over(store);
+    }
+    writer out;
+    out.u8(1 < store.base().index.value ? 3 : 2);
+    entry_runs runs;
+    static_cast<void>(store.load(next(store.base().index), 1000, 1U << 20U, runs));
+    for (auto const& run : runs)
+        for_each_entry(run, [&](entry_view const& e) {
+            out.u8(static_cast<std::uint8_t>(e.payload.size()));
+            out.u8(static_cast<std::uint8_t>(e.payload.size() >> 8U));
+            out.bytes(e.payload);
+        });
+    to.add("host_log", "after_" + std::to_string(syncs), out);
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -543,4 +567,5 @@ int main(int argc, char** argv) {
     record_operators(to);
     record_streams(to);
     record_json(to);
+    for (int const syncs : {3, 12, 60, 200}) record_host_log(to, syncs);
 }

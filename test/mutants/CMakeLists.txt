@@ -66,6 +66,7 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp
     unit/driver/waiters/open_questions.cpp unit/driver/waiters/waiters.cpp
     unit/driver/waiters/watchers.cpp unit/log_stores/compaction.cpp
+    unit/hosting/journal.cpp unit/hosting/replay.cpp unit/hosting/shared_log.cpp
     unit/log_stores/direct_batch.cpp unit/log_stores/linux_uring.cpp unit/log_stores/log_repair.cpp
     unit/log_stores/recovery.cpp unit/log_stores/spare_segment.cpp
     unit/log_stores/store_directory.cpp unit/machines/sessions.cpp unit/membership/laws.cpp

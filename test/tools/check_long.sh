@@ -101,7 +101,9 @@ start_sanitizers() { # g++ has compiled all its files, and clang most
 }
 run_sanitizers() { built clang-asan-ubsan-all && run_tests clang-asan-ubsan-all; }
 
-start_fuzz() { compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_json fuzz_recovery fuzz_record; }
+start_fuzz() {
+    compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_host_log fuzz_json fuzz_recovery fuzz_record
+}
 run_fuzz() {
     check "fuzz: the corpora are what the recorder gives" test/fuzz/record --check
     built clang-asan-ubsan fuzz &&

@@ -104,14 +104,18 @@ public:
         if (base.at.index <= image.log.base().index) return;
         records::compact r{std::move(base)};
         change(image, r, [&] { image.log.compact_to(std::move(r.to)); });
+        last_base_ = next_;
     }
     void reset_to(group_image& image, log_base base) {
         records::reset r{std::move(base)};
         change(image, r, [&] { image.log.reset_to(std::move(r.to)); });
+        last_base_ = next_;
     }
 
     /// The entry that has the newest record. It may still be open.
     log_index last() const { return records_.size() == 0 ? next_ - 1 : next_; }
+    /// The newest entry of this run that gives a group another base.
+    log_index last_base() const { return last_base_; }
     /// Whether there are records that the store has not been given.
     bool has_records() const { return records_.size() != 0 || !closed_.empty(); }
     /// Whether cleaning has begun and needs more calls of `hand_over`.
@@ -269,10 +273,11 @@ private:
     writer records_;                 ///< of the open entry
     std::vector<entry_run> closed_;  ///< entries that the store has not been given
     log_index next_{1};              ///< of the open entry
-    log_offset first_;               ///< where the log begins
-    std::uint64_t written_ = 0;      ///< the offset of the open entry
-    std::uint64_t handed_ = 0;       ///< the offset up to which the store has the entries
-    std::uint64_t live_ = 0;         ///< the weight of all images
+    log_index last_base_;
+    log_offset first_;           ///< where the log begins
+    std::uint64_t written_ = 0;  ///< the offset of the open entry
+    std::uint64_t handed_ = 0;   ///< the offset up to which the store has the entries
+    std::uint64_t live_ = 0;     ///< the weight of all images
     std::uint64_t moved_ = 0;
     bool is_cleaning_ = false;
 };

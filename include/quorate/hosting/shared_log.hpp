@@ -28,7 +28,7 @@
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/hosting/records.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
-#include <quorate/hosting/sync_waiter.hpp>
+#include <quorate/hosting/sync_waiters.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/shared.hpp>
@@ -72,7 +72,7 @@ class shared_log : public boost::intrusive_ref_counter<shared_log<Policies>> {
     using wal_type = typename Policies::log_store;
     using wal_options = typename options_of<wal_type>::type;
     using files_type = decltype(wal_options::files);
-    using image_type = group_image;
+    using image_pointer = image_list::pointer;
     friend log_stores::shared<shared_log>;
 
 public:
@@ -147,7 +147,7 @@ public:
         auto const image = find(group);
         if (!image) return;
         journal_.drop(*image);
-        dropped_.emplace_back(journal_.last(), directories_.path_of(*image));
+        directories_.drop(*image, journal_.last());
         schedule();
     }
     /// Posts `done` once everything staged so far is durable, or the log has failed or closed.
@@ -199,7 +199,7 @@ private:
           journal_{{.slack_bytes = settings_.slack_bytes}},
           directories_{settings_.store.files, settings_.store.directory} {}
 
-    image_list::pointer find(group_id group) const {
+    image_pointer find(group_id group) const {
         return is_open_ ? journal_.images().find(group) : nullptr;
     }
     bool is_closing() const { return !on_close_.empty(); }
@@ -215,13 +215,13 @@ private:
     /// Calls the handler when this entry is durable or never will be. False if that is so now.
     template <class Handler>
     bool await(log_index entry, Handler handler) {
-        if (entry <= durable_ || failed_) return false;
-        (entry <= taken_ ? in_this_sync_ : in_next_sync_).emplace_back(std::move(handler));
-        if (taken_ < entry && disk_.call() == disk_call::none) schedule();
+        if (entry <= waiters_.durable() || failed_) return false;
+        waiters_.add(entry, sync_waiter{std::move(handler)});
+        if (disk_.call() == disk_call::none) schedule();  // otherwise its end does
         return true;
     }
     failure outcome(log_index entry) const {
-        if (failed_ || entry <= durable_) return failed_;
+        if (failed_ || entry <= waiters_.durable()) return failed_;
         return {errc::store_io, "a store of a shared log was synced without when_durable"};
     }
 
@@ -242,14 +242,14 @@ private:
         remove_snapshots();
         use_disk(now);
         set_alarm();
-        resume_groups();  // some are left if a handler has thrown
+        waiters_.resume();  // some are left if a handler has thrown
     }
     void use_disk(instant now) {
         bool const has_work = is_open_ && !failed_ &&
                               (journal_.has_records() || (journal_.is_cleaning() && !is_closing()));
         bool const is_idle = disk_.call() == disk_call::none;
         if (has_work && is_idle) journal_.hand_over(disk_.store());
-        if (is_closing() && removing_.empty()) {
+        if (is_closing() && !directories_.is_removing()) {
             bool const is_synced = is_idle && (failed_ || !disk_.store().staged());
             // A shortage may last, so closing does not wait for its end.
             if (is_synced || disk_.is_short()) disk_.want_close();
@@ -260,9 +260,8 @@ private:
         }
         if ((!is_open_ && !on_open_ && !is_closing()) || !disk_.begin(bool{failed_}, now)) return;
         if (is_idle && disk_.call() == disk_call::sync) {
-            taken_ = journal_.last();
+            waiters_.begin_sync(journal_.last());
             mark_due_ = instant::max();
-            in_this_sync_.swap(in_next_sync_);
         }
         if (!submit_sync()) start_job(lane::disk);
     }
@@ -282,6 +281,9 @@ private:
         if constexpr (std::is_same_v<signal_type, driver::no_sync_signal<strand_type>>) {
             return false;
         } else {
+            // A group's new base depends on a snapshot in this directory, and only a blocking sync
+            // checks that the directory has not moved (rule: directory-is-fixed).
+            if (!is_open_ || waiters_.durable() < journal_.last_base()) return false;
             if (!disk_.submit_with(signal_, link_.strand(), settings_.disk.has_value()))
                 return false;
             await_sync();
@@ -306,34 +308,32 @@ private:
     /// Blocks.
     void run_job(lane which) {
         if (which == removal_lane) {
-            static_cast<void>(driver::guarded("the file policy", [&] {
-                for (auto const& path : removing_) directories_.remove(path);
-                return failure{};
-            }));
-            return;
+            auto const remove = [&] { return directories_.remove(), failure{}; };
+            return static_cast<void>(driver::guarded("the file policy", remove));
         }
         disk_.run();
         if (auto* const opened = disk_.opened())
             opened->bad = driver::guarded("the log store", [&] { return read_log(opened->log); });
     }
-    /// Blocks. Until `is_open_`, the strand touches neither the journal nor `dropped_`.
+    /// Blocks. Until `is_open_`, the strand touches neither the journal nor the directories.
     failure read_log(recovered_log const& log) {
-        if (auto f = journal_.open(disk_.store(), log, id_, name_, progress_))
-            return {f.code, codecs::concat({settings_.store.directory, ": ", f.text, advice(f)})};
-        for (auto& path : directories_.leftovers(journal_.images()))
-            dropped_.emplace_back(log_index{}, std::move(path));
-        return {};
+        auto f = journal_.open(disk_.store(), log, id_, name_, progress_);
+        if (!f && directories_.drop_leftovers(journal_.images()) && !log.last)
+            f = {errc::store_corrupt, "there are snapshots of groups, but their log is missing"};
+        if (f) f.text = codecs::concat({settings_.store.directory, ": ", f.text, advice(f)});
+        return f;
     }
     static char const* advice(failure const& f) {
         if (f.code == errc::store_foreign) return "; check the host's id, name and directory";
         if (f.code == errc::store_version) return "; start a newer program";
-        if (f.code == errc::store_corrupt) return "; replace this host by one with a new id";
+        if (f.code == errc::store_corrupt)
+            return "; replace this host by one with a new id and directory";
         return "";
     }
     void end_job(lane which) {
         link_.unhold();
         if (which == lane::disk) return end_disk();
-        removing_.clear();
+        directories_.end_removal();
         schedule();
     }
     void end_disk() {
@@ -354,24 +354,23 @@ private:
         else if (a.what == disk_call::sync) on_synced(now);
         // The groups stage more first: the round that begins the next sync comes after them.
         schedule();
-        resume_groups();
+        waiters_.resume();
     }
     void on_opened(recovered_log& log) {
         store_ = log.identity.store;
         start_ = log.start;
         note_ = std::move(log.note);
-        taken_ = durable_ = log.last;
+        waiters_ = sync_waiters{log.last};
         is_open_ = true;
         callers_.emplace_back(journal_.last(), std::exchange(on_open_, {}));
         opened_at_ = journal_.last();
     }
     void on_synced(instant now) {
-        bool const is_mark = taken_ == durable_;
+        bool const is_mark = waiters_.taken() == waiters_.durable();
         if constexpr (requires { wal_type::mark_bytes; })
             if (is_mark) journal_.count_overhead(wal_type::mark_bytes);
         if (!is_mark) mark_due_ = now + quiet_time;
-        durable_ = taken_;
-        make_due(in_this_sync_);
+        waiters_.end_sync();
         {
             std::lock_guard const lock{figures_guard_};
             auto const syncs = figures_.syncs + (is_mark ? 0 : 1);
@@ -388,10 +387,9 @@ private:
         if (failed_) return;
         failed_ = std::move(why);
         mark_due_ = instant::max();
-        make_due(in_this_sync_);
-        make_due(in_next_sync_);
+        waiters_.give_up();
         if (on_open_) post(std::exchange(on_open_, {}), failed_);
-        else if (is_open_ && opened_at_ <= durable_ && on_failure_)
+        else if (is_open_ && opened_at_ <= waiters_.durable() && on_failure_)
             post(std::exchange(on_failure_, {}), failed_);
     }
     void on_closed() {
@@ -401,36 +399,24 @@ private:
         is_open_ = false;
         is_closed_ = true;
         journal_ = journal{{}};
-        resume_groups();
+        waiters_.resume();
         for (auto& done : on_close_) link_.post(std::move(done));
         link_.release();
     }
 
     // ---- those who wait
 
-    void make_due(std::vector<sync_waiter>& waiters) {
-        for (auto& w : waiters) due_.push_back(std::move(w));
-        waiters.clear();
-    }
-    void resume_groups() {
-        while (resumed_ < due_.size()) sync_waiter{std::move(due_[resumed_++])}();
-        due_.clear();
-        resumed_ = 0;
-    }
     void post(std::function<void(failure)> done, failure result) {
         link_.post([done = std::move(done), result = std::move(result)] { done(result); });
     }
     void answer_callers() {
-        for (; !callers_.empty() && (failed_ || callers_.front().first <= durable_);
+        for (; !callers_.empty() && (failed_ || callers_.front().first <= waiters_.durable());
              callers_.pop_front())
             post(std::move(callers_.front().second), failed_);
     }
-    /// Not before `gone` is durable: a crash would bring the replica back without its snapshots.
     void remove_snapshots() {
-        if (!is_open_ || failed_ || !removing_.empty() || disk_.call() == disk_call::close) return;
-        for (; !dropped_.empty() && dropped_.front().first <= durable_; dropped_.pop_front())
-            removing_.push_back(std::move(dropped_.front().second));
-        if (!removing_.empty()) start_job(removal_lane);
+        if (!is_open_ || failed_ || disk_.call() == disk_call::close) return;
+        if (directories_.begin_removal(waiters_.durable())) start_job(removal_lane);
     }
 
     /// The context is gone, or the log is closed: drops all that belongs to the context.
@@ -442,11 +428,9 @@ private:
         alarm_.close();
         signal_.close();
         // Moved out first: the destruction of a handler may run code that comes back here.
-        auto const handlers =
-            std::tuple{std::exchange(in_this_sync_, {}), std::exchange(in_next_sync_, {}),
-                       std::exchange(due_, {}),          std::exchange(callers_, {}),
-                       std::exchange(on_open_, {}),      std::exchange(on_failure_, {}),
-                       std::exchange(on_close_, {})};
+        auto const handlers = std::tuple{
+            std::exchange(waiters_, {}), std::exchange(callers_, {}), std::exchange(on_open_, {}),
+            std::exchange(on_failure_, {}), std::exchange(on_close_, {})};
     }
 
     settings settings_;
@@ -465,29 +449,18 @@ private:
     start_number start_;
     std::string note_;
 
-    // Entries of the shared log.
-    log_index opened_at_;  ///< the log counts as opened when this one is durable
-    log_index taken_;      ///< the last one of the newest sync
-    log_index durable_;
-
+    log_index opened_at_;  ///< the log counts as opened when this entry is durable
     instant mark_due_ = instant::max();
     bool is_scheduled_ = false;
     bool is_open_ = false;
     bool is_closed_ = false;
     failure failed_;
 
-    std::vector<sync_waiter> in_this_sync_;
-    std::vector<sync_waiter> in_next_sync_;
-    std::vector<sync_waiter> due_;
-    std::size_t resumed_ = 0;  ///< of `due_`
+    sync_waiters waiters_;
     std::deque<std::pair<log_index, std::function<void(failure)>>> callers_;
     std::function<void(failure)> on_open_;
     std::function<void(failure)> on_failure_;
     std::vector<std::function<void()>> on_close_;
-
-    /// Snapshot directories, each with the entry that must be durable before it is removed.
-    std::deque<std::pair<log_index, std::string>> dropped_;
-    std::vector<std::string> removing_;  ///< belongs to the job that removes them
 
     mutable std::mutex figures_guard_;
     log_figures figures_;

@@ -5,6 +5,7 @@
 
 #include <charconv>
 #include <cstddef>
+#include <deque>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/failure.hpp>
@@ -25,31 +26,48 @@ public:
     snapshot_directories(Files files, std::string const& host_directory)
         : files_{std::move(files)}, path_{host_directory + "/snapshots"} {}
 
-    /// May be called from any thread.
     std::string path_of(group_image const& image) const { return path_of(name_of(image)); }
 
-    /// The paths of the directories whose replicas were dropped. Blocks.
-    std::vector<std::string> leftovers(image_list const& images) {
+    /// Schedules the removal of a replica's directory for when the entry `gone_at` is durable.
+    /// Before that, a crash would bring the replica back without its snapshots.
+    void drop(group_image const& image, log_index gone_at) {
+        dropped_.emplace_back(gone_at, path_of(image));
+    }
+    /// Schedules the removal of the directories that belong to none of these images. True if there
+    /// are any. Blocks.
+    bool drop_leftovers(image_list const& images) {
         std::vector<std::string> names;
-        std::vector<std::string> paths;
-        if (files_.list(path_, names)) return paths;
+        if (files_.list(path_, names)) return false;
         for (auto const& name : names) {
             auto const group = group_in(name);
             auto const image = images.find(group);
-            if (group && (!image || name != name_of(*image))) paths.push_back(path_of(name));
+            if (group && (!image || name != name_of(*image)))
+                dropped_.emplace_back(log_index{}, path_of(name));
         }
-        return paths;
+        return !dropped_.empty();
     }
-    /// Removes the files of a replica, and their directory if the file policy can. Blocks. What
-    /// cannot be removed, or comes back after a crash, is a leftover at the next opening.
-    void remove(std::string const& path) {
+
+    /// Takes the directories that are due. True: `remove` and `end_removal` must follow.
+    bool begin_removal(log_index durable) {
+        if (is_removing()) return false;
+        for (; !dropped_.empty() && dropped_.front().first <= durable; dropped_.pop_front())
+            removing_.push_back(std::move(dropped_.front().second));
+        return is_removing();
+    }
+    /// Removes their files, and the directories themselves if the file policy can. Blocks, and may
+    /// run on another thread. What stays, or comes back after a crash, is a leftover.
+    void remove() {
         std::vector<std::string> names;
-        if (files_.list(path, names)) return;
-        for (auto const& name : names)
-            static_cast<void>(files_.remove(codecs::concat({path, "/", name})));
-        if constexpr (requires { files_.remove_directory(path); })
-            static_cast<void>(files_.remove_directory(path));
+        for (auto const& path : removing_) {
+            if (files_.list(path, names)) continue;
+            for (auto const& name : names)
+                static_cast<void>(files_.remove(codecs::concat({path, "/", name})));
+            if constexpr (requires { files_.remove_directory(path); })
+                static_cast<void>(files_.remove_directory(path));
+        }
     }
+    void end_removal() { removing_.clear(); }
+    bool is_removing() const { return !removing_.empty(); }
 
 private:
     static std::string name_of(group_image const& image) {
@@ -72,6 +90,8 @@ private:
 
     Files files_;
     std::string path_;
+    std::deque<std::pair<log_index, std::string>> dropped_;
+    std::vector<std::string> removing_;
 };
 
 }  // namespace quorate::inline v1::hosting

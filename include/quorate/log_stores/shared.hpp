@@ -6,7 +6,6 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/entry.hpp>
@@ -26,7 +25,7 @@ namespace quorate::inline v1::log_stores {
 /// when that is durable.
 template <class Log>
 class shared {
-    using image_type = typename Log::image_type;
+    using image_pointer = typename Log::image_pointer;
 
 public:
     static constexpr bool blocking = true;
@@ -34,7 +33,7 @@ public:
 
     struct options {
         boost::intrusive_ptr<Log> log;
-        std::shared_ptr<image_type> image;  ///< null if the log does not have the group
+        image_pointer image;  ///< null if the log does not have the group
     };
 
     explicit shared(options o) : log_{std::move(o.log)}, image_{std::move(o.image)} {}
@@ -163,7 +162,7 @@ private:
     }
 
     boost::intrusive_ptr<Log> log_;
-    std::shared_ptr<image_type> image_;
+    image_pointer image_;
     log_index taken_;  ///< the entry of the shared log for which the sync waits
     bool is_staged_ = false;
     std::optional<repair> anew_;  ///< reported by `open`, and not staged yet

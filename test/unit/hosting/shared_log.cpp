@@ -1,0 +1,549 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/asio/io_context.hpp>
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <memory>
+#include <optional>
+#include <quorate/clocks/manual.hpp>
+#include <quorate/hosting/shared_log.hpp>
+#include <quorate/log_stores/system_files.hpp>
+#include <quorate/snapshot_stores/files.hpp>
+#include <quorate/testing/crash_disk.hpp>
+#include <quorate/testing/log_store_crash_suite.hpp>
+#include <quorate/testing/log_store_suite.hpp>
+#include <quorate/testing/snapshot_store_suite.hpp>
+#include <string>
+#include <support/temporary_directory.hpp>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(hosting_shared_log)
+
+using namespace quorate;
+using namespace std::chrono_literals;
+using testing::crash_disk;
+using testing::crash_files;
+using testing::make_run;
+
+namespace {
+
+struct counts {
+    int syncs = 0;
+    int direct_writes = 0;
+    int notices = 0;
+};
+struct counting_observer {
+    void on(events::disk_used const& e) const { seen->syncs += e.call == "sync" ? 1 : 0; }
+    void on(events::direct_write_ended const&) const { ++seen->direct_writes; }
+    void on(events::notice const&) const { ++seen->notices; }
+    counts* seen = nullptr;
+};
+struct policies {
+    using executor = boost::asio::io_context::executor_type;
+    using blocking_executor = executor;
+    using clock = clocks::manual;
+    using observer = counting_observer;
+    using log_store = log_stores::wal<crash_files>;
+    using snapshot_store = snapshot_stores::files<crash_files>;
+};
+using shared_log = hosting::shared_log<policies>;
+using group_store = shared_log::group_store;
+static_assert(log_store<group_store> && log_stores::log_sharer<group_store>);
+static_assert(snapshot_store<shared_log::group_snapshots>);
+
+/// A shared log on one thread. Destroying it is a crash: the context ends first.
+struct rig {
+    explicit rig(crash_files files, std::uint64_t slack_bytes = 1U << 20U,
+                 std::uint64_t group_bytes_max = 1U << 20U) {
+        log = shared_log::make(io.get_executor(), shared_log::strand_type{io.get_executor()},
+                               {.store = {.directory = "d", .segment_bytes = 8192, .files = files},
+                                .clock = clock,
+                                .observer = {&seen},
+                                .slack_bytes = slack_bytes,
+                                .group_bytes_max = group_bytes_max});
+    }
+    void run() {
+        io.restart();
+        io.poll();
+    }
+    void pass(duration time) {
+        clock.advance(time);
+        run();
+    }
+    template <class Call>
+    failure result_of(Call call) {
+        auto const result = std::make_shared<failure>(failure{errc::not_running, "no answer"});
+        call([result](failure f) { *result = std::move(f); });
+        run();
+        return *result;
+    }
+    failure open(node_id id = {3}, cluster_id name = {5, 6}) {
+        return result_of([&](auto done) {
+            log->async_open(id, {1, 2}, name, done, [this](failure f) { failures.push_back(f); });
+        });
+    }
+    failure settle() {
+        return result_of([&](auto done) { log->when_durable(done); });
+    }
+    failure close() {
+        return result_of([&](auto done) { log->async_close([done] { done({}); }); });
+    }
+    /// The opened store of a group, which is created if it is missing.
+    group_store& store_of(std::uint64_t group) {
+        if (!log->has({group})) log->create({group}, {group, 1});
+        BOOST_REQUIRE(!settle());
+        auto& store =
+            stores.insert_or_assign(group, group_store{log->store_options({group})}).first->second;
+        failure bad;
+        std::tie(found, bad) = store.open({open_mode::must_exist, {3}, {}});
+        BOOST_REQUIRE(!bad);
+        return store;
+    }
+    /// Begins a sync as a node does. True if it has to wait.
+    bool begin_sync(group_store& store) {
+        store.begin_sync();
+        return store.when_durable([this] { ++resumed; });
+    }
+    failure sync(group_store& store) {
+        static_cast<void>(begin_sync(store));
+        run();
+        return store.sync();
+    }
+
+    counts seen;
+    int resumed = 0;
+    recovered_log found;  ///< by the last `store_of`
+    std::vector<failure> failures;
+    clocks::manual clock;
+    shared_log::pointer log;
+    std::map<std::uint64_t, group_store> stores;
+    boost::asio::io_context io;
+};
+
+struct open_rig : rig {
+    explicit open_rig(crash_disk& disk) : rig{crash_files{disk}} { BOOST_REQUIRE(!open()); }
+};
+
+/// Group 1 as a log store for the kits. Group 2 writes so much with each sync that the log is
+/// cleaned all the time, and group 3 is only moved.
+class one_of_many {
+public:
+    static constexpr bool blocking = true;
+
+    explicit one_of_many(crash_files files, std::uint64_t* moved = nullptr)
+        : files_{files}, moved_{moved} {}
+
+    std::pair<recovered_log, failure> open(open_request const& request) {
+        std::vector<std::string> names;
+        if (request.mode == open_mode::must_exist)
+            if (auto f = files_.list("d", names)) return {{}, f};
+        rig_.emplace(files_, 0);
+        auto& log = *rig_->log;
+        if (auto f = rig_->open(request.node)) return {{}, f};
+        for (std::uint64_t group = 1; group <= 3; ++group)
+            if (!log.has({group})) log.create({group}, request.fresh);
+        if (auto f = rig_->settle()) return {{}, f};
+        static_cast<void>(other_.emplace(log.store_options({2})).open(request));
+        auto opened = own_.emplace(log.store_options({1})).open(request);
+        opened.first.start.value >>= 32U;
+        return opened;
+    }
+    void close() {
+        if (rig_) static_cast<void>(rig_->close());
+    }
+
+    void save_ballot(ballot b) { own_->save_ballot(b); }
+    void save_joined(log_index i) { own_->save_joined(i); }
+    void append(entry_run run) { own_->append(std::move(run)); }
+    void truncate_after(log_index i) { own_->truncate_after(i); }
+    void compact_to(log_base base) { own_->compact_to(std::move(base)); }
+    void reset_to(log_base base) { own_->reset_to(std::move(base)); }
+    void bind_cluster(cluster_id c) { own_->bind_cluster(c); }
+    bool staged() { return own_->staged(); }
+    void begin_sync() {
+        is_idle_ = !staged();
+        if (!is_idle_) {
+            other_->append(make_run(1, 1, 1, 1500));
+            other_->truncate_after({0});
+        }
+        static_cast<void>(rig_->begin_sync(*own_));
+    }
+    failure sync() {
+        rig_->pass(is_idle_ ? 1s : 0s);
+        if (moved_) *moved_ += rig_->log->figures().moved_bytes;
+        return own_->sync();
+    }
+    void end_sync() { own_->end_sync(); }
+    std::uint32_t load(log_index i, std::uint32_t count, std::uint64_t bytes, entry_runs& out) {
+        return own_->load(i, count, bytes, out);
+    }
+    failure read(log_index i, std::uint32_t count, std::uint64_t bytes, entry_runs& out) {
+        return own_->read(i, count, bytes, out);
+    }
+    void release(log_index i) { own_->release(i); }
+
+private:
+    crash_files files_;
+    std::uint64_t* moved_;
+    std::optional<group_store> own_;
+    std::optional<group_store> other_;
+    std::optional<rig> rig_;
+    bool is_idle_ = false;
+};
+
+void lose_power(crash_disk& disk) {
+    disk.lose_power([](std::size_t) { return false; });
+}
+std::map<std::string, std::vector<std::byte>> files_on(crash_disk const& disk) {
+    std::map<std::string, std::vector<std::byte>> all;
+    for (auto const& path : disk.paths()) all[path] = disk.bytes(path);
+    return all;
+}
+/// Saves an empty state, and gives the number of snapshots that were there before.
+std::size_t save_snapshot(shared_log& log, group_id group) {
+    shared_log::group_snapshots store{log.snapshot_options(group)};
+    auto const before = store.open().first.whole.size();
+    shared_log::group_snapshots::draft draft;
+    BOOST_REQUIRE(
+        !store.begin({.base = testing::make_base({{1}, {5 + before}}), .cluster = {}}, draft));
+    BOOST_REQUIRE(!store.finish(draft).second);
+    return before;
+}
+std::size_t count_snapshots(crash_disk const& disk) {
+    auto paths = disk.paths();
+    std::erase_if(paths, [](auto const& path) { return !path.ends_with(".snp"); });
+    return paths.size();
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_group_passes_the_suite_while_others_write) {
+    std::vector<std::unique_ptr<crash_disk>> disks;
+    for (auto const& finding : testing::log_store_suite([&] {
+             return one_of_many{crash_files{*disks.emplace_back(std::make_unique<crash_disk>())}};
+         }))
+        BOOST_ERROR(finding);
+}
+
+BOOST_AUTO_TEST_CASE(a_group_passes_the_crash_kit_while_others_write_and_all_are_moved) {
+    namespace step = testing::crash_steps;
+    testing::crash_step const script[] = {step::bind,   step::ballot(1),   step::append(1, 3, 50),
+                                          step::sync,   step::truncate(2), step::append(2, 2, 50),
+                                          step::sync,   step::joined(2),   step::sync,
+                                          step::sync,   step::compact(3),  step::sync,
+                                          step::reopen, step::reset(3, 8), step::append(3, 1, 50),
+                                          step::sync};
+    testing::crash_scope scope;
+    scope.script = script;
+    scope.exhaustive_up_to = 2;
+    scope.draws = 0;
+    scope.second_crashes = false;
+    std::uint64_t moved = 0;
+    auto const make = [&](crash_files files) { return one_of_many{files, &moved}; };
+    for (auto const& finding : testing::log_store_crash_suite(make, scope)) BOOST_ERROR(finding);
+    BOOST_TEST(moved > 0U);
+}
+
+// (rule: one-sync-for-all)
+BOOST_AUTO_TEST_CASE(groups_that_write_in_one_round_share_a_sync) {
+    crash_disk disk;
+    {
+        open_rig r{disk};
+        for (std::uint64_t group = 1; group <= 20; ++group) r.store_of(group);
+        auto const before = r.log->figures().syncs;
+        for (auto& [group, store] : r.stores) {
+            store.append(make_run(1, 1, 1, 20));
+            BOOST_TEST(r.begin_sync(store));
+        }
+        BOOST_TEST(r.resumed == 0);
+        r.run();
+        BOOST_TEST(r.resumed == 20);
+        BOOST_TEST(r.log->figures().syncs == before + 1);
+        BOOST_TEST(r.seen.direct_writes > 0);
+        for (auto& [group, store] : r.stores) BOOST_TEST(!store.sync());
+    }
+    lose_power(disk);
+    open_rig r{disk};
+    for (std::uint64_t group = 1; group <= 20; ++group) {
+        r.store_of(group);
+        BOOST_TEST(r.found.last.value == 1U);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_group_waits_for_the_sync_that_has_its_records_and_no_other) {
+    crash_disk disk;
+    open_rig r{disk};
+    auto& early = r.store_of(1);
+    auto& late = r.store_of(2);
+    auto& covered = r.store_of(3);
+    early.save_joined({1});
+    covered.save_joined({1});
+    BOOST_TEST(r.begin_sync(early));
+    r.io.restart();
+    r.io.poll_one();  // the sync begins
+    late.save_joined({1});
+    BOOST_TEST(r.begin_sync(late));
+    while (r.resumed == 0) BOOST_REQUIRE(r.io.poll_one() == 1U);
+    BOOST_TEST(r.resumed == 1);
+    BOOST_TEST(!r.begin_sync(covered));
+    BOOST_TEST(!covered.sync());
+    r.run();
+    BOOST_TEST(r.resumed == 2);
+    BOOST_TEST(!late.sync());
+    late.save_joined({2});
+    late.begin_sync();
+    BOOST_TEST(static_cast<bool>(late.sync()), "nothing is promised without when_durable");
+}
+
+BOOST_AUTO_TEST_CASE(a_quiet_log_writes_one_mark_and_then_has_no_timer) {
+    crash_disk disk;
+    open_rig r{disk};
+    auto& store = r.store_of(1);
+    r.pass(60ms);
+    store.save_joined({1});
+    BOOST_TEST(!r.sync(store));
+    auto const before = r.seen.syncs;
+    r.pass(60ms);
+    BOOST_TEST(r.seen.syncs == before);
+    r.pass(60ms);
+    BOOST_TEST(r.seen.syncs == before + 1);
+    BOOST_TEST((r.clock.next_deadline() == instant::max()));
+    auto const changes = disk.changes;
+    BOOST_TEST(!r.sync(store));
+    r.pass(1h);
+    BOOST_TEST(disk.changes == changes);
+}
+
+BOOST_AUTO_TEST_CASE(a_group_that_outgrows_its_bound_stops_alone) {
+    crash_disk disk;
+    rig r{crash_files{disk}, 1U << 20U, 1000};
+    BOOST_REQUIRE(!r.open());
+    auto& large = r.store_of(1);
+    auto& small = r.store_of(2);
+    large.append(make_run(1, 1, 2, 500));
+    small.append(make_run(1, 1, 1, 500));
+    BOOST_TEST((r.sync(large).code == errc::store_full));
+    BOOST_TEST(!r.sync(small));
+    BOOST_TEST(r.failures.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_base_that_fits_in_no_entry_stops_its_group_alone) {
+    crash_disk disk;
+    open_rig r{disk};
+    auto& store = r.store_of(1);
+    log_id const at{{1}, {5}};
+    store.reset_to({at, {{at, shared_bytes::allocate(shared_log::command_bytes_max + 1)}}});
+    BOOST_TEST((r.sync(store).code == errc::store_full));
+    r.store_of(1);
+    BOOST_TEST(r.found.last.value == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_failure_of_the_disk_ends_all_groups_and_is_reported_once) {
+    crash_disk disk;
+    open_rig r{disk};
+    auto& first = r.store_of(1);
+    auto& second = r.store_of(2);
+    first.save_joined({1});
+    disk.crash_at = disk.changes;
+    BOOST_TEST((r.sync(first).code == errc::store_io));
+    BOOST_TEST(r.resumed == 1);
+    second.save_joined({1});
+    BOOST_TEST((r.sync(second).code == errc::store_io));
+    BOOST_TEST((r.settle().code == errc::store_io));
+    BOOST_TEST(!r.close());
+    BOOST_TEST(r.failures.size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_shortage_delays_a_sync) {
+    crash_disk disk;
+    open_rig r{disk};
+    auto& store = r.store_of(1);
+    store.append(make_run(1, 1, 1, 8000));  // needs a new segment
+    disk.fail_at = disk.changes;
+    disk.fail_with = errc::store_shortage;
+    BOOST_TEST(r.begin_sync(store));
+    r.run();
+    BOOST_TEST(r.resumed == 0);
+    r.pass(10ms);
+    BOOST_TEST(r.resumed == 1);
+    BOOST_TEST(!store.sync());
+    BOOST_TEST(r.seen.notices == 2);
+}
+
+BOOST_AUTO_TEST_CASE(start_numbers_rise_with_each_opening_of_a_group_or_its_host) {
+    crash_disk disk;
+    {
+        open_rig r{disk};
+        r.store_of(1).save_joined({4});
+        BOOST_TEST((r.found.created && r.found.start.value == (1ULL << 32U) + 1));
+        r.store_of(1);
+        BOOST_TEST((!r.found.created && r.found.start.value == (1ULL << 32U) + 2));
+        BOOST_TEST(r.found.joined.value == 4U);
+    }
+    open_rig r{disk};
+    r.store_of(1);
+    BOOST_TEST((!r.found.created && r.found.start.value == (2ULL << 32U) + 1));
+}
+
+// (rule: lost-log-has-no-vote)
+BOOST_AUTO_TEST_CASE(a_group_that_begins_anew_is_in_repair) {
+    crash_disk disk;
+    auto const base = testing::make_base({{4}, {9}});
+    auto const is_anew = [&](recovered_log const& log) {
+        return log.joined == in_repair && log.base == base.at && log.last == base.at.index &&
+               log.ballot.term == base.at.term && log.terms.empty();
+    };
+    {
+        open_rig r{disk};
+        r.store_of(1).append(make_run(1, 1, 12, 20));
+        auto& store = r.store_of(1);
+        BOOST_TEST(is_anew(store.open({.node = {3}, .fresh = {}, .anew = &base}).first));
+        entry_runs runs;
+        BOOST_TEST(store.load({10}, 1, 100, runs) == 0U);
+        BOOST_TEST(store.staged());
+        BOOST_TEST(!r.sync(store));
+    }
+    lose_power(disk);
+    open_rig r{disk};
+    r.store_of(1);
+    BOOST_TEST(is_anew(r.found));
+}
+
+BOOST_AUTO_TEST_CASE(the_log_of_another_id_or_name_is_refused) {
+    crash_disk disk;
+    BOOST_TEST(!open_rig{disk}.close());
+    auto const other_id = rig{crash_files{disk}}.open({4});
+    BOOST_TEST((other_id.code == errc::store_foreign));
+    BOOST_TEST(other_id.text.starts_with("d: this is the log of host 3, not of host 4"));
+    BOOST_TEST((rig{crash_files{disk}}.open({3}, {5, 7}).code == errc::store_foreign));
+    BOOST_TEST(!rig{crash_files{disk}}.open());
+}
+
+BOOST_AUTO_TEST_CASE(nodes_and_hosts_refuse_each_others_directories_and_leave_them_unchanged) {
+    auto const open_as_node = [](crash_disk& disk) {
+        policies::log_store wal{
+            {.directory = "d", .segment_bytes = 8192, .files = crash_files{disk}}};
+        return wal.open({open_mode::create_if_missing, {3}, {1, 1}}).second;
+    };
+    crash_disk of_host;
+    BOOST_TEST(!open_rig{of_host}.close());
+    auto before = files_on(of_host);
+    auto f = open_as_node(of_host);
+    BOOST_TEST((f.code == errc::store_foreign));
+    BOOST_TEST(f.text.ends_with("the store of a host of many groups, not of node 3"));
+    BOOST_TEST((files_on(of_host) == before));
+
+    crash_disk of_node;
+    BOOST_TEST(!open_as_node(of_node));
+    before = files_on(of_node);
+    f = rig{crash_files{of_node}}.open();
+    BOOST_TEST((f.code == errc::store_foreign));
+    BOOST_TEST(f.text.ends_with("the store of node 3, not of a host of many groups"));
+    BOOST_TEST((files_on(of_node) == before));
+}
+
+BOOST_AUTO_TEST_CASE(closing_syncs_what_is_staged_and_unlocks_the_directory) {
+    crash_disk disk;
+    open_rig first{disk};
+    first.log->create({1}, {1, 1});
+    BOOST_TEST((rig{crash_files{disk}}.open().code == errc::store_locked));
+    BOOST_TEST(!first.close());
+    BOOST_TEST((first.settle().code == errc::not_running));
+    BOOST_TEST(first.failures.empty());
+    BOOST_TEST(first.log->use_count() == 1U);
+    BOOST_TEST(open_rig{disk}.log->has({1}));
+}
+
+BOOST_AUTO_TEST_CASE(the_log_may_be_closed_or_lose_its_context_at_any_step_of_opening) {
+    for (int steps = 0; steps < 16; ++steps)
+        for (bool const closes : {true, false}) {
+            crash_disk disk;
+            auto const answers = std::make_shared<int>();
+            {
+                rig r{crash_files{disk}};
+                auto const count = [answers](failure const&) { ++*answers; };
+                r.log->async_open({3}, {1, 2}, {5, 6}, count, count);
+                for (int i = 0; i < steps; ++i) r.io.poll_one();
+                if (closes) BOOST_TEST((!r.close() && *answers == 1));
+            }
+            BOOST_TEST(answers.use_count() == 1);
+            BOOST_TEST(!rig{crash_files{disk}}.open());
+        }
+}
+
+BOOST_AUTO_TEST_CASE(snapshots_pass_their_suite_and_need_no_directory_before_the_first) {
+    crash_disk disk;
+    open_rig r{disk};
+    std::uint64_t group = 1;
+    r.store_of(group);
+    auto const before = disk.changes;
+    BOOST_TEST(!shared_log::group_snapshots{r.log->snapshot_options({group})}.open().second);
+    BOOST_TEST(disk.changes == before);
+    for (auto const& finding : testing::snapshot_store_suite([&] {
+             r.store_of(++group);
+             return shared_log::group_snapshots{r.log->snapshot_options({group})};
+         }))
+        BOOST_ERROR(finding);
+}
+
+BOOST_AUTO_TEST_CASE(snapshots_are_removed_only_when_the_drop_is_durable) {
+    crash_disk disk;
+    {
+        open_rig r{disk};
+        r.store_of(1);
+        BOOST_TEST(save_snapshot(*r.log, {1}) == 0U);
+        BOOST_TEST(save_snapshot(*r.log, {1}) == 1U);
+        r.log->drop({1});
+        disk.fail_at = disk.changes + 1;  // the write is never confirmed
+        BOOST_TEST(static_cast<bool>(r.settle()));
+        BOOST_TEST(count_snapshots(disk) == 2U);
+    }
+    lose_power(disk);
+    open_rig r{disk};
+    r.log->drop({1});
+    r.log->create({1}, {9, 9});
+    BOOST_TEST(save_snapshot(*r.log, {1}) == 0U);
+    BOOST_TEST(!r.close());
+    BOOST_TEST(count_snapshots(disk) == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(leftovers_of_dropped_replicas_are_removed_with_their_directories) {
+    namespace fs = std::filesystem;
+    wal_test::temporary_directory const host;
+    hosting::snapshot_directories directories{log_stores::system_files{}, host.path()};
+    hosting::image_list images;
+    auto const live = std::make_shared<hosting::group_image>(hosting::group_image{{7}, {1, 2}});
+    images.put(live);
+    std::string const kept[] = {directories.path_of(*live), host.path() + "/snapshots/7-mine"};
+    std::string const left[] = {directories.path_of({{7}, {1, 1}}),
+                                directories.path_of({{8}, {1, 2}})};
+    BOOST_TEST(!directories.drop_leftovers(images));
+    for (auto const& path : {kept[0], kept[1], left[0], left[1]}) {
+        fs::create_directories(path);
+        std::ofstream{path + "/1.snp.tmp"} << "state";
+    }
+    BOOST_TEST(directories.drop_leftovers(images));
+    BOOST_TEST(directories.begin_removal({}));
+    directories.remove();
+    for (auto const& path : kept) BOOST_TEST(fs::exists(path + "/1.snp.tmp"));
+    for (auto const& path : left) BOOST_TEST(!fs::exists(path));
+}
+
+BOOST_AUTO_TEST_CASE(snapshots_without_a_log_are_refused_and_kept) {
+    crash_disk disk;
+    crash_files files{disk};
+    crash_files::file listed;  // this disk lists no directories
+    BOOST_REQUIRE(!files.make_directory("d/snapshots"));
+    BOOST_REQUIRE(!files.open("d/snapshots/7-" + std::string(32, 'a'),
+                              log_stores::file_mode::create, listed));
+    for (int again = 0; again < 2; ++again)
+        BOOST_TEST((rig{files}.open().code == errc::store_corrupt));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
