@@ -3,8 +3,8 @@
 
 # Each folder is one program of the same name.
 set(names backup billing check_history conformance counter grow inspect kv kv_client kv_ctl
-    live_counter own_machine own_quorum quoratectl quorum_lab simulate threads three_nodes
-    tls_cluster)
+    live_counter own_machine own_quorum quoratectl quorum_lab shards simulate threads
+    three_nodes tls_cluster)
 set(tools inspect quoratectl quorum_lab)
 if(NOT QUORATE_BUILD_EXAMPLES)
     set(names ${tools})
@@ -47,6 +47,10 @@ foreach(name backup billing counter grow live_counter threads three_nodes)
         quorate_calls_only(${name} quorate::compiled)
     endif()
 endforeach()
+
+if(TARGET shards)
+    quorate_calls_only(shards quorate_hosted)
+endif()
 
 # This folder has a server and its clients.
 if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM AND NOT "stock" IN_LIST QUORATE_WITHOUT)
