@@ -84,15 +84,16 @@ struct rig {
         return *result;
     }
     failure open(node_id id = {3}, cluster_id name = {5, 6}) {
-        return result_of([&](auto done) {
-            log->async_open(id, {1, 2}, name, done, [this](failure f) { failures.push_back(f); });
+        return result_of([&](auto const& done) {
+            log->async_open(id, {1, 2}, name, done,
+                            [this](failure const& f) { failures.push_back(f); });
         });
     }
     failure settle() {
-        return result_of([&](auto done) { log->when_durable(done); });
+        return result_of([&](auto const& done) { log->when_durable(done); });
     }
     failure close() {
-        return result_of([&](auto done) { log->async_close([done] { done({}); }); });
+        return result_of([&](auto const& done) { log->async_close([done] { done({}); }); });
     }
     /// The opened store of a group, which is created if it is missing.
     group_store& store_of(std::uint64_t group) {
