@@ -60,6 +60,10 @@ if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
 endif()
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
     ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
+if(NOT WIN32)  # a script of POSIX makes the certificates
+    quorate_suite(hosts 600 host CALLS_ONLY LINK quorate_hosted ${tls}
+        ASAN host/errors.cpp host/groups.cpp TSAN host/errors.cpp host/groups.cpp)
+endif()
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 cores OPTIMIZED)
 if(QUORATE_ROCKSDB)

@@ -1,0 +1,131 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <filesystem>
+#include <string>
+#include "fleet.hpp"
+
+BOOST_FIXTURE_TEST_SUITE(host_errors, host_test::fleet<>)
+
+using namespace host_test;
+
+bool says(error_code const& ec, errc code, char const* text) {
+    BOOST_TEST_INFO(message_of(ec));
+    return ec == code && message_of(ec).find(text) != std::string::npos;
+}
+
+BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
+    using change = void (*)(host_options<>&);
+    std::pair<char const*, change> const cases[] = {
+        {"id", [](auto& o) { o.id = {}; }},
+        {"name", [](auto& o) { o.name.clear(); }},
+        {"directory", [](auto& o) { o.directory.clear(); }},
+        {"groups_max", [](auto& o) { o.groups_max = 0; }},
+        {"awake_groups_max", [](auto& o) { o.awake_groups_max = 0; }},
+        {"wakes_per_second", [](auto& o) { o.wakes_per_second = 99; }},
+        {"snapshot_transfers_max", [](auto& o) { o.snapshot_transfers_max = 0; }},
+        {"group_log_bytes_max", [](auto& o) { o.group_log_bytes_max = 1; }},
+        {"reads_max", [](auto& o) { o.node.reads_max = 0; }},
+        {"heartbeat_interval", [](auto& o) { o.node.core.heartbeat_interval = {}; }}};
+    for (auto const& [name, spoil] : cases) {
+        configure = spoil;
+        BOOST_TEST(says(open(1), errc::option_invalid, name));
+        BOOST_TEST((at(1).status().state == run_state::stopped));
+        BOOST_TEST(completed([&](auto h) { at(1).async_wait_stopped(std::move(h)); }) ==
+                   errc::option_invalid);
+    }
+    BOOST_TEST(!std::filesystem::exists(directory_of(1)));
+}
+
+BOOST_AUTO_TEST_CASE(a_directory_and_a_port_belong_to_one_host) {
+    open_all(1);
+    configure = [&](auto& o) { o.transport.listen = at(1).local_address(); };
+    BOOST_TEST(open(2) == errc::address_in_use);
+    configure = [&](auto& o) { o.directory = directory_of(1); };
+    BOOST_TEST(open(3) == errc::store_locked);
+    BOOST_REQUIRE(!stop(1));
+    BOOST_TEST(open(3) == errc::store_foreign);
+    configure = [](auto& o) { o.name = "another"; };
+    BOOST_TEST(says(open(1), errc::store_foreign, "name"));
+    configure = [](auto&) {};
+    BOOST_TEST(!open(2));
+}
+
+BOOST_AUTO_TEST_CASE(a_host_of_another_name_shows_in_the_status) {
+    open_all(1);
+    configure = [](auto& o) { o.name = "another"; };
+    BOOST_REQUIRE(!open(2));
+    auto creation = started([&](auto h) {
+        at(1).async_create({7}, members({1, 2}), std::move(h));
+    });
+    BOOST_TEST(eventually([&] {
+        auto const links = at(1).status().links;
+        return links.size() == 1 && !links[0].is_up && links[0].why.code == errc::wrong_cluster;
+    }));
+    BOOST_TEST(at(2).groups().empty());
+    BOOST_TEST(!stop(1));
+    BOOST_TEST(result_of(std::move(creation)) == errc::not_running);
+}
+
+BOOST_AUTO_TEST_CASE(bad_creations_leave_nothing) {
+    configure = [](auto& o) { o.groups_max = 1; };
+    open_all(2);
+    BOOST_TEST(says(create(1, {0}, members({1})), errc::option_invalid, "reserved"));
+    BOOST_TEST(create(1, {transports::any_group}, members({1})) == errc::option_invalid);
+    BOOST_TEST(says(create(1, {7}, members({2})), errc::configuration_invalid, "not in the list"));
+    BOOST_TEST(create(1, {7}, members({1, 1})) == errc::configuration_invalid);
+    BOOST_TEST(create(1, {7}, {}) == errc::configuration_invalid);
+    BOOST_TEST(at(1).groups().empty());
+    BOOST_TEST(!create(1, {7}, members({1})));
+    BOOST_TEST(says(create(1, {8}, members({1})), errc::queue_full, "groups_max"));
+    BOOST_TEST(completed([&](auto h) { at(1).async_destroy({8}, std::move(h)); }) ==
+               errc::wrong_group);
+}
+
+BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {
+    auto& host = make(1);
+    auto const open_again = [&] {
+        return completed([&](auto h) { host.async_open(std::move(h)); });
+    };
+    auto stopped = started([&](auto h) { host.async_wait_stopped(std::move(h)); });
+    BOOST_TEST(says(create(1, {7}, {{{1}, "127.0.0.1:1"}}), errc::not_running, "async_open"));
+    BOOST_TEST(!open_again());
+    BOOST_TEST(open_again() == errc::already_running);
+    BOOST_TEST(!stop(1));
+    BOOST_TEST(!result_of(std::move(stopped)));
+    BOOST_TEST(stop(1) == errc::not_running);
+    BOOST_TEST(open_again() == errc::not_running);
+    BOOST_TEST(create(1, {7}, members({1})) == errc::not_running);
+}
+
+// The context ends after each number of handlers, from the opening to the end of a stop.
+BOOST_AUTO_TEST_CASE(a_host_and_its_context_may_end_at_any_moment_in_either_order) {
+    for (std::size_t handlers = 0; handlers < 400; ++handlers) {
+        wal_test::temporary_directory const own;
+        auto const share = std::make_shared<int>();
+        std::shared_ptr<host_type::node_type> node;
+        std::optional<host_type> host;
+        bool has_stopped = false;
+        {
+            boost::asio::io_context loop;
+            host.emplace(loop.get_executor(),
+                         host_options<>{.id = {1}, .name = "tests", .directory = own.path()});
+            auto const write_and_stop = [&, share](error_code) {
+                if (!host || !(node = host->find({7}))) return;
+                node->async_propose(1, [share](error_code, group_id) {});
+                host->async_stop([&, share](error_code) { has_stopped = true; });
+            };
+            host->async_open([&, write_and_stop](error_code) {
+                if (host) host->async_create({7}, {{{1}, host->local_address()}}, write_and_stop);
+            });
+            for (std::size_t n = 0; n < handlers && !has_stopped; ++n) loop.run_one();
+            if (handlers % 3 != 0) host.reset();
+            if (handlers % 3 == 2) loop.run();  // returns only if the host stops by itself
+        }
+        BOOST_TEST(share.use_count() == 1);
+        if (has_stopped) return;
+    }
+    BOOST_FAIL("the host has never stopped");
+}
+
+BOOST_AUTO_TEST_SUITE_END()

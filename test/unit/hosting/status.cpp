@@ -1,0 +1,50 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <quorate/hosting/status.hpp>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(hosting_status)
+
+using namespace quorate;
+
+node_status member_of_two() {
+    node_status s;
+    s.state = run_state::running;
+    s.members = {{{{1}, {1, 1}}, "a"}, {{{2}, {2, 2}}, "b"}};
+    return s;
+}
+
+BOOST_AUTO_TEST_CASE(an_orphan_has_no_leader_and_an_absent_member) {
+    host_status all;
+    auto s = member_of_two();
+    hosting::count_node(all, {1}, s, std::vector<node_id>{{3}});
+    hosting::count_node(all, {2}, s, std::vector<node_id>{{2}});
+    s.leader = {1};
+    hosting::count_node(all, {3}, s, std::vector<node_id>{{2}});
+    BOOST_TEST(all.leaderless == 1U);
+    BOOST_TEST(all.orphans == 1U);
+    BOOST_TEST_REQUIRE(all.troubles.size() == 2U);
+    BOOST_TEST(all.troubles[0].group.value == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
+    host_status all;
+    auto s = member_of_two();
+    for (std::uint64_t group = 1; group <= 50; ++group) hosting::count_node(all, {group}, s, {});
+    s.stalled.disk = true;
+    hosting::count_node(all, {51}, s, {});
+    s.state = run_state::stopped;
+    s.failure = {errc::store_full, "too long"};
+    hosting::count_node(all, {52}, s, {});
+    BOOST_TEST(all.leaderless == 50U);
+    BOOST_TEST(all.stalled == 1U);
+    BOOST_TEST(all.stopped == 1U);
+    BOOST_TEST_REQUIRE(all.troubles.size() == host_status::troubles_max);
+    BOOST_TEST(all.troubles[0].text == "too long");
+    BOOST_TEST(all.troubles[1].group.value == 51U);
+    BOOST_TEST(all.troubles.back().group.value == 18U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
