@@ -32,7 +32,7 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
         BOOST_TEST(says(open(1), errc::option_invalid, name));
         BOOST_TEST((at(1).status().state == run_state::stopped));
         BOOST_TEST(completed([&](auto h) { at(1).async_wait_stopped(std::move(h)); }) ==
-                   errc::option_invalid);
+                   error_code{errc::option_invalid});
     }
     BOOST_TEST(!std::filesystem::exists(directory_of(1)));
 }
@@ -40,11 +40,11 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
 BOOST_AUTO_TEST_CASE(a_directory_and_a_port_belong_to_one_host) {
     open_all(1);
     configure = [&](auto& o) { o.transport.listen = at(1).local_address(); };
-    BOOST_TEST(open(2) == errc::address_in_use);
+    BOOST_TEST(open(2) == error_code{errc::address_in_use});
     configure = [&](auto& o) { o.directory = directory_of(1); };
-    BOOST_TEST(open(3) == errc::store_locked);
+    BOOST_TEST(open(3) == error_code{errc::store_locked});
     BOOST_REQUIRE(!stop(1));
-    BOOST_TEST(open(3) == errc::store_foreign);
+    BOOST_TEST(open(3) == error_code{errc::store_foreign});
     configure = [](auto& o) { o.name = "another"; };
     BOOST_TEST(says(open(1), errc::store_foreign, "name"));
     configure = [](auto&) {};
@@ -64,22 +64,23 @@ BOOST_AUTO_TEST_CASE(a_host_of_another_name_shows_in_the_status) {
     }));
     BOOST_TEST(at(2).groups().empty());
     BOOST_TEST(!stop(1));
-    BOOST_TEST(result_of(std::move(creation)) == errc::not_running);
+    BOOST_TEST(result_of(std::move(creation)) == error_code{errc::not_running});
 }
 
 BOOST_AUTO_TEST_CASE(bad_creations_leave_nothing) {
     configure = [](auto& o) { o.groups_max = 1; };
     open_all(2);
     BOOST_TEST(says(create(1, {0}, members({1})), errc::option_invalid, "reserved"));
-    BOOST_TEST(create(1, {transports::any_group}, members({1})) == errc::option_invalid);
+    BOOST_TEST(create(1, {transports::any_group}, members({1})) ==
+               error_code{errc::option_invalid});
     BOOST_TEST(says(create(1, {7}, members({2})), errc::configuration_invalid, "not in the list"));
-    BOOST_TEST(create(1, {7}, members({1, 1})) == errc::configuration_invalid);
-    BOOST_TEST(create(1, {7}, {}) == errc::configuration_invalid);
+    BOOST_TEST(create(1, {7}, members({1, 1})) == error_code{errc::configuration_invalid});
+    BOOST_TEST(create(1, {7}, {}) == error_code{errc::configuration_invalid});
     BOOST_TEST(at(1).groups().empty());
     BOOST_TEST(!create(1, {7}, members({1})));
     BOOST_TEST(says(create(1, {8}, members({1})), errc::queue_full, "groups_max"));
     BOOST_TEST(completed([&](auto h) { at(1).async_destroy({8}, std::move(h)); }) ==
-               errc::wrong_group);
+               error_code{errc::wrong_group});
 }
 
 BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {
@@ -90,12 +91,12 @@ BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {
     auto stopped = started([&](auto h) { host.async_wait_stopped(std::move(h)); });
     BOOST_TEST(says(create(1, {7}, {{{1}, "127.0.0.1:1"}}), errc::not_running, "async_open"));
     BOOST_TEST(!open_again());
-    BOOST_TEST(open_again() == errc::already_running);
+    BOOST_TEST(open_again() == error_code{errc::already_running});
     BOOST_TEST(!stop(1));
     BOOST_TEST(!result_of(std::move(stopped)));
-    BOOST_TEST(stop(1) == errc::not_running);
-    BOOST_TEST(open_again() == errc::not_running);
-    BOOST_TEST(create(1, {7}, members({1})) == errc::not_running);
+    BOOST_TEST(stop(1) == error_code{errc::not_running});
+    BOOST_TEST(open_again() == error_code{errc::not_running});
+    BOOST_TEST(create(1, {7}, members({1})) == error_code{errc::not_running});
 }
 
 // The context ends after each number of handlers, from the opening to the end of a stop.

@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(a_resting_group_outlives_the_host_of_its_leader) {
     BOOST_TEST(write(1 + lost % 3, {7}, 2));
     BOOST_TEST(!completed([&](auto h) { old->async_wait(until::stopped, std::move(h)); }));
     BOOST_TEST(completed([&](auto h) { old->async_propose(3, std::move(h)); }) ==
-               errc::not_running);
+               error_code{errc::not_running});
 }
 
 BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
     }));
 
     // A program that creates its groups at each start must not begin a second one.
-    BOOST_TEST(create(1, {7}, members()) == errc::wrong_cluster);
+    BOOST_TEST(create(1, {7}, members()) == error_code{errc::wrong_cluster});
     BOOST_TEST(eventually([&] { return at(1).groups().empty(); }));
 }
 
@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {
     BOOST_TEST(status.troubles.at(0).text.find("async_drop") != std::string::npos);
     BOOST_TEST(!completed([&](auto h) { at(3).async_drop({7}, std::move(h)); }));
     BOOST_TEST(completed([&](auto h) { at(3).async_drop({7}, std::move(h)); }) ==
-               errc::wrong_group);
+               error_code{errc::wrong_group});
     BOOST_REQUIRE(!stop(3) && !open(3));
     BOOST_TEST(at(3).groups().empty());
 }
@@ -139,7 +139,7 @@ BOOST_AUTO_TEST_CASE(creating_a_group_again_restarts_its_stopped_node) {
 BOOST_AUTO_TEST_CASE(a_creation_waits_for_a_host_that_declines_and_can_be_cancelled) {
     declines = [](std::uint64_t id, group_id) { return id == 2; };
     open_all(2);
-    BOOST_TEST(create(2, {8}, members({2})) == errc::wrong_group);
+    BOOST_TEST(create(2, {8}, members({2})) == error_code{errc::wrong_group});
 
     boost::asio::cancellation_signal signal;
     auto creation = started([&](auto h) {
@@ -153,7 +153,7 @@ BOOST_AUTO_TEST_CASE(a_creation_waits_for_a_host_that_declines_and_can_be_cancel
     signal.emit(boost::asio::cancellation_type::terminal);
     context.restart();
     for (auto& t : threads) t = std::thread{[this] { context.run(); }};
-    BOOST_TEST(result_of(std::move(creation)) == errc::cancelled);
+    BOOST_TEST(result_of(std::move(creation)) == error_code{errc::cancelled});
     BOOST_TEST(!at(2).find({7}));
 }
 

@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(a_node_with_its_own_log_shares_the_links) {
     }));
     BOOST_REQUIRE(!completed([&](auto h) { make(2, "b").async_join(std::move(h)); }));
     BOOST_TEST(completed([&](auto h) { make(2, "c").async_join(std::move(h)); }) ==
-               errc::address_in_use);
+               error_code{errc::address_in_use});
     BOOST_TEST(eventually(
         [&] { return !completed([&](auto h) { nodes[1].async_propose(1, std::move(h)); }); }));
     BOOST_TEST(eventually([&] { return nodes[0].status().resting && nodes[1].status().resting; }));
