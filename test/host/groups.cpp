@@ -20,13 +20,13 @@ BOOST_AUTO_TEST_CASE(groups_from_one_host_are_spread_rest_and_survive_a_restart)
         creations.push_back(
             started([&](auto h) { at(1).async_create({g}, members(), std::move(h)); }));
     for (auto& c : creations) BOOST_TEST(!result_of(std::move(c)));
-    for (std::uint64_t g = 1; g <= groups; ++g) BOOST_TEST(write(1 + g % 3, {g}, 100 + g));
+    for (std::uint64_t g = 1; g <= groups; ++g) BOOST_REQUIRE(write(1 + g % 3, {g}, 100 + g));
 
     for (std::uint64_t g = 1; g <= groups; ++g) {
         auto list = members();
-        spread_leader({g}, list, majority::of(3));
+        spread_leader({g}, list, majority::of(1, 2, 3));
         auto const preferred = std::ranges::max(list, {}, &first_member::priority).id.value;
-        BOOST_TEST(eventually([&] { return leader({g}) == preferred; }));
+        BOOST_REQUIRE(eventually([&] { return leader({g}) == preferred; }));
     }
     BOOST_TEST(eventually([&] { return all_rest(); }));
     auto const status = at(2).status();

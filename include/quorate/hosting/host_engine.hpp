@@ -43,6 +43,8 @@ failure check_options(host_options<Policies> const& o) {
     if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");
     if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
     if (o.snapshot_transfers_max == 0) return bad("snapshot_transfers_max: must be positive");
+    if (shared_log<Policies>::command_bytes_max < o.node.entry_bytes_max)
+        return bad("entry_bytes_max: must not exceed 63 MiB on a host");
     if (o.group_log_bytes_max < o.node.entry_bytes_max)
         return bad("group_log_bytes_max: must be at least node.entry_bytes_max");
     return option_checks::validate_limits(o.id, o.node);

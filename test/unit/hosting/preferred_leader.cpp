@@ -23,14 +23,14 @@ std::uint64_t preferred(std::uint64_t group, majority const& voters) {
 BOOST_AUTO_TEST_CASE(voters_get_equal_shares_and_learners_none) {
     std::map<std::uint64_t, int> shares;
     for (std::uint64_t group = 1; group <= 3000; ++group)
-        ++shares[preferred(group, majority::of(3))];
+        ++shares[preferred(group, majority::of(1, 2, 3))];
     BOOST_TEST(!shares.contains(4));
     for (std::uint64_t id = 1; id <= 3; ++id) BOOST_TEST((900 <= shares[id] && shares[id] <= 1100));
 }
 
 BOOST_AUTO_TEST_CASE(replacing_a_member_moves_no_leader_between_the_others) {
     for (std::uint64_t group = 1; group <= 300; ++group) {
-        auto const before = preferred(group, majority::of(3));
+        auto const before = preferred(group, majority::of(1, 2, 3));
         auto const after = preferred(group, {{2}, {3}, {4}});
         BOOST_TEST((before == 1 || after == before || after == 4));
     }
