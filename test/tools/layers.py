@@ -70,7 +70,7 @@ ALLOWED = {
     "clocks": BASE | {"clocks"},
     "machines": BASE | {"machines"},
     # What a node says of itself: observers pass it on.
-    "status": WORDS | {"membership"},
+    "status": WORDS | {"membership", "status"},
     "observers": BASE | {"status", "observers"},
     "testing": BASE | {"quorums", "status", "testing"},
     "node values": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks",
