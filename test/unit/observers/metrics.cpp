@@ -6,6 +6,7 @@
 #include <fstream>
 #include <kv/server/client_numbers.hpp>
 #include <quorate/observers/exposition.hpp>
+#include <quorate/observers/host_metrics.hpp>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/testing/observer_suite.hpp>
 #include <set>
@@ -234,7 +235,10 @@ quorate_role{role="leader"} 1
 }
 
 BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
-    check_page("metrics.md", counted([](observers::metrics&) {}));
+    observers::metrics::numbers const none;
+    host_status of_host;
+    of_host.links.emplace_back();
+    check_page("metrics.md", counted([](observers::metrics&) {}) + to_prometheus(none, of_host));
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, {});
     check_page("kv_commands.md", of_kv.take());
