@@ -78,9 +78,10 @@ auto retry(Call const& call) {
         try {
             return call().get();
         } catch (boost::system::system_error const& e) {
+            if (e.code() == quorate::errc::membership_changed) continue;  // read it again
             auto const pause =
                 quorate::pause_before_retry(e.code(), quorate::repeatable::counts_once, attempt);
-            if (!pause || attempt == 60) throw std::runtime_error{quorate::message_of(e.code())};
+            if (!pause || 60 < attempt) throw std::runtime_error{quorate::message_of(e.code())};
             std::this_thread::sleep_for(*pause);
         }
     }

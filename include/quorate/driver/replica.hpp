@@ -37,6 +37,18 @@
 
 namespace quorate::inline v1::driver {
 
+/// To add an operation to `node`, use `async_take_snapshot` as a model:
+///
+/// 1. Add a request struct to calls/requests.hpp, and to this list.
+/// 2. Declare its `ask` in calls/engine.hpp and define it in engine.hpp, both with
+///    QUORATE_OF_ENGINE.
+/// 3. Write the public function in node.hpp. Document its completion signature, errors and
+///    cancellation.
+/// 4. Handle the request with an `on` overload in `admin_calls`, `snapshots` or `conductor`, or
+///    with a `replica::on_request`.
+/// 5. If the call waits, keep it in a `waiting_calls`. End it on cancellation, in
+///    `conductor::end_operations` and `replica::drop`, and at its `replica::deadline`, if any.
+/// 6. Test it in test/node, also with cancellation, a stopped node and a destroyed context.
 template <class Quorum, class... More>
 using usual_request =
     std::variant<requests::start<Quorum>, requests::transfer, requests::change<Quorum>,

@@ -30,7 +30,8 @@ struct wal_options {
     Files files{};
     /// Where the system can (doc/options.md), a batch goes to the device through io_uring, past the
     /// cache. If the node has an executor for the disk, none of its threads waits for it. False:
-    /// each batch is written through the cache and synced.
+    /// each batch is written through the cache and synced. In any case, that happens to a batch
+    /// that exceeds 1 MiB, extends a file or starts one, or follows a sync of 10 ms or more.
     bool direct_writes = true;
 };
 
