@@ -23,7 +23,7 @@ struct tcp_options {
     /// The address that other nodes are told to dial; if empty, it is where this node listens. It
     /// must be set if the node listens on every interface, since that address tells nobody where
     /// the node is.
-    std::string advertise;
+    std::string advertise{};
     /// The group that this endpoint speaks for. A frame for another group ends its connection.
     /// A host sets `any_group`.
     std::uint64_t group = 1;

@@ -42,7 +42,7 @@ std::string counted(Tell tell) {
     observers::metrics::numbers numbers;
     observers::metrics observer{numbers};
     tell(observer);
-    return to_prometheus(numbers, {});
+    return to_prometheus(numbers, node_status{});
 }
 
 /// The metrics in this text, each as "type name{label,label}".
