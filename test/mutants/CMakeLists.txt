@@ -76,7 +76,8 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/service/client/address_book.cpp unit/service/client/outcome.cpp
     unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
-    unit/transports/route.cpp)
+    unit/transports/route.cpp
+    unit/hosting/links.cpp)
 with_bugs_by_group(noticing nodes parts simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/preloaded.cpp")
 target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})

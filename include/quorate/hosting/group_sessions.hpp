@@ -40,7 +40,6 @@ struct session_effects {
     };
 
     std::vector<std::pair<node_id, introduction>> introductions;  ///< to send
-    std::vector<duration> retries;  ///< call `refresh` at these times of the link table
     std::vector<presence> presences;
     std::vector<group_event> events;
 };
@@ -73,6 +72,21 @@ public:
     cluster_id cluster_of(member_id sender) const {
         auto const* const p = find(sender.id);
         return p && p->who == sender ? p->cluster : cluster_id{};
+    }
+
+    /// Whether a hello to that host is in flight, and will be repeated until it begins a session.
+    /// Its messages then get no `ended`, which would follow the hello and end the new session. On a
+    /// slow link, the two sides would do that to each other for ever.
+    bool is_greeting(node_id id) const {
+        auto const* const p = find(id);
+        return p && p->awaits_reply && p->needs_hello();
+    }
+    /// When to call `refresh` next, in the time of the link table; `duration::max()` for never.
+    duration next_retry() const {
+        auto at = duration::max();
+        for (peer const& p : peers_)
+            if (p.needs_hello()) at = std::min(at, p.retry_at);
+        return at;
     }
 
     // ---- what the node calls (transport.hpp)
@@ -117,7 +131,8 @@ public:
         for (peer& p : peers_) {
             auto const* const l = c.links.find(p.id);
             if (auto const epoch = l ? l->epoch : 0; epoch != p.epoch) {
-                p.may_be_dead = p.may_be_dead || p.who;
+                p.may_be_dead = epoch == 0 && (p.is_reached || p.cluster);
+                p.is_question_due = !p.question.empty();
                 end_session(p, c);
                 p.epoch = epoch;
                 p.pause = p.retry_at = {};
@@ -125,7 +140,7 @@ public:
             if (l && l->is_dead && std::exchange(p.may_be_dead, false))
                 c.out.events.push_back({group_event::kind::down, p.id});
             if (p.epoch == 0) continue;
-            if (!p.address.empty() && !p.is_reached && p.retry_at <= c.links.now()) say_hello(p, c);
+            if (p.needs_hello() && p.retry_at <= c.links.now()) say_hello(p, c);
             if (std::exchange(p.is_question_due, false))
                 say(p.id, transports::hello{{}, group_.value, p.id, self_, true}, c);
         }
@@ -154,6 +169,8 @@ private:
         bool awaits_reply = false;  ///< to a hello
         bool may_be_dead = false;   ///< a session ended with its link
         bool is_question_due = false;
+
+        bool needs_hello() const { return epoch != 0 && !address.empty() && !is_reached; }
     };
 
     void take(peer& p, transports::hello const& h, session_context& c) {
@@ -176,7 +193,7 @@ private:
     }
     void take(peer& p, introduction::absent, session_context& c) {
         c.out.presences.push_back({p.id, false});
-        take(p, introduction::ended{}, c);
+        end_and_retry(p, c);
         if (p.question.empty()) return;
         answer(
             p.id, transports::peer_at(std::exchange(p.question, {})),
@@ -184,9 +201,11 @@ private:
                                                 group_.value, ": see that host's status"})},
             c);
     }
+    /// It may have been sent before a hello arrived, so the reply to that hello still counts.
     static void take(peer& p, introduction::ended, session_context& c) {
-        end_session(p, c);
-        if (!p.address.empty()) retry_after(p, std::max(p.pause, c.retry_min), c);
+        bool const awaits_reply = p.awaits_reply;
+        end_and_retry(p, c);
+        p.awaits_reply = awaits_reply;
     }
 
     static void begin_session(peer& p, local_identity const& other, session_context& c) {
@@ -213,8 +232,12 @@ private:
         p.cluster = {};
         p.is_reached = p.awaits_reply = false;
     }
+    static void end_and_retry(peer& p, session_context& c) {
+        end_session(p, c);
+        p.retry_at = c.links.now() + std::max(p.pause, c.retry_min);
+    }
     static void refuse(peer& p, failure const& why, session_context& c) {
-        take(p, introduction::ended{}, c);
+        end_and_retry(p, c);
         c.out.events.push_back({group_event::kind::refused, p.id, false, {}, why});
     }
     static void answer(node_id id, peer_identity who, failure why, session_context& c) {
@@ -228,11 +251,7 @@ private:
         if (p.is_reached) return;
         auto const longest = 60 * std::min(c.timeout, clocks::timeout_max / 600);
         p.pause = std::min(std::max(2 * p.pause, c.retry_min), longest);
-        retry_after(p, std::min(std::max(10 * p.pause, c.timeout), longest), c);
-    }
-    static void retry_after(peer& p, duration pause, session_context& c) {
-        p.retry_at = c.links.now() + pause;
-        c.out.retries.push_back(p.retry_at);
+        p.retry_at = c.links.now() + std::min(std::max(10 * p.pause, c.timeout), longest);
     }
     template <class What>
     void say(node_id to, What what, session_context& c) const {

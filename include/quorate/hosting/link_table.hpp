@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_LINK_TABLE_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <quorate/failure.hpp>
@@ -47,6 +48,9 @@ struct link {
 /// overloaded therefore does not take the others for silent (rule: pulses-are-not-delayed).
 class link_table {
 public:
+    /// With this many links, a host that no group has named is ignored. A caller may claim any id.
+    static constexpr std::size_t links_max = 4096;
+
     /// A link goes down after `silence_max` without a frame.
     explicit link_table(duration silence_max) : silence_max_{silence_max} {}
 
@@ -80,17 +84,23 @@ public:
     }
     void forget(node_id id) { links_.erase(id); }
 
-    /// A handshake with another host has succeeded, whichever side dialled.
-    void on_peer(peer_identity const& peer) {
+    /// A handshake with another host has succeeded, whichever side dialled. Returns false if the
+    /// table has no room for that host.
+    bool on_peer(peer_identity const& peer) {
+        if (links_max <= links_.size() && !find(peer.who.id)) return false;
         name(peer.who.id, peer.address);
         auto& l = links_[peer.who.id];
         // A host that lost power and is back has closed none of its old connections.
-        if (l.who != peer.who || l.start != peer.start) go_down(peer.who.id, l);
+        if (l.who != peer.who || l.start != peer.start) {
+            go_down(peer.who.id, l);
+            l.must_close = l.must_close || l.is_dialled;
+        }
         l.who = peer.who;
         l.start = peer.start;
-        if (peer.answered_at.empty()) return;
+        if (peer.answered_at.empty()) return true;
         l.is_dialled = true;
         l.heard = now_;
+        return true;
     }
     /// A frame has arrived. Returns whether the link is up.
     bool on_frame(node_id from) {

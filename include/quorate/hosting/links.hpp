@@ -13,12 +13,12 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <queue>
 #include <quorate/certificate_status.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/hosting/group_sessions.hpp>
 #include <quorate/hosting/introduction.hpp>
+#include <quorate/hosting/kept_hellos.hpp>
 #include <quorate/hosting/link_table.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/wake_budget.hpp>
@@ -80,8 +80,9 @@ public:
         void* receiver;
         void (*on_parcel)(void*, parcel&&, cluster_id);
         void (*on_event)(void*, group_event const&, certificate_status const&);
-        std::uint64_t serial;       ///< tells it from earlier ports of its group
-        std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
+        std::uint64_t serial;                 ///< tells it from earlier ports of its group
+        std::uint64_t version = 0;            ///< of the link table, as of the last `refresh`
+        duration retry_at = duration::max();  ///< its one entry in `retries_`
         bool is_awake = false;
         bool is_queued = false;  ///< in the sweep
         bool knows_expired = false;
@@ -109,6 +110,7 @@ public:
             return bad;
         }
         self_ = self.self;
+        cluster_ = self.cluster;
         address_ = endpoint_->local_address();
         listener_ = std::move(listener);
         alarm_.open(settings_.clock, strand());
@@ -127,14 +129,16 @@ public:
         home_.release();
     }
 
-    /// Calls `task` when the sweep has room for one more group; never after `close`.
+    /// Calls `task` when the sweep has room for one more group. Drops it if the host is not open.
     void pace(std::function<void()> task) {
+        if (!endpoint_) return;
         sweep_.push_back({{}, std::move(task)});
         schedule_round();
     }
     /// The group for which hellos are kept gets no node after all.
     void forget(group_id group) {
-        for (auto const& k : take_kept(group)) say(k.from, {group, introduction::absent{}});
+        for (auto const& hello : kept_.take(group, table_))
+            say(hello.sender.self.id, {group, introduction::absent{}});
     }
     link_table const& table() const { return table_; }
     std::string const& local_address() const { return address_; }
@@ -156,7 +160,7 @@ public:
                   ++ports_made_};
         auto& p = ports_.emplace(group.value, std::move(made)).first->second;
         // The node dials its peers right after this call, and the hellos should find that done.
-        if (kept_.contains(group)) attached_.push_back(group);
+        if (kept_.has(group)) attached_.push_back(group);
         refresh(p);
         schedule_round();
         return {&p, {}};
@@ -233,9 +237,12 @@ private:
     struct inbox {
         links& of;
 
-        void on_parcel(parcel&& p, cluster_id) { of.on_parcel(std::move(p)); }
+        /// A transport also accepts callers that name no cluster, and those may claim any id.
+        void on_parcel(parcel&& p, cluster_id c) {
+            if (c == of.cluster_) of.on_parcel(std::move(p));
+        }
         void on_peer(peer_identity const& peer) {
-            of.table_.on_peer(peer);
+            if (peer.cluster != of.cluster_ || !of.table_.on_peer(peer)) return;
             // The link is up for the other host as soon as a frame arrives.
             if (!peer.answered_at.empty()) of.pulse(peer.who);
             of.on_table_changed();
@@ -257,11 +264,6 @@ private:
         }
         void on_certificate(certificate_status const& own) { of.on_certificate(own); }
     };
-    struct kept_hello {
-        node_id from;
-        std::uint64_t epoch;
-        introduction hello;
-    };
     struct queued_event {
         group_id group;
         std::uint64_t serial;
@@ -271,7 +273,6 @@ private:
         group_id group;  ///< to refresh; none for a task
         std::function<void()> task;
     };
-    using retry = std::pair<duration, group_id>;
 
     links(executor_type const& executor, strand_type const& shared, settings s)
         : settings_{std::move(s)},
@@ -317,6 +318,7 @@ private:
         if (to && to->version != table_.version()) refresh(*to);
         if (deliver_events()) to = find(group);
         auto const cluster = to ? to->sessions.cluster_of(p.message.from) : cluster_id{};
+        if (!cluster && to && to->sessions.is_greeting(p.message.from.id)) return;
         if (!cluster) return say(p.message.from.id, {group, introduction::ended{}});
         bool const asks_for_chunk = std::holds_alternative<messages::chunk_request>(p.message.body);
         if (asks_for_chunk && !turns_.admit(p, table_.now())) return;
@@ -324,34 +326,27 @@ private:
     }
 
     void on_introduction(node_id from, introduction i) {
+        auto* const hello = std::get_if<transports::hello>(&i.what);
+        if (!hello) kept_.drop(i.group, from);
         if (auto* const p = find(i.group)) {
             refresh(*p);
             p->sessions.on(from, i, context_);
             return refresh(*p);
         }
-        auto const* const hello = std::get_if<transports::hello>(&i.what);
-        if (auto const at = kept_.find(i.group); at != kept_.end())
-            std::erase_if(at->second, [&](kept_hello const& k) { return k.from == from; });
         if (!hello) return;
         auto const& ask = listener_.on_unknown_group;
-        if (!ask || !ask(i.group, is_invitation(*hello)))
-            return say(from, {i.group, introduction::absent{}});
-        auto& kept = kept_[i.group];
-        kept.push_back({from, table_.find(from)->epoch, std::move(i)});
-    }
-    std::vector<kept_hello> take_kept(group_id group) {
-        auto found = kept_.extract(group);
-        auto kept = found ? std::move(found.mapped()) : std::vector<kept_hello>{};
-        std::erase_if(kept, [this](kept_hello const& k) {
-            auto const* const l = table_.find(k.from);
-            return !l || l->epoch != k.epoch;
-        });
-        return kept;
+        if (ask && ask(i.group, is_invitation(*hello)))
+            kept_.keep(i.group, std::move(*hello), table_);
+        else say(from, {i.group, introduction::absent{}});
     }
 
     void on_answer(node_id id, peer_identity const& peer, failure const& why) {
         auto const asked = unverified_.extract({id, peer.answered_at});
         if (!asked) return;
+        // A transport may give up a question when the same id is asked at another address.
+        if (auto const next = unverified_.lower_bound({id, {}});
+            next != unverified_.end() && next->first.first == id)
+            endpoint_->ask(id, next->first.second);
         if (!why && id != self_.id) {
             table_.on_verified(id, peer.answered_at);
             on_table_changed();
@@ -381,19 +376,23 @@ private:
             context_.out.events.push_back({group_event::kind::certificate});
         carry_out(p);
     }
-    void carry_out(port const& p) {
+    void carry_out(port& p) {
         auto& out = context_.out;
         auto const group = p.sessions.group();
         for (auto const& [to, i] : out.introductions) say(to, i);
-        for (duration const at : out.retries) retries_.emplace(at, group);
         for (auto const& presence : out.presences) events_.push_back({group, p.serial, presence});
         for (auto& e : out.events) events_.push_back({group, p.serial, std::move(e)});
         effects_done_ += out.introductions.size() + out.events.size();
         out.introductions.clear();
-        out.retries.clear();
         out.presences.clear();
         out.events.clear();
+        set_retry(p, p.sessions.next_retry());
         if (!events_.empty()) schedule_round();
+    }
+    void set_retry(port& p, duration at) {
+        if (p.retry_at == at) return;
+        retries_.erase({std::exchange(p.retry_at, at), p.sessions.group()});
+        if (at != duration::max()) retries_.emplace(at, p.sessions.group());
     }
     void say(node_id to, introduction const& i) {
         auto const* const l = table_.find(to);
@@ -483,7 +482,8 @@ private:
             if (listener_.on_change) listener_.on_change();
         }
         for (group_id const group : std::exchange(attached_, {}))
-            for (auto& k : take_kept(group)) on_introduction(k.from, std::move(k.hello));
+            for (auto const& hello : kept_.take(group, table_))
+                on_introduction(hello.sender.self.id, {group, hello});
         for (auto& request : turns_.release(table_.now())) route(std::move(request));
         sweep();
         deliver_events();
@@ -512,11 +512,16 @@ private:
             std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
         for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
         has_table_changed_ |= before != table_.version();
-        for (; !retries_.empty() && retries_.top().first <= table_.now(); retries_.pop())
-            enqueue(retries_.top().second);
+        while (!retries_.empty() && retries_.begin()->first <= table_.now()) {
+            auto const group = retries_.begin()->second;
+            set_retry(*find(group), duration::max());
+            enqueue(group);
+        }
         if (pulse_at_ <= now) pulse(now);
         forget_unused_links();
-        if (listener_.on_long_down) table_.report_long_down(reported_after, listener_.on_long_down);
+        if (listener_.on_long_down)
+            table_.report_long_down(reported_after, std::cref(listener_.on_long_down));
+        if (!endpoint_) return;
         if (round_began_) return endpoint_->flush();
         round_began_ = now;
         end_round();
@@ -553,8 +558,9 @@ private:
     void end_io() {
         endpoint_.reset();
         alarm_.close();
-        sweep_.clear();
-        kept_.clear();
+        kept_ = {};
+        // A task may own the last share of a node, which calls this object when it is destroyed.
+        auto const dropped = std::exchange(sweep_, {});
     }
     void on_context_gone() {
         home_.cut();
@@ -569,6 +575,7 @@ private:
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     link_listener listener_;
     member_id self_;
+    cluster_id cluster_;
     std::string address_;
     certificate_status certificate_;
 
@@ -577,13 +584,13 @@ private:
     wake_budget budget_;
     snapshot_turns turns_;
     boost::unordered_map<std::uint64_t, port> ports_;
-    std::map<group_id, std::vector<kept_hello>> kept_;  ///< for nodes that are about to start
-    std::vector<group_id> attached_;                    ///< nodes that have yet to get those
+    kept_hellos kept_;
+    std::vector<group_id> attached_;  ///< nodes that have yet to get their kept hellos
     /// The groups whose questions wait until a host has answered at an address.
     std::map<std::pair<node_id, std::string>, std::set<group_id>> unverified_;
     std::deque<queued_event> events_;
     std::deque<sweep_item> sweep_;
-    std::priority_queue<retry, std::vector<retry>, std::greater<>> retries_;
+    std::set<std::pair<duration, group_id>> retries_;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
     instant tick_at_ = instant::max();    ///< when the alarm is due

@@ -124,8 +124,9 @@ public:
     }
 
 private:
+    /// A host sends several snapshots at a time, and bounds their number itself.
     static outbox::bounds bounds_of(tcp_options const& o, lane carries) {
-        auto const bytes_max = carries == lane::messages
+        auto const bytes_max = carries == lane::messages || o.group == any_group
                                    ? o.queue_bytes_max
                                    : std::min(o.queue_bytes_max, snapshot_queue_bytes_max);
         return {o.queue_parcels_max, bytes_max, o.frame_bytes_max};

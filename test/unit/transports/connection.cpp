@@ -205,4 +205,13 @@ BOOST_AUTO_TEST_CASE(every_stage_can_end_and_none_comes_twice) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_host_speaks_for_any_store_of_its_id_and_for_no_other_id) {
+    auto const c = accepted_from(identity(2));
+    auto const of_replica = message_of(identity(2, 5), messages::timeout_now{});
+    BOOST_TEST(!c.check(of_replica, true));
+    BOOST_TEST((c.check(of_replica).code == errc::frame_corrupt));
+    BOOST_TEST((c.check(message_of(identity(3), messages::timeout_now{}), true).code ==
+                errc::frame_corrupt));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

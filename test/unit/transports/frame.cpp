@@ -441,4 +441,13 @@ BOOST_AUTO_TEST_CASE(random_bytes_never_do_more_than_fail) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_reader_of_any_group_says_the_group_of_each_frame) {
+    auto const bytes = bytes_of({});
+    frame_reader reader{{.group = any_group}};
+    auto const got = feed(reader, bytes, 7);
+    BOOST_REQUIRE(got.size() == 1U);
+    BOOST_TEST(got[0].group == group);
+    BOOST_TEST((error_of(bytes, {.group = group + 1}) == errc::wrong_group));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

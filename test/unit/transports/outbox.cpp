@@ -40,8 +40,8 @@ std::vector<std::byte> joined(std::span<bytes_view const> parts) {
 }
 
 /// What a peer makes of these bytes.
-std::vector<parcel> received(bytes_view sent) {
-    joining_reader reader{{.group = 1}};
+std::vector<parcel> received(bytes_view sent, std::uint64_t group = 1) {
+    joining_reader reader{{.group = group}};
     std::vector<parcel> out;
     while (!sent.empty()) {
         auto const room = reader.prepare();
@@ -202,6 +202,33 @@ BOOST_AUTO_TEST_CASE(a_box_full_of_entries_takes_heartbeats) {
     BOOST_TEST(box.add(1, heartbeat(1)));
     BOOST_TEST(box.add(1, heartbeat(2)));
     BOOST_TEST(!box.add(1, heartbeat(3)));
+}
+
+BOOST_AUTO_TEST_CASE(parcels_of_any_group_keep_their_groups_and_introductions_their_order) {
+    outbox box{{}};
+    auto large = append_of(make_run(1, 1, 3'000'000));
+    large.group = 5;
+    parcel introduction;
+    introduction.message.body = messages::forward{7};
+    auto control = heartbeat(1);
+    control.group = 7;
+    for (auto const& p : {large, introduction, control}) BOOST_TEST(box.add(any_group, p));
+    std::vector<std::byte> sent;
+    while (box.has_waiting()) {
+        auto const batch = next_batch(box);
+        sent.insert(sent.end(), batch.begin(), batch.end());
+    }
+    std::vector<std::uint64_t> groups;
+    for (auto const& p : received(sent, any_group)) groups.push_back(p.group);
+    BOOST_TEST(groups == (std::vector<std::uint64_t>{0, 7, 5}), boost::test_tools::per_element());
+}
+
+BOOST_AUTO_TEST_CASE(a_single_node_ignores_the_group_of_a_parcel) {
+    outbox box{{}};
+    auto p = heartbeat(1);
+    p.group = 7;
+    BOOST_TEST(box.add(1, p));
+    BOOST_TEST(received(next_batch(box)).at(0).group == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

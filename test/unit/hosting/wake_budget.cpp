@@ -1,0 +1,63 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <quorate/hosting/wake_budget.hpp>
+
+BOOST_AUTO_TEST_SUITE(hosting_wake_budget)
+
+using namespace quorate;
+using namespace std::chrono_literals;
+using hosting::wake_budget;
+
+namespace {
+
+int taken_after_tick(wake_budget& b, duration delay) {
+    b.on_tick(delay);
+    int taken = 0;
+    for (; b.has_room(); ++taken) b.take();
+    return taken;
+}
+int admitted(wake_budget b, duration overdue) {
+    int count = 0;
+    for (; b.admits_caller(overdue) && count < 1000; ++count) b.on_woken();
+    return count;
+}
+
+}  // namespace
+
+// (rule: wakes-are-paced)
+BOOST_AUTO_TEST_CASE(a_late_host_wakes_a_twentieth_and_nothing_is_saved_up) {
+    wake_budget b{10'000, 100, 100ms};
+    b.on_tick(0ms);
+    BOOST_TEST(taken_after_tick(b, 10ms) == 100);
+    BOOST_TEST(taken_after_tick(b, 11ms) == 5);
+    BOOST_TEST(taken_after_tick(b, 0ms) == 100);
+}
+
+BOOST_AUTO_TEST_CASE(the_sweep_slows_down_when_three_quarters_are_awake) {
+    wake_budget b{10'000, 100, 100ms};
+    while (b.awake() < 75) b.on_woken();
+    BOOST_TEST(taken_after_tick(b, 0ms) == 5);
+    b.on_resting();
+    BOOST_TEST(taken_after_tick(b, 0ms) == 100);
+}
+
+// (rule: overload-is-refused)
+BOOST_AUTO_TEST_CASE(a_host_that_is_a_heartbeat_late_admits_a_sixteenth) {
+    wake_budget b{2000, 160, 100ms};
+    BOOST_TEST(admitted(b, 100ms) == 160);
+    BOOST_TEST(admitted(b, 101ms) == 10);
+    b.on_tick(101ms);
+    BOOST_TEST(admitted(b, -50ms) == 10);
+    b.on_tick(0ms);
+    BOOST_TEST(admitted(b, -50ms) == 160);
+}
+
+BOOST_AUTO_TEST_CASE(the_smallest_bounds_still_let_one_group_wake) {
+    wake_budget b{1, 1, 100ms};
+    BOOST_TEST(taken_after_tick(b, 1s) == 1);
+    BOOST_TEST(admitted(b, 1s) == 1);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
