@@ -70,10 +70,11 @@ public:
         is_staged_ = false;
         taken_ = image_->newest;
         if (!failed_ && log_->group_bytes_max() < image_->log.bytes())
-            failed_ = {errc::store_full,
-                       codecs::concat({"the log of group ", image_->group.value,
-                                       " has outgrown group_bytes_max (", log_->group_bytes_max(),
-                                       " bytes): raise that, or lower snapshot_log_bytes"})};
+            failed_ = {
+                errc::store_full,
+                codecs::concat({"the log of group ", image_->group.value,
+                                " has outgrown group_log_bytes_max (", log_->group_bytes_max(),
+                                " bytes): raise that, or lower snapshot_log_bytes"})};
     }
     template <class Handler>
     bool when_durable(Handler handler) {
