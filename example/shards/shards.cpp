@@ -11,6 +11,7 @@
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_future.hpp>
 #include <boost/system/system_error.hpp>
+#include <chrono>
 #include <cstdint>
 #include <exception>
 #include <filesystem>
@@ -29,6 +30,7 @@
 namespace {
 
 namespace asio = boost::asio;
+using namespace std::chrono_literals;
 using quorate::group_id;
 using quorate::node_id;
 
@@ -78,9 +80,11 @@ auto retry(Call const& call) {
         try {
             return call().get();
         } catch (boost::system::system_error const& e) {
-            if (e.code() == quorate::errc::membership_changed) continue;  // read it again
-            auto const pause =
+            using quorate::errc;
+            auto pause =
                 quorate::pause_before_retry(e.code(), quorate::repeatable::counts_once, attempt);
+            // While replicas move, `call` may have used an outdated leader or membership.
+            if (e.code() == errc::not_running || e.code() == errc::membership_changed) pause = 1s;
             if (!pause || 60 < attempt) throw std::runtime_error{quorate::message_of(e.code())};
             std::this_thread::sleep_for(*pause);
         }
@@ -173,8 +177,9 @@ void await_preferred_leaders(shard_host& host) {
         return std::ranges::any_of(
             s.members, [&](auto const& m) { return m.who.id == s.leader && m.priority != 0; });
     }};
+    auto const deadline = std::chrono::steady_clock::now() + 5s;
     for (group_id const group : host.groups())
-        host.find(group)->async_wait(is_preferred, asio::use_future).get();
+        host.find(group)->async_wait(is_preferred, asio::use_future).wait_until(deadline);
 }
 
 void show(cluster const& servers, std::string const& step) {
