@@ -21,6 +21,7 @@
 #include <quorate/hosting/kept_hellos.hpp>
 #include <quorate/hosting/link_table.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
+#include <quorate/hosting/sweep_queue.hpp>
 #include <quorate/hosting/wake_budget.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/transport.hpp>
@@ -80,11 +81,9 @@ public:
         void* receiver;
         void (*on_parcel)(void*, parcel&&, cluster_id);
         void (*on_event)(void*, group_event const&, certificate_status const&);
-        std::uint64_t serial;                 ///< tells it from earlier ports of its group
-        std::uint64_t version = 0;            ///< of the link table, as of the last `refresh`
-        duration retry_at = duration::max();  ///< its one entry in `retries_`
+        std::uint64_t serial;       ///< tells it from earlier ports of its group
+        std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
         bool is_awake = false;
-        bool is_queued = false;  ///< in the sweep
         bool knows_expired = false;
     };
 
@@ -132,7 +131,7 @@ public:
     /// Calls `task` when the sweep has room for one more group. Drops it if the host is not open.
     void pace(std::function<void()> task) {
         if (!endpoint_) return;
-        sweep_.push_back({{}, std::move(task)});
+        sweep_.add(std::move(task));
         schedule_round();
     }
     /// The group for which hellos are kept gets no node after all.
@@ -269,10 +268,6 @@ private:
         std::uint64_t serial;
         std::variant<group_event, session_effects::presence> what;
     };
-    struct sweep_item {
-        group_id group;  ///< to refresh; none for a task
-        std::function<void()> task;
-    };
 
     links(executor_type const& executor, strand_type const& shared, settings s)
         : settings_{std::move(s)},
@@ -364,7 +359,8 @@ private:
     void on_certificate(certificate_status const& own) {
         if (listener_.on_certificate) listener_.on_certificate(own);
         if (std::exchange(certificate_, own).is_expired == own.is_expired) return;
-        for (group_id const group : groups_where([](port const&) { return true; })) enqueue(group);
+        enqueue_where([](port const&) { return true; });
+        schedule_round();
     }
 
     // ---- what the sessions ask for
@@ -376,7 +372,7 @@ private:
             context_.out.events.push_back({group_event::kind::certificate});
         carry_out(p);
     }
-    void carry_out(port& p) {
+    void carry_out(port const& p) {
         auto& out = context_.out;
         auto const group = p.sessions.group();
         for (auto const& [to, i] : out.introductions) say(to, i);
@@ -386,13 +382,8 @@ private:
         out.introductions.clear();
         out.presences.clear();
         out.events.clear();
-        set_retry(p, p.sessions.next_retry());
+        sweep_.plan(group, p.sessions.next_retry());
         if (!events_.empty()) schedule_round();
-    }
-    void set_retry(port& p, duration at) {
-        if (p.retry_at == at) return;
-        retries_.erase({std::exchange(p.retry_at, at), p.sessions.group()});
-        if (at != duration::max()) retries_.emplace(at, p.sessions.group());
     }
     void say(node_id to, introduction const& i) {
         auto const* const l = table_.find(to);
@@ -433,29 +424,19 @@ private:
 
     /// In ascending order, which does not depend on the hash table.
     template <class Predicate>
-    std::vector<group_id> groups_where(Predicate holds) const {
+    void enqueue_where(Predicate holds) {
         std::vector<group_id> groups;
         for (auto const& [group, p] : ports_)
             if (holds(p)) groups.push_back({group});
         std::ranges::sort(groups);
-        return groups;
-    }
-    void enqueue(group_id group) {
-        auto* const p = find(group);
-        if (!p || std::exchange(p->is_queued, true)) return;
-        sweep_.push_back({group, {}});
-        schedule_round();
+        for (group_id const group : groups) sweep_.add(group);
     }
     /// A group that has heard everything already does not count against the budget.
     void sweep() {
         while (endpoint_ && !sweep_.empty() && budget_.has_room()) {
-            auto const item = std::move(sweep_.front());
-            sweep_.pop_front();
+            auto const item = sweep_.take();
             auto const before = effects_done_;
-            if (auto* const p = find(item.group)) {
-                p->is_queued = false;
-                refresh(*p);
-            }
+            if (auto* const p = find(item.group)) refresh(*p);
             if (item.task || before != effects_done_) budget_.take();
             if (item.task) item.task();
         }
@@ -476,9 +457,7 @@ private:
         if (endpoint_ && std::exchange(has_table_changed_, false)) {
             table_.settle(*endpoint_);
             for (node_id const id : table_.take_changed())
-                for (auto const group : groups_where(
-                         [id](port const& p) { return !p.is_queued && p.sessions.knows(id); }))
-                    enqueue(group);
+                enqueue_where([id](port const& p) { return p.sessions.knows(id); });
             if (listener_.on_change) listener_.on_change();
         }
         for (group_id const group : std::exchange(attached_, {}))
@@ -512,11 +491,7 @@ private:
             std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
         for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
         has_table_changed_ |= before != table_.version();
-        while (!retries_.empty() && retries_.begin()->first <= table_.now()) {
-            auto const group = retries_.begin()->second;
-            set_retry(*find(group), duration::max());
-            enqueue(group);
-        }
+        sweep_.add_due(table_.now());
         if (pulse_at_ <= now) pulse(now);
         forget_unused_links();
         if (listener_.on_long_down)
@@ -589,8 +564,7 @@ private:
     /// The groups whose questions wait until a host has answered at an address.
     std::map<std::pair<node_id, std::string>, std::set<group_id>> unverified_;
     std::deque<queued_event> events_;
-    std::deque<sweep_item> sweep_;
-    std::set<std::pair<duration, group_id>> retries_;
+    sweep_queue sweep_;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
     instant tick_at_ = instant::max();    ///< when the alarm is due
