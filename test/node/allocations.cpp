@@ -9,11 +9,13 @@
 #include <new>
 #include <quorate/codec.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <support/lone_host.hpp>
 #include <utility>
 #include "three_nodes.hpp"
 
 namespace {
 std::atomic<std::size_t> allocated{0};
+std::atomic<std::size_t> freed{0};
 std::atomic<std::size_t> by_asio{0};
 }  // namespace
 
@@ -31,8 +33,11 @@ extern "C" void* aligned_alloc(std::size_t alignment, std::size_t size) noexcept
     return ::posix_memalign(&p, std::max(alignment, sizeof p), size) == 0 ? p : nullptr;
 }
 #endif
-void operator delete(void* p) noexcept { std::free(p); }
-void operator delete(void* p, std::size_t) noexcept { std::free(p); }
+void operator delete(void* p) noexcept {
+    if (p) ++freed;
+    std::free(p);
+}
+void operator delete(void* p, std::size_t) noexcept { operator delete(p); }
 
 BOOST_AUTO_TEST_SUITE(node_allocations)
 
@@ -118,6 +123,58 @@ BOOST_AUTO_TEST_CASE(a_write_in_a_window_allocates_nothing) {
     auto const after = allocated.load();
     BOOST_TEST(after == before);
     BOOST_TEST(machine.machine().sum == 5000);
+}
+
+BOOST_AUTO_TEST_CASE(the_links_of_a_host_allocate_nothing_for_a_message) {
+    hosting_test::lone_host host;
+    hosting_test::lone_replica replica{host, 7};
+    replica.meet(2);
+    auto const in = hosting_test::message_of(2, 7, messages::heartbeat{});
+    auto out = in;
+    std::swap(out.message.from, out.message.to);
+    auto const exchange = [&] {
+        for (int i = 0; i < 1000; ++i) {
+            host.receive(in);
+            host.pulse_from(2);
+            replica.end.send(parcel{out});
+            replica.end.flush();
+            if (i % 10 == 0) host.run();
+        }
+        host.run();
+        return std::exchange(replica.parcels, 0) + host.wire.flushed.size();
+    };
+    exchange();
+    host.wire.flushed.clear();
+    auto const before = allocated.load();
+    auto const carried = exchange();
+    auto const count = allocated.load() - before;
+    BOOST_TEST(carried == 2000U);
+    BOOST_TEST(count < 10U);
+}
+
+BOOST_AUTO_TEST_CASE(introductions_of_another_host_leave_no_memory_behind) {
+    using namespace hosting_test;
+    hosting::link_listener listener;
+    listener.on_unknown_group = [](group_id group, bool) { return group.value == 8; };
+    lone_host host{{}, listener};
+    lone_replica replica{host, 7};
+    replica.meet(2);
+    auto refused = replica_identity(2);
+    refused.fingerprint = 1;
+    auto const flood = [&] {
+        for (std::uint64_t i = 0; i < 1000; ++i) {
+            host.receive(2, {{7}, hosting::introduction::ended{}});
+            for (auto const group : {std::uint64_t{7}, std::uint64_t{8}, 9 + i})
+                host.receive(2, hello_of(refused, group));
+            host.run();
+            host.said();
+            replica.heard();
+        }
+        return allocated.load() - freed.load();
+    };
+    auto const before = flood();
+    auto const after = flood();
+    BOOST_TEST(after < before + 10);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
