@@ -6,13 +6,14 @@
 // same, and two nodes judge each other alike.
 //
 // Input: flags, the length of the first message (u16), two messages. Flag 1: length and checksum
-// are made right first.
+// are made right first. Flag 2: the rest is the input of introductions.hpp instead.
 
 #include <algorithm>
 #include <boost/endian/conversion.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <fuzz/input.hpp>
+#include <fuzz/introductions.hpp>
 #include <fuzz/require.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/transports/handshake.hpp>
@@ -126,10 +127,15 @@ void check_pair(hello a, hello b) {
 extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size) {
     fuzz::input in{data, size};
     auto const flags = in.u8();
-    auto const first = in.bytes(in.u16());
-    auto const second = in.rest();
-    bytes const a = (flags & 1U) != 0 ? sealed(first) : bytes(first.begin(), first.end());
-    bytes const b = (flags & 1U) != 0 ? sealed(second) : bytes(second.begin(), second.end());
+    auto const prepared = [flags](bytes_view message) {
+        return (flags & 1U) != 0 ? sealed(message) : bytes(message.begin(), message.end());
+    };
+    if ((flags & 2U) != 0) {
+        if (fuzz::introduced_replica{}.run(in, prepared)) fuzz::went_deep();
+        return 0;
+    }
+    bytes const a = prepared(in.bytes(in.u16()));
+    bytes const b = prepared(in.rest());
 
     auto const hello_a = decode_hello(a);
     auto const hello_b = decode_hello(b);

@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <fstream>
 #include <fuzz/core_recording.hpp>
+#include <fuzz/introductions.hpp>
 #include <fuzz/order.hpp>
 #include <fuzz/tapped_cluster.hpp>
 #include <fuzz/wal_files.hpp>
@@ -567,5 +568,7 @@ int main(int argc, char** argv) {
     record_operators(to);
     record_streams(to);
     record_json(to);
+    for (auto const& [name, input] : fuzz::recorded_introductions())
+        to.add("handshake", name, input);
     for (int const syncs : {3, 12, 60, 200}) record_host_log(to, syncs);
 }
