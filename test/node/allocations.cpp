@@ -126,10 +126,11 @@ BOOST_AUTO_TEST_CASE(a_write_in_a_window_allocates_nothing) {
 }
 
 BOOST_AUTO_TEST_CASE(the_links_of_a_host_allocate_nothing_for_a_message) {
-    hosting_test::lone_host host;
-    hosting_test::lone_replica replica{host, 7};
+    using namespace hosting_test;
+    lone_host host;
+    lone_replica replica{host, 7};
     replica.meet(2);
-    auto const in = hosting_test::message_of(2, 7, messages::heartbeat{});
+    auto const in = message_of(2, 7, messages::heartbeat{});
     auto out = in;
     std::swap(out.message.from, out.message.to);
     auto const exchange = [&] {

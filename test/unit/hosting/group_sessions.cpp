@@ -20,8 +20,6 @@ using namespace std::chrono_literals;
 using hosting::group_sessions;
 using hosting::introduction;
 
-namespace {
-
 /// A replica of group 7, whose host has a link with the other of the hosts 1 and 2.
 struct side {
     local_identity self;
@@ -47,6 +45,8 @@ struct side {
         return text;
     }
 };
+
+namespace {
 
 /// Two sides that dial each other and send a message at each step, as `links` would carry them.
 struct two_sides {

@@ -12,8 +12,6 @@ using namespace quorate;
 using namespace hosting_test;
 using hosting::kept_hellos;
 
-namespace {
-
 struct shelf {
     hosting::link_table links{std::chrono::seconds{1}};
     kept_hellos kept;
@@ -25,8 +23,6 @@ struct shelf {
         kept.keep({7}, {{}, 7, {1}, who, only_asks}, links);
     }
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(of_each_host_the_newest_hello_and_question_are_kept, shelf) {
     keep(2, true);

@@ -15,8 +15,6 @@ using namespace hosting_test;
 using namespace std::chrono_literals;
 using hosting::link_table;
 
-namespace {
-
 struct one_link {
     link_table table{1s};
     std::string calls;
@@ -29,8 +27,6 @@ struct one_link {
         return std::exchange(calls, {});
     }
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(a_link_is_up_after_the_dial_and_a_frame, one_link) {
     BOOST_TEST(!table.on_frame({2}));

@@ -18,10 +18,6 @@ using namespace hosting_test;
 using namespace std::chrono_literals;
 using hosting::introduction;
 
-namespace {
-
-auto const each = boost::test_tools::per_element();
-
 /// Node 1 of group 7 has a session with node 2.
 struct linked {
     lone_host host;
@@ -40,6 +36,9 @@ struct linked {
     }
 };
 
+namespace {
+
+auto const each = boost::test_tools::per_element();
 lines const redialled{"disconnect 2", "connect 2 h2:1"};
 lines const both_lost{"lost dialled 2", "lost 2"};
 
