@@ -327,7 +327,7 @@ BOOST_AUTO_TEST_CASE(snapshots_beyond_the_bound_wait_for_their_turn) {
     BOOST_TEST(asked() == 1U);
     parcel last = message_of(1, 0, messages::chunk_reply{{{}, {.bytes = 1, .chunks = 1}}});
     last.message.to = replica_identity(2).self;
-    BOOST_TEST(nodes[0].end.send(std::move(last)));
+    BOOST_TEST(nodes[0].end.send(parcel{last}));
     host.run();
     BOOST_TEST(asked() == 2U);
     host.pass(1s);
