@@ -129,12 +129,16 @@ namespace quorate::inline v1::transports {
 /// and each new session by `on_peer`. Idle nodes then rest, and nodes without a leader pause
 /// between campaigns (core/rest.hpp). All members of a group must agree on this.
 ///
-/// Its endpoint has two more functions:
+/// Its endpoint has four more functions:
 ///
 /// - `void set_awake(bool)` is called after each batch, so it must be cheap. The argument is false
 ///   while the node rests, pauses or is in no cluster, and last of all before `close`.
 /// - `bool may_wake()` is asked before a caller's write, or a read that needs the leader, wakes the
 ///   node. If it returns false, the operation ends with `queue_full`.
+/// - `void set_pending_writes(std::uint32_t)` is called after each batch with the number of the
+///   node's writes that have no outcome yet.
+/// - `bool may_write()` is asked before the node takes its callers' writes. If it returns false,
+///   they end with `queue_full`.
 template <class T>
 concept peer_watcher = requires { requires T::watches_peers; };
 

@@ -22,6 +22,7 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
         {"directory", [](auto& o) { o.directory.clear(); }},
         {"groups_max", [](auto& o) { o.groups_max = 0; }},
         {"awake_groups_max", [](auto& o) { o.awake_groups_max = 0; }},
+        {"pending_writes_max", [](auto& o) { o.pending_writes_max = 0; }},
         {"wakes_per_second", [](auto& o) { o.wakes_per_second = 99; }},
         {"snapshot_transfers_max", [](auto& o) { o.snapshot_transfers_max = 0; }},
         {"group_log_bytes_max", [](auto& o) { o.group_log_bytes_max = 1; }},

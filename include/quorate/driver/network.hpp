@@ -233,6 +233,15 @@ public:
     {
         return !endpoint_ || endpoint_->may_wake();
     }
+    void set_pending_writes([[maybe_unused]] std::uint32_t count) {
+        if constexpr (transports::peer_watcher<Transport>)
+            if (endpoint_) endpoint_->set_pending_writes(count);
+    }
+    bool may_write()
+        requires transports::peer_watcher<Transport>
+    {
+        return !endpoint_ || endpoint_->may_write();
+    }
 
     void close() {
         set_awake(false);

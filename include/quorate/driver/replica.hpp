@@ -143,7 +143,10 @@ public:
     /// scheduled the next batch before, so that their handlers do not delay these.
     void end_batch() {
         if constexpr (pump_type::rests)
-            if (is_open()) network_.set_awake(conductor_.runs() && pump_.raft()->is_awake());
+            if (is_open()) {
+                network_.set_awake(conductor_.runs() && pump_.raft()->is_awake());
+                network_.set_pending_writes(budget().count());
+            }
         status_waiters_.look(says_.board().now());
     }
 

@@ -41,6 +41,7 @@ failure check_options(host_options<Policies> const& o) {
     if (o.directory.empty()) return bad("directory: must name where the host keeps its log");
     if (o.groups_max == 0) return bad("groups_max: must be positive");
     if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");
+    if (o.pending_writes_max == 0) return bad("pending_writes_max: must be positive");
     if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
     if (o.snapshot_transfers_max == 0) return bad("snapshot_transfers_max: must be positive");
     if (shared_log<Policies>::command_bytes_max < o.node.entry_bytes_max)
@@ -171,7 +172,8 @@ private:
                 clocks::capped(core.election_timeout),
                 options_.wakes_per_second,
                 options_.awake_groups_max,
-                options_.snapshot_transfers_max};
+                options_.snapshot_transfers_max,
+                options_.pending_writes_max};
     }
     failure why_not() const {
         if (failure_) return {errc::not_running, "the host has stopped: " + failure_.text};

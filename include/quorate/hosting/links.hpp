@@ -23,6 +23,7 @@
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/sweep_queue.hpp>
 #include <quorate/hosting/wake_budget.hpp>
+#include <quorate/hosting/write_backlog.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/transport.hpp>
 #include <set>
@@ -73,6 +74,7 @@ public:
         std::uint32_t wakes_per_second = 2000;
         std::uint32_t awake_groups_max = 4096;
         std::uint32_t snapshot_transfers_max = 8;
+        std::uint32_t pending_writes_max = 1024;
     };
 
     /// The place of one group's node.
@@ -83,6 +85,7 @@ public:
         void (*on_event)(void*, group_event const&, certificate_status const&);
         std::uint64_t serial;       ///< tells it from earlier ports of its group
         std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
+        std::uint32_t pending_writes = 0;
         bool is_awake = false;
         bool knows_expired = false;
     };
@@ -168,6 +171,7 @@ public:
         p.sessions.close(context_);
         carry_out(p);
         set_awake(p, false);
+        set_pending_writes(p, 0);
         ports_.erase(p.sessions.group().value);
     }
     void bind_cluster(port& p, cluster_id c) {
@@ -222,7 +226,13 @@ public:
         if (is_awake) budget_.on_woken();
         else budget_.on_resting();
     }
-    bool may_wake() { return budget_.admits_caller(settings_.clock.now() - tick_at_); }
+    bool may_wake() {
+        return budget_.admits_caller(settings_.clock.now() - tick_at_, backlog_.is_full());
+    }
+    void set_pending_writes(port& p, std::uint32_t count) {
+        backlog_.on_change(std::exchange(p.pending_writes, count), count);
+    }
+    bool may_write(port const& p) const { return backlog_.admits(p.pending_writes); }
 
 private:
     friend driver::context_watch<pointer>;
@@ -276,6 +286,7 @@ private:
           context_{table_, settings_.heartbeat_interval, settings_.election_timeout},
           budget_{settings_.wakes_per_second, settings_.awake_groups_max,
                   settings_.heartbeat_interval},
+          backlog_{settings_.pending_writes_max},
           turns_{settings_.snapshot_transfers_max, settings_.election_timeout} {}
 
     failure check_attach(group_id group, node_id id) const {
@@ -557,6 +568,7 @@ private:
     link_table table_;
     session_context context_;
     wake_budget budget_;
+    write_backlog backlog_;
     snapshot_turns turns_;
     boost::unordered_map<std::uint64_t, port> ports_;
     kept_hellos kept_;

@@ -44,10 +44,11 @@ public:
     void take() { --left_; }
 
     /// Whether a caller may wake one more group (rule: overload-is-refused). `overdue`: for how
-    /// long the next tick has been due. A host that is a heartbeat late admits a sixteenth.
-    bool admits_caller(duration overdue) const {
+    /// long the next tick has been due. A host that is a heartbeat late admits a sixteenth. So does
+    /// one with a full `write_backlog`: its timer may be on time while messages queue in its links.
+    bool admits_caller(duration overdue, bool has_backlog = false) const {
         bool const is_late = heartbeat_interval_ < std::max(delay_, overdue);
-        return awake_ < (is_late ? std::max(1U, awake_max_ / 16) : awake_max_);
+        return awake_ < (is_late || has_backlog ? std::max(1U, awake_max_ / 16) : awake_max_);
     }
 
 private:

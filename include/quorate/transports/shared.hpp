@@ -75,6 +75,10 @@ public:
         if (port_) links_->set_awake(*port_, is_awake);
     }
     bool may_wake() { return links_->may_wake(); }
+    void set_pending_writes(std::uint32_t count) {
+        if (port_) links_->set_pending_writes(*port_, count);
+    }
+    bool may_write() { return !port_ || links_->may_write(*port_); }
 
 private:
     boost::intrusive_ptr<Links> links_;

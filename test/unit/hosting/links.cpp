@@ -359,6 +359,20 @@ BOOST_AUTO_TEST_CASE(a_node_that_closes_gives_its_place_among_the_awake_back) {
     BOOST_TEST(host.links->may_wake());
 }
 
+BOOST_AUTO_TEST_CASE(pending_writes_of_all_nodes_count_until_they_close) {
+    lone_host host{{.awake_groups_max = 16, .pending_writes_max = 3}};
+    lone_replica first{host, 7};
+    lone_replica second{host, 8};
+    first.end.set_awake(true);
+    first.end.set_pending_writes(1);
+    second.end.set_pending_writes(1);
+    BOOST_TEST((first.end.may_write() && second.end.may_wake()));
+    second.end.set_pending_writes(2);
+    BOOST_TEST((!first.end.may_write() && !second.end.may_wake()));
+    second.end.close();
+    BOOST_TEST((first.end.may_write() && host.links->may_wake()));
+}
+
 BOOST_AUTO_TEST_CASE(a_listener_may_close_the_host) {
     std::optional<lone_host> host;
     hosting::link_listener listener;

@@ -54,6 +54,16 @@ BOOST_AUTO_TEST_CASE(a_host_that_is_a_heartbeat_late_admits_a_sixteenth) {
     BOOST_TEST(admitted(b, -50ms) == 160);
 }
 
+// (rule: host-bounds-pending-writes)
+BOOST_AUTO_TEST_CASE(a_host_with_a_full_backlog_admits_a_sixteenth) {
+    wake_budget b{2000, 160, 100ms};
+    while (b.awake() < 9) b.on_woken();
+    BOOST_TEST(b.admits_caller(0ms, true));
+    b.on_woken();
+    BOOST_TEST(!b.admits_caller(0ms, true));
+    BOOST_TEST(b.admits_caller(0ms, false));
+}
+
 BOOST_AUTO_TEST_CASE(the_smallest_bounds_still_let_one_group_wake) {
     wake_budget b{1, 1, 100ms};
     BOOST_TEST(taken_after_tick(b, 1s) == 1);

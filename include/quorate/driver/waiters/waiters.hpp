@@ -111,8 +111,7 @@ public:
     }
     /// Ends with `why` all that has gathered. Nothing of it has reached a log or another node.
     void refuse(gathered& g, error_code const& why) {
-        for (auto& w : g.writes)
-            if (w.write) w.write.end(writes.budget(), why);
+        refuse_writes(g, why);
         for (auto& r : g.reads)
             if (r.op) complete(r.op, why, nullptr);
         g.clear();
@@ -217,11 +216,17 @@ public:
     }
 
 private:
+    /// They stay in `g` as writes that have ended, like cancelled ones.
+    void refuse_writes(gathered& g, error_code const& why) {
+        for (auto& w : g.writes)
+            if (w.write) w.write.end(writes.budget(), why);
+    }
     /// Wakes the node for the calls that need a leader, unless the transport has no room for
     /// another node that is awake. Calls that wait for a leader wake it in every batch, so it keeps
     /// campaigning (rule: callers-wake-or-are-refused).
     template <class Pump>
     void wake_or_refuse(gathered& g, Pump& pump) {
+        if (!g.writes.empty() && !network_.may_write()) refuse_writes(g, errc::queue_full);
         auto const read_count = static_cast<std::uint64_t>(
             std::ranges::count_if(g.reads, [](pending_read const& r) { return !!r.op; }));
         bool const has_write =

@@ -56,10 +56,12 @@ constexpr member_id other{{2}, {2, 2}};
 struct fixture {
     struct no_endpoint {
         bool has_room = true;
+        bool takes_writes = true;
         bool send(parcel&&) { return false; }
         cluster_id cluster() const { return {1, 1}; }
         bool reaches(member_id) const { return false; }
         bool may_wake() const { return has_room; }
+        bool may_write() const { return takes_writes; }
     };
 
     boost::asio::io_context context;
@@ -319,6 +321,29 @@ BOOST_AUTO_TEST_CASE(a_caller_that_needs_a_leader_wakes_the_node_if_the_transpor
     driver::gathered nothing;
     d.waiters.on_requests(nothing, pump);
     BOOST_TEST(pump.wakes == 2);
+}
+
+// (rule: host-bounds-pending-writes)
+BOOST_AUTO_TEST_CASE(a_transport_that_takes_no_writes_still_takes_reads) {
+    fixture d;
+    d.options.leader_wait = std::chrono::seconds{5};
+    d.endpoint.takes_writes = false;
+    auto handler = [&d](error_code const& why, driver::write_result) {
+        d.ended[0] = static_cast<errc>(why.value());
+    };
+    auto& budget = d.waiters.writes.budget();
+    BOOST_REQUIRE(budget.take_for_caller(0));
+    driver::gathered calls;
+    calls.writes.push_back({{driver::make_operation<error_code, driver::write_result>(
+        handler, d.context.get_executor())}});
+    calls.reads.push_back(d.read(1));
+    paused_pump pump;
+    d.waiters.on_requests(calls, pump);
+    d.run();
+    BOOST_TEST((d.ended[0] == errc::queue_full));
+    BOOST_TEST(!d.ended[1]);
+    BOOST_TEST(budget.count() == 0U);
+    BOOST_TEST(budget.take_rejected() == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
