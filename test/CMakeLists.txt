@@ -99,6 +99,13 @@ if(TARGET process)  # the servers get a disk and a name server that the tests co
     target_compile_definitions(process PRIVATE "QUORATE_PRELOADED=\"$<TARGET_FILE:preloaded>\"")
 endif()
 
+# Three hosts of many groups. test/bench/groups.py drives the same server.
+if(NOT QUORATE_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+    quorate_program(group_server groups/server.cpp)
+    quorate_calls_only(group_server quorate_hosted)
+    quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
+endif()
+
 # quorate::client. TSan gets the one file that needs no node.
 if(QUORATE_SANITIZE MATCHES "thread")
     quorate_suite(client 300 client TSAN client/handlers.cpp)
