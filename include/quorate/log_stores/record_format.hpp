@@ -19,7 +19,20 @@
 
 /// The bytes of the write-ahead log, and nothing about files or meaning: segment header, batch
 /// header, section header and the records that are no entries (those are encoded by entry.hpp and
-/// lie in the log unmodified). The grammar with a worked example is in doc/formats/wal.md.
+/// lie in the log unmodified). The grammar is in doc/formats/wal.md.
+///
+/// In this batch, node 1 votes for itself in term 1 and appends the command `abc`:
+///
+///     d7 01 7c a8 1d ca 8b 0a  30 10 00 00 00 00 00 00   magic, position 4144
+///     30 10 00 00 00 00 00 00  63 00 00 00 00 00 00 00   durable 4144, size 99
+///     46 81 cc f7 0a 59 30 4c  00 00 00 00 6f 80 f5 9d   previous, body_crc, crc
+///     02 00 00 00 00 00 00 00  20 00 00 00 00 00 00 00   kind 2, size 32
+///     01 00 00 00 00 00 00 00  01 00 00 00 00 00 00 00   term 1, node 1
+///     11 11 11 11 11 11 11 11  22 22 22 22 22 22 22 22   store
+///     01 00 00 00 00 00 00 00  23 00 00 00 00 00 00 00   kind 1, size 35
+///     25 06 1f 0d 03 00 00 00  01 00 00 00 00 00 00 00   crc, length 3, term 1
+///     01 00 00 00 00 00 00 00  02 00 00 00 00 00 00 00   index 1, command
+///     61 62 63 00 00 00 00 00                            abc, padding
 namespace quorate::inline v1::log_stores {
 
 /// A place in the endless stream of batches; segments map it to files. Batches begin at multiples
