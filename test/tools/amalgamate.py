@@ -8,6 +8,7 @@
 The following parts are included only if their macro is defined, because they are slow to compile or
 need another library:
   QUORATE_WITH_TESTING  the simulator and the conformance kits
+  QUORATE_WITH_HOST     hosts of many groups
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
   QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON
@@ -27,12 +28,15 @@ UMBRELLA = "quorate.hpp"
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
 # With one header, each file compiles the service layer.
 LEFT_OUT |= {f"quorate/service/{name}.hpp" for name in ("src", "serve_src", "serve_tls_src")}
+# Likewise the engine of hosts, which a program can also instantiate itself.
+LEFT_OUT |= {"quorate/host_src.hpp"}
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
 # A header belongs to a part if it matches, or includes one that does.
 PARTS = {
     "QUORATE_WITH_TESTING": re.compile(r"quorate/(sim|testing)/"),
+    "QUORATE_WITH_HOST": re.compile(r"quorate/(hosting/|\w+/shared\.hpp|\w+/lazy_files\.hpp)"),
     "QUORATE_WITH_ROCKSDB": re.compile(r"rocksdb/"),
     "QUORATE_WITH_TLS": re.compile(r"openssl/|boost/asio/ssl"),
     "QUORATE_WITH_SERVICE": re.compile(r"quorate/service/"),

@@ -163,13 +163,13 @@ public:
         }
     }
 
-    /// Calls `f(node_id, link const&)` once for each link that has been down for `patience`.
+    /// Calls `report(node_id, link const&)` for each link that has been down for `patience`, until
+    /// it has returned true for that link.
     template <class F>
-    void report_long_down(duration patience, F f) {
+    void report_long_down(duration patience, F report) {
         for (auto& [id, l] : links_)
-            if (!l.is_up() && l.down_since + patience <= now_ &&
-                !std::exchange(l.was_reported, true))
-                f(id, std::as_const(l));
+            if (!l.is_up() && l.down_since + patience <= now_ && !l.was_reported)
+                l.was_reported = report(id, std::as_const(l));
     }
 
 private:

@@ -47,7 +47,7 @@ struct link_listener {
     std::function<void(group_id, node_id, bool is_present)> on_presence;
     /// `links::table()` has changed.
     std::function<void()> on_change;
-    /// A link has been down for five seconds. Called once until it has been up again.
+    /// A link that a group needs has been down for five seconds. Called once per outage.
     std::function<void(node_id, link const&)> on_long_down;
     std::function<void(certificate_status const&)> on_certificate;
 };
@@ -505,8 +505,11 @@ private:
         sweep_.add_due(table_.now());
         if (pulse_at_ <= now) pulse(now);
         forget_unused_links();
-        if (listener_.on_long_down)
-            table_.report_long_down(reported_after, std::cref(listener_.on_long_down));
+        table_.report_long_down(reported_after, [this](node_id id, link const& l) {
+            if (!listener_.on_long_down || !is_used(id)) return false;
+            listener_.on_long_down(id, l);
+            return true;
+        });
         if (!endpoint_) return;
         if (round_began_) return endpoint_->flush();
         round_began_ = now;
@@ -521,18 +524,17 @@ private:
         endpoint_->send({{self_, to, {}, {}, messages::heartbeat{}}, {}, {}});
     }
 
+    bool is_used(node_id id) const {
+        return std::ranges::any_of(ports_,
+                                   [id](auto const& p) { return p.second.sessions.knows(id); });
+    }
     void forget_unused_links() {
         auto const patience =
             unused_timeouts * std::min(settings_.election_timeout, clocks::timeout_max / 100);
         if (table_.now() < checked_at_ + patience) return;
         std::vector<node_id> unused;
-        for (auto const& [id, l] : table_.all()) {
-            auto const uses = [other = id](auto const& p) {
-                return p.second.sessions.knows(other);
-            };
-            if (!l.is_up() && l.down_since <= checked_at_ && std::ranges::none_of(ports_, uses))
-                unused.push_back(id);
-        }
+        for (auto const& [id, l] : table_.all())
+            if (!l.is_up() && l.down_since <= checked_at_ && !is_used(id)) unused.push_back(id);
         checked_at_ = table_.now();
         for (node_id const id : unused) {
             endpoint_->disconnect(id);

@@ -85,7 +85,7 @@ BOOST_FIXTURE_TEST_CASE(a_reason_and_a_long_loss_are_reported_once, one_link) {
     int reports = 0;
     auto const report_after = [&](duration time) {
         table.advance(time);
-        table.report_long_down(5s, [&](node_id, hosting::link const&) { ++reports; });
+        table.report_long_down(5s, [&](node_id, hosting::link const&) { return ++reports != 0; });
         return reports;
     };
     table.name({2}, "a");

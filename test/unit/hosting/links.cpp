@@ -373,12 +373,27 @@ BOOST_AUTO_TEST_CASE(pending_writes_of_all_nodes_count_until_they_close) {
     BOOST_TEST((first.end.may_write() && host.links->may_wake()));
 }
 
+BOOST_AUTO_TEST_CASE(a_link_that_is_down_is_reported_only_when_a_group_needs_it) {
+    int reports = 0;
+    hosting::link_listener listener;
+    listener.on_long_down = [&](node_id, hosting::link const&) { ++reports; };
+    lone_host host{{}, listener};
+    host.wire.on_peer(calling_host(2));
+    host.pass(6s);
+    BOOST_TEST(reports == 0);
+    lone_replica node{host, 7};
+    node.end.connect({2}, "h2:1");
+    host.pass(1s);
+    BOOST_TEST(reports == 1);
+}
+
 BOOST_AUTO_TEST_CASE(a_listener_may_close_the_host) {
     std::optional<lone_host> host;
     hosting::link_listener listener;
     listener.on_long_down = [&](node_id, hosting::link const&) { host->links->close(); };
     host.emplace(lone_links::settings{}, listener);
-    host->wire.on_peer(calling_host(2));
+    lone_replica node{*host, 7};
+    node.end.connect({2}, "h2:1");
     host->pass(4900ms);
     host->clock.advance(100ms);
     host->links->pace([] {});
