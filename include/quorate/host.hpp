@@ -91,8 +91,9 @@ public:
     /// Completes when this host's replica knows a leader, however long that takes. Errors:
     /// not_running, option_invalid (a reserved number), configuration_invalid, queue_full
     /// (`groups_max`), wrong_group (declined on this host), machine_failed, wrong_cluster (the
-    /// group exists without this host), change_in_progress (it is being dropped), store_*,
-    /// cancelled. Cancellation (`terminal`, `partial`): ends the wait; the creation continues.
+    /// group exists, and has not named this host within `forward_timeout`; an empty replica stays
+    /// until `async_drop`), change_in_progress (it is being dropped), store_*, cancelled.
+    /// Cancellation (`terminal`, `partial`): ends the wait; the creation continues.
     template <class Token = default_token>
         requires(!std::convertible_to<Token, quorum>)
     auto async_create(group_id group, std::vector<first_member> members,

@@ -88,7 +88,9 @@ BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
 
     // A program that creates its groups at each start must not begin a second one.
     BOOST_TEST(create(1, {7}, members()) == error_code{errc::wrong_cluster});
-    BOOST_TEST(eventually([&] { return at(1).groups().empty(); }));
+    // The host cannot know that no creator has named the new replica, so it keeps it.
+    BOOST_TEST(!result_of(started([&](auto h) { at(1).async_drop({7}, std::move(h)); })));
+    BOOST_TEST(at(1).groups().empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {

@@ -292,7 +292,11 @@ private:
                 if (!machine_.traits().is_durable) preview_.attach(request, machine_.traits());
                 return disk_.want_open(request);
             }
-            case action::bind_store: return disk_.bind_cluster(identity_.cluster());
+            case action::bind_store:
+                // A host may restart a member as a bootstrapping node during this sync. That node
+                // must see that it comes second (rule: one-first-configuration).
+                if constexpr (transports::peer_watcher<typename Policies::transport>) introduce();
+                return disk_.bind_cluster(identity_.cluster());
             case action::listen: return listen();
             case action::introduce: return introduce();
             case action::write_configuration:

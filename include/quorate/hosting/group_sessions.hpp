@@ -91,7 +91,11 @@ public:
 
     // ---- what the node calls (transport.hpp)
 
-    void introduce(local_identity const& self) { transports::reintroduce(self_, self); }
+    /// Later handshakes also show a cluster to which the node is still being bound.
+    void introduce(local_identity const& self) {
+        transports::reintroduce(self_, self);
+        if (self.cluster) self_.cluster = self.cluster;
+    }
     void bind_cluster(cluster_id cluster, session_context& c) {
         self_.cluster = cluster;
         for (peer& p : peers_)

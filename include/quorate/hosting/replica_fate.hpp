@@ -23,13 +23,19 @@ enum class replica_fate : std::uint8_t { keep, restart, drop };
 inline constexpr condition has_left_its_group{
     [](node_status const& s, std::uint64_t) { return s.removed && !s.is_leader(); }};
 
+/// Whether a node that was to create its group has found that the group exists. Its creator may
+/// have met this replica before, and named it as a member.
+inline bool came_second(node_status const& last, replica_intent const& intent) {
+    return intent.bootstraps && !last.cluster && last.failure.code == errc::wrong_cluster;
+}
+
 /// `last` is the status after the stop: a leader may have admitted the node again just before, and
 /// counts on what it has acknowledged since. Nothing that other hosts say, such as that they lack
-/// the group, makes a host drop data (rule: only-removed-replicas-are-dropped). A failed creation
-/// leaves nothing, if its store has never belonged to a cluster.
+/// the group, makes a host drop data (rule: only-removed-replicas-are-dropped). A creation that
+/// fails for another reason than `came_second` leaves nothing, if its store has no cluster.
 inline replica_fate fate_of(node_status const& last, replica_intent const& intent) {
     if (intent.must_drop || last.removed) return replica_fate::drop;
-    if (intent.must_restart) return replica_fate::restart;
+    if (intent.must_restart || came_second(last, intent)) return replica_fate::restart;
     bool const is_empty = intent.bootstraps && !last.cluster;
     return last.failure && is_empty ? replica_fate::drop : replica_fate::keep;
 }

@@ -175,6 +175,7 @@ private:
     using plan_type = driver::bootstrap_plan<quorum>;
     using creator = std::pair<std::uint64_t, operation>;
     using strand_type = typename links<Policies>::strand_type;
+    using timer_type = typename Policies::clock::template timer<strand_type>;
 
     enum class stage : std::uint8_t {
         queued,    ///< waits in the sweep, and then for the log
@@ -190,7 +191,7 @@ private:
         operation op;
         std::vector<node_id> others;
         /// Runs from the moment when this replica is the only member.
-        std::optional<typename Policies::clock::template timer<strand_type>> timer;
+        std::unique_ptr<timer_type> timer;
     };
     struct replica {
         std::shared_ptr<node_type> node;
@@ -199,6 +200,9 @@ private:
         std::vector<creator> creators;    ///< they wait for a leader
         std::vector<operation> droppers;
         std::unique_ptr<replica_set::destruction> destruction;
+        std::unique_ptr<timer_type> grace;  ///< delays the replacement of a joiner
+        /// After `came_second`, the creators wait this long for the group to name the replica.
+        std::unique_ptr<timer_type> admission;
         stage at = stage::stopped;
         replica_intent intent;
         bool is_opening = false;
@@ -243,6 +247,18 @@ private:
             });
     }
 
+    /// Calls `step` with this object, the group and its replica after `delay`. `timer` is a member
+    /// of that replica, so the wait ends with it.
+    template <class Step>
+    void after(std::unique_ptr<timer_type>& timer, duration delay, group_id group, Step step) {
+        auto& clock = host_.options.clock;
+        timer = std::make_unique<timer_type>(clock, host_.over->strand());
+        timer->async_wait(clock.now() + clocks::capped(delay),
+                          [self = this->shared_from_this(), group, step = std::move(step)] {
+                              std::invoke(step, *self, group, *self->find(group));
+                          });
+    }
+
     failure check_creation(group_id group, plan_type const& plan) {
         if (!is_usable(group))
             return {errc::option_invalid, "this group number is reserved; choose another one"};
@@ -260,11 +276,18 @@ private:
 
     void start(group_id group) {
         auto& r = replicas_[group];
+        enqueue(group, r);
+        pace(group, r);
+    }
+    void enqueue(group_id group, replica& r) {
         r.at = stage::queued;
         r.run = ++runs_;
         r.node.reset();
         r.intent = {};
         host_.board.put(group);
+    }
+    void pace(group_id group, replica& r) {
+        r.grace.reset();
         host_.over->pace([self = this->shared_from_this(), group] { self->prepare(group); });
     }
 
@@ -338,18 +361,25 @@ private:
     }
 
     /// A node is started only once. One that still waits for a cluster is therefore replaced by
-    /// one that bootstraps: its creator may have crashed, or may be this host before a restart.
+    /// one that bootstraps: its creator may have crashed, or may be this host before a restart. A
+    /// creator that lives gets an election timeout to finish first.
     void follow_plan(group_id group, replica& r) {
-        if (r.plan && r.node->status().state == run_state::waiting) {
-            r.intent.must_restart = true;
-            return stop(r);
-        }
-        r.plan.reset();
+        if (r.plan && r.node->status().state == run_state::waiting && !r.grace)
+            after(r.grace, host_.options.node.core.election_timeout, group,
+                  &replica_set::replace_joiner);
+        if (!r.grace) r.plan.reset();
         if (!r.creators.empty())
             r.node->async_wait(until::leader_known, on_node(group, &replica_set::on_leader));
     }
     void on_leader(group_id, replica& r, error_code ec, node_status const&) {
         if (!ec) end_creations(r, {});
+    }
+    void replace_joiner(group_id, replica& r) {
+        r.grace.reset();
+        if (r.at != stage::running) return;
+        if (r.node->status().state != run_state::waiting) return r.plan.reset();
+        r.intent.must_restart = true;
+        stop(r);
     }
 
     // ---- stopping and dropping
@@ -366,6 +396,7 @@ private:
     }
     void on_stopped(group_id group, replica& r, error_code, node_status const& last) {
         r.at = stage::stopped;
+        r.grace.reset();
         --nodes_;
         if (std::exchange(r.hands_over, false)) --handing_over_;
         note_started(r);
@@ -377,7 +408,7 @@ private:
                 std::exchange(r.destruction, {})->op,
                 {errc::outcome_unknown, "the node stopped while its group was being destroyed"});
         if (fate == replica_fate::restart && !is_closing_) {
-            start(group);
+            restart(group, r, last);
         } else {
             end_creations(r, why);
             host_.board.put(group, r.node);
@@ -387,17 +418,28 @@ private:
         host_.on_progress();
     }
 
+    /// Starts the next node of a replica. Before it bootstraps, any other creator must have heard
+    /// that the last one has stopped, or have lost its link. Otherwise each could count on the
+    /// other as a joiner, and both would write a first configuration
+    /// (rule: one-first-configuration).
+    void restart(group_id group, replica& r, node_status const& last) {
+        if (came_second(last, r.intent))
+            after(r.admission, host_.options.node.forward_timeout, group,
+                  [why = last.failure](replica_set&, group_id, replica& late) {
+                      if (!late.node || !late.node->status().cluster) end_creations(late, why);
+                  });
+        if (!r.plan) return start(group);
+        enqueue(group, r);
+        after(r.grace, host_.options.node.core.election_timeout, group, &replica_set::pace);
+    }
+
     void on_alone(group_id group, replica& r, error_code ec, change_report const& report) {
         if (!r.destruction) return;
         if (ec)
             return end_call(std::exchange(r.destruction, {})->op,
                             {static_cast<errc>(ec.value()), report.text});
-        auto& clock = host_.options.clock;
-        r.destruction->timer.emplace(clock, host_.over->strand())
-            .async_wait(clock.now() + clocks::capped(host_.options.node.forward_timeout),
-                        [self = this->shared_from_this(), group] {
-                            self->finish_destruction(group, *self->find(group));
-                        });
+        after(r.destruction->timer, host_.options.node.forward_timeout, group,
+              &replica_set::finish_destruction);
         finish_if_alone(group, r);
     }
     void finish_if_alone(group_id group, replica& r) {
