@@ -236,8 +236,12 @@ quorate_calls_only(quorate_hosted)
 add_library(quorate_simulated STATIC EXCLUDE_FROM_ALL test/support/simulated_engine.cpp)
 quorate_compile(quorate_simulated)
 quorate_calls_only(quorate_simulated)
+add_library(quorate_fleet STATIC EXCLUDE_FROM_ALL test/support/simulated_fleet.cpp)
+quorate_compile(quorate_fleet)
+quorate_calls_only(quorate_fleet)
 if(NOT QUORATE_SANITIZE)
     quorate_optimized(quorate_simulated)
+    quorate_optimized(quorate_fleet)
 endif()
 
 # quorate_program(name file...): an executable of ours.

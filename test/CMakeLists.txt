@@ -40,7 +40,7 @@ quorate_unit(sim_engines sim/engines.cpp)
 # --- suites ---------------------------------------------------------------------------------------
 # The longest come first, so that no large unit is left alone on one processor at the end. ASan gets
 # what reads bytes of others and whole nodes, and TSan gets what has threads.
-quorate_suite(simulation 1800 sim CALLS_ONLY LINK quorate_simulated)
+quorate_suite(simulation 1800 sim CALLS_ONLY LINK quorate_simulated quorate_fleet)
 if(TARGET simulation AND NOT QUORATE_SANITIZE)
     quorate_optimized(simulation)
 endif()
@@ -170,11 +170,13 @@ endif()
 if(QUORATE_SANITIZE)
     quorate_check(traces 900 "${here}/tools/traces.sh" <simulate> ENVIRONMENT QUORATE_TRACES=8)
     quorate_check(own_machine 900 <own_machine> 1)
+    quorate_check(simulate_fleet 900 <simulate> --fleet --run 1)
 else()
     quorate_check(traces 500 "${here}/tools/traces.sh" <simulate>)
     quorate_check(own_machine 500 <own_machine>)
     quorate_check(simulate 500 <simulate> --seeds 300)
     quorate_check(simulate_sessions 500 <simulate> --seeds 200 --sessions)
+    quorate_check(simulate_fleet 500 <simulate> --first 101 --seeds 12 --fleet)
 endif()
 
 quorate_released(2dab5b9 counter "read back: [0-9]+")

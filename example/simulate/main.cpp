@@ -13,11 +13,16 @@
 #include <iostream>
 #include <optional>
 #include <quorate/sim/campaign.hpp>
+#include <quorate/sim/fleet_simulation.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include "kv_workload.hpp"
 #include "session_workload.hpp"
+
+#ifdef QUORATE_SEPARATE_COMPILATION
+extern template quorate::sim::report quorate::sim::run_fleet<>(replay const&);
+#endif
 
 namespace {
 
@@ -26,8 +31,8 @@ using namespace quorate;
 constexpr std::string_view usage =
     R"(simulate: runs the state machine of example/kv in simulated clusters with injected faults
 
-Usage: simulate [--sessions] [--traces] [--seeds N] [--first SEED]
-       simulate [--sessions] [--traces] --run NAME
+Usage: simulate [--sessions | --fleet] [--traces] [--seeds N] [--first SEED]
+       simulate [--sessions | --fleet] [--traces] --run NAME
 
 Each seed determines one run: a cluster of 1 to 7 nodes, and its faults.
 
@@ -36,6 +41,8 @@ Each seed determines one run: a cluster of 1 to 7 nodes, and its faults.
   --run NAME     Replay one run. NAME is a seed, such as 17, or the name that a failed run
                  prints, such as 17:3,8:no_loss.
   --sessions     Simulate clients that use sessions for exactly-once writes.
+  --fleet        Simulate 3 to 5 hosts with many groups of registers instead, which are also
+                 created, moved and destroyed.
   --traces       Print a hash of the events of each run. If two builds print different hashes,
                  they behave differently.
 )";
@@ -45,7 +52,10 @@ struct options {
     std::uint64_t seeds = 1000;
     bool traces = false;
     bool sessions = false;
+    bool fleet = false;
     std::optional<sim::replay> only;
+
+    sim::planner planner() const { return fleet ? sim::draw_fleet : sim::plan::draw; }
 };
 
 std::optional<std::uint64_t> number(std::string_view text) {
@@ -57,18 +67,16 @@ std::optional<std::uint64_t> number(std::string_view text) {
 /// Nothing, after a line that says why, if the arguments make no sense.
 std::optional<options> parse(int argc, char** argv) {
     options o;
+    std::optional<std::string_view> name;
     for (int i = 1; i < argc; ++i) {
         std::string_view const flag = argv[i];
-        if (flag == "--traces" || flag == "--sessions") {
-            (flag == "--traces" ? o.traces : o.sessions) = true;
+        if (flag == "--traces" || flag == "--sessions" || flag == "--fleet") {
+            (flag == "--traces" ? o.traces : flag == "--fleet" ? o.fleet : o.sessions) = true;
             continue;
         }
         std::string_view const value = i + 1 < argc ? argv[++i] : "";
         if (flag == "--run") {
-            o.only = sim::parse_replay(value);
-            if (o.only) continue;
-            std::cerr << "--run: '" << value << "' names no run; 17 is one, or 17:3,8:no_loss\n";
-            return std::nullopt;
+            name = value;
         } else if (flag == "--seeds" || flag == "--first") {
             auto const n = number(value);
             if (!n || (*n == 0 && flag == "--seeds"))
@@ -78,10 +86,16 @@ std::optional<options> parse(int argc, char** argv) {
             return std::cerr << "'" << flag << "' is no option\n" << usage, std::nullopt;
         }
     }
-    return o;
+    if (o.fleet && o.sessions)
+        return std::cerr << "--fleet and --sessions exclude each other\n", std::nullopt;
+    if (name) o.only = sim::parse_replay(*name, 0, o.planner());
+    if (!name || o.only) return o;
+    std::cerr << "--run: '" << *name << "' names no run; 17 is one, or 17:3,8:no_loss\n";
+    return std::nullopt;
 }
 
 sim::report run(sim::replay const& r, options const& o) {
+    if (o.fleet) return sim::run_fleet(r);
     if (o.sessions) return sim::basic_simulation<simulate::session_subject>{r}.run();
     return sim::basic_simulation<simulate::kv_subject>{r}.run();
 }
@@ -93,6 +107,7 @@ void print_trace(sim::replay const& r, sim::report const& seen) {
 
 int replay_one(options const& o) {
     auto const seen = run(*o.only, o);
+    if (o.fleet) std::cout << describe(sim::fleet_plan::draw(o.only->seed)) << "\n";
     std::cout << story(*o.only) << "\n" << describe(seen) << "\n";
     if (o.traces) print_trace(*o.only, seen);
     std::cout << (seen.violation.empty() ? "all oracles are content" : seen.violation) << "\n";
@@ -113,7 +128,7 @@ int run_all(options const& o) {
                   << c.sum.clients.acknowledged << " writes acknowledged, " << c.sum.elections
                   << " elections " << std::flush;
     };
-    sim::campaign c;
+    sim::campaign c{.draws = o.planner()};
     c.go(
         o.first, o.seeds,
         [&](sim::replay const& r) {
@@ -127,8 +142,9 @@ int run_all(options const& o) {
     std::cout << describe(c.sum) << "\n";
     if (c.failed) {
         std::cout << "\n" << describe(*c.failed) << "\n";
-        std::cout << "replay with: simulate " << (o.sessions ? "--sessions " : "") << "--run '"
-                  << to_string(c.failed->least) << "'\n";
+        std::cout << "replay with: simulate " << (o.sessions ? "--sessions " : "")
+                  << (o.fleet ? "--fleet " : "") << "--run '" << to_string(c.failed->least)
+                  << "'\n";
         return 1;
     }
     if (!c.passed()) {

@@ -77,12 +77,15 @@ seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
     QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" build/gcc/bin/simulation \
         "${boost_test[@]}"
 }
+fleets() { build/gcc/bin/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
 start_simulation() { seeds 2001 keeps_running 2; }
 run_simulation() {
     built demo simulate && check "traces: a seed means the same without assertions" \
         test/tools/traces.sh build/demo/bin/simulate
     built gcc simulation && check "simulation: $long_seeds more seeds" \
         side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
+    built gcc simulate && check "simulation: $((long_seeds / 4)) fleets" \
+        side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
 }
 
 long_scopes() { # long_scopes FILTER [WORD...]: these test cases, started by these words

@@ -50,12 +50,24 @@ struct seeded_entropy {
     std::uint64_t operator()() { return codecs::splitmix64(state); }
 };
 
+/// The log store of a host's node. The simulator's observer wraps it, to see each call.
+template <class Observer, class Store>
+struct observed_by {
+    using type = Store;
+    static auto options(Observer&, group_id, typename Store::options o) { return o; }
+};
+template <class Observer, class Store>
+    requires requires { typename Observer::template store_hook<Store>; }
+struct observed_by<Observer, Store> : Observer::template store_hook<Store> {};
+
 /// What the nodes of a `host<Machine, Policies>` are made of: their transport and stores are views
 /// of the host's.
 template <class Policies>
 struct hosted_policies : Policies {
     using transport = transports::shared<links<Policies>>;
-    using log_store = typename shared_log<Policies>::group_store;
+    using group_store =
+        observed_by<typename Policies::observer, typename shared_log<Policies>::group_store>;
+    using log_store = typename group_store::type;
     using snapshot_store = typename shared_log<Policies>::group_snapshots;
     using entropy = seeded_entropy;
     using observer = group_observer<typename Policies::observer>;
@@ -64,7 +76,7 @@ struct hosted_policies : Policies {
 /// The options of a host's node, with views that the host has made.
 template <class Policies, class Hosted = hosted_policies<Policies>>
 node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
-                                      typename Hosted::log_store::options store,
+                                      typename shared_log<Policies>::group_store::options store,
                                       typename Hosted::snapshot_store::options snapshots,
                                       typename links<Policies>::pointer over) {
     auto const observer = [&]() -> typename Policies::observer {
@@ -74,7 +86,7 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
     };
     return {.id = o.id,
             .core = o.node.core,
-            .store = std::move(store),
+            .store = Hosted::group_store::options(o.observer, group, std::move(store)),
             .snapshots = std::move(snapshots),
             .transport = {std::move(over), group},
             .clock = o.clock,

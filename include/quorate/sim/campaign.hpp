@@ -50,6 +50,7 @@ struct campaign {
     std::size_t shrink_runs = 400;
     report sum = report::none();
     std::optional<finding> failed{};
+    planner draws = plan::draw;
 
     /// Whether no oracle objected, and at least half of the runs did enough to prove something.
     bool passed() const { return !failed && sum.runs != 0 && sum.runs <= 2 * sum.counted; }
@@ -58,7 +59,7 @@ struct campaign {
     template <class Run, class Progress>
     void go(std::uint64_t first, std::uint64_t seeds, Run&& run, Progress&& progress) {
         for (auto seed = first; seed < first + seeds && !failed; ++seed) {
-            one(replay{seed}, run);
+            one(replay{.seed = seed, .draws = draws}, run);
             progress(*this);
         }
     }

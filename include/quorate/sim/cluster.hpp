@@ -10,7 +10,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <iterator>
 #include <memory>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -23,6 +22,7 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/sim/client_calls.hpp>
 #include <quorate/sim/clock.hpp>
 #include <quorate/sim/cluster_options.hpp>
 #include <quorate/sim/disk.hpp>
@@ -87,17 +87,14 @@ struct assembly {
         auto& p = *on.process;
         p.disk = &on.disk;
         on.disk.speed = &on.disk_latency;
-        auto const drift = static_cast<std::uint64_t>(options.drift_ppm_most);
-        auto const ppm =
-            static_cast<std::int32_t>(world.dice().below(2 * drift + 1)) - options.drift_ppm_most;
-        auto const offset = world.dice().between(duration{0}, std::chrono::seconds{4});
+        auto const clock = draw_clock(world, p, options);
         node_options<policies_type> o{
             .id = id,
             .core = options.core,
             .store = store_on(on.disk, p),
             .snapshots = snapshots_on(on.disk, p),
             .transport = {.net = &network, .owner = &p},
-            .clock = sim::clock{world, p, offset, ppm, options.clock_step},
+            .clock = clock,
             .entropy = entropy{world.dice().split()},
             .observer = {&oracle.snapshots},
             .disk = sim::executor{world, p, executor::kind::disk, on.disk_latency},
@@ -128,7 +125,7 @@ public:
     using quorum_type = quorum_of<policies_type>;
     using node_type = quorate::node<ledger<machine>, policies_type>;
     using store_type = typename policies_type::log_store;
-    using history_type = history<machine, typename Subject::workload>;
+    using history_type = client_calls<machine, typename Subject::workload>;
 
     basic_cluster(std::uint64_t seed, cluster_options const& o, quorum_type const& quorum)
         : options_{o},
@@ -136,7 +133,7 @@ public:
           world_{seed},
           oracle_{o.nodes, Subject::terms::elections_must_meet},
           network_{world_, oracle_},
-          history_{oracle_},
+          history_{world_, oracle_},
           hosts_(o.nodes + 1) {
         if (options_.members == 0) options_.members = o.nodes;
         assert(0 < o.nodes && o.nodes <= nodes_max &&
@@ -292,22 +289,22 @@ public:
     }
     /// The same; then `told(ec, result)` is called, unless the process dies first.
     template <class Told>
-    std::uint64_t write_command(std::size_t n, typename machine::command command, Told told);
+    std::uint64_t write_command(std::size_t n, typename machine::command command, Told told) {
+        return history_.write(node(n), run_of(n), std::move(command), std::move(told));
+    }
     std::uint64_t write(std::size_t n, std::size_t size = 0) {
         return write_command(
             n, Subject::workload::command(world_.dice(), history_.next_number(), size));
     }
     /// A client reads at node n; the history checks that it sees all that it must.
-    std::uint64_t read(std::size_t n);
+    std::uint64_t read(std::size_t n) { return history_.read(node(n), run_of(n)); }
     /// The same `at_least` from a position, or `within` a time: it must see so many commands.
     template <class Condition>
-    std::uint64_t read(std::size_t n, Condition const& c, std::uint64_t floor);
-    /// How many commands any client had been told of at that time.
-    std::uint64_t known_at(instant when) const {
-        auto const after = std::ranges::partition_point(
-            known_, [when](auto const& rise) { return rise.first <= when; });
-        return after == known_.begin() ? 0 : std::prev(after)->second;
+    std::uint64_t read(std::size_t n, Condition const& c, std::uint64_t floor) {
+        return history_.read(node(n), run_of(n), c, floor);
     }
+    /// How many commands any client had been told of at that time.
+    std::uint64_t known_at(instant when) const { return history_.known_at(when); }
     /// That of node n's last process.
     sim::clock const& clock_of(std::size_t n) const { return *hosts_[n].clock; }
     /// The run of node n's process, which must be alive.
@@ -383,10 +380,6 @@ public:
 private:
     using host_type = host<node_type>;
 
-    template <class Condition>
-    std::uint64_t read(std::size_t n, typename history_type::question const& question,
-                       std::uint64_t number, Condition const& c);
-
     void step() {
         world_.step();
         for (std::size_t n = 1; n < hosts_.size(); ++n) {
@@ -407,11 +400,6 @@ private:
         ++stops_in_write_;
         stop(n);
     }
-    /// A client has got an answer.
-    void note_known() {
-        if (history_.known() != (known_.empty() ? 0 : known_.back().second))
-            known_.emplace_back(world_.now(), history_.known());
-    }
     assembly<Subject> parts() { return {options_, world_, network_, oracle_}; }
 
     cluster_options options_;
@@ -425,7 +413,6 @@ private:
     std::uint64_t crashes_[2] = {0, 0};      ///< by kind
     std::uint64_t disk_deaths_[2] = {0, 0};  ///< those in the middle of a disk's work
     std::uint64_t stops_in_write_ = 0;
-    std::vector<std::pair<instant, std::uint64_t>> known_;  ///< each rise of `history_.known()`
 };
 
 template <class Subject>
@@ -475,52 +462,6 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     h.started = h.was_asked_to_stop = false;
     h.stopped.clear();
     h.reason = {};
-}
-
-template <class Subject>
-template <class Told>
-std::uint64_t basic_cluster<Subject>::write_command(std::size_t n,
-                                                    typename machine::command command, Told told) {
-    auto const number = history_.begin_write(command, *hosts_[n].process);
-    using result = typename ledger<machine>::result;
-    hosts_[n].node->async_propose(
-        {number, std::move(command)},
-        [this, number, told = std::move(told)](error_code ec, result const& r) mutable {
-            world_.fold(number + static_cast<std::uint64_t>(ec.value()));
-            history_.end_write(number, ec, r);
-            note_known();
-            told(ec, r.told);
-        });
-    return number;
-}
-
-template <class Subject>
-std::uint64_t basic_cluster<Subject>::read(std::size_t n) {
-    auto const question = ask<typename Subject::workload, machine>(world_.dice());
-    return read(n, question, history_.begin_read(question, *hosts_[n].process), at_least{});
-}
-template <class Subject>
-template <class Condition>
-std::uint64_t basic_cluster<Subject>::read(std::size_t n, Condition const& c, std::uint64_t floor) {
-    auto const question = ask<typename Subject::workload, machine>(world_.dice());
-    return read(n, question, history_.begin_read(question, *hosts_[n].process, floor), c);
-}
-template <class Subject>
-template <class Condition>
-std::uint64_t basic_cluster<Subject>::read(std::size_t n,
-                                           typename history_type::question const& question,
-                                           std::uint64_t number, Condition const& c) {
-    using workload = typename Subject::workload;
-    using seen = std::pair<place, typename history_type::answer>;
-    auto const look = [question](ledger<machine> const& l) {
-        return seen{l.at(), answer<workload>(l.machine(), question)};
-    };
-    hosts_[n].node->async_read(look, c, [this, number](error_code ec, seen const& told) {
-        world_.fold(number + static_cast<std::uint64_t>(ec.value()));
-        history_.end_read(number, ec, told.first, told.second);
-        note_known();
-    });
-    return number;
 }
 
 template <class Subject>

@@ -79,7 +79,16 @@ public:
     failure list(std::string const& path, std::vector<std::string>& names) {
         if (process_->dead) return dead();
         if (is_short()) return shortage(path);
-        return disk_->list(path, names);
+        auto bad = disk_->list(path, names);
+        // The disk lists only files. A directory is listed here if it has any.
+        auto const prefix = path + '/';
+        for (auto const& [name, body] : disk_->names()) {
+            auto const end = name.find('/', prefix.size());
+            if (!name.starts_with(prefix) || end == name.npos) continue;
+            auto inner = name.substr(prefix.size(), end - prefix.size());
+            if (names.empty() || names.back() != inner) names.push_back(std::move(inner));
+        }
+        return names.empty() ? bad : failure{};
     }
     failure sync_directory(std::string const& path) {
         if (is_short()) return shortage(path);

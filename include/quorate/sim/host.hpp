@@ -4,6 +4,7 @@
 #define QUORATE_SIM_HOST_HPP
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -66,14 +67,18 @@ struct host {
     bool alive() const { return process && !process->dead; }
     /// Whether the node may stop by itself for this reason, after what its disk told this process,
     /// or holds.
-    bool may_stop() const {
+    bool may_stop() const { return reason ? may_stop_with(reason) : was_asked_to_stop; }
+    bool may_stop_with(error_code why) const {
         auto const& told = disk.told;
-        if (!reason) return was_asked_to_stop;
-        if (reason == errc::store_full) return told.full != told_before.full;
-        if (reason == errc::store_shortage) return told.shortages != told_before.shortages;
-        if (reason == errc::store_io)
+        if (why == errc::store_full) return told.full != told_before.full;
+        if (why == errc::store_shortage) return told.shortages != told_before.shortages;
+        if (why == errc::store_io)
             return told.syncs != told_before.syncs || told.reads != told_before.reads;
-        return reason == errc::store_corrupt && damaged;
+        return why == errc::store_corrupt && damaged;
+    }
+    bool has_had_disk_errors() const {
+        return may_stop_with(errc::store_full) || may_stop_with(errc::store_shortage) ||
+               may_stop_with(errc::store_io);
     }
 
     /// The process has started, or could not. Says what is wrong with that: it goes on with a
@@ -145,6 +150,14 @@ struct host {
         return disk.told.reads == told_before.reads ? use(s).excess_at_rest(now, o) : "";
     }
 };
+
+/// A clock for this process, with a random offset and drift.
+inline clock draw_clock(world& w, process& p, cluster_options const& o) {
+    auto const drift = static_cast<std::uint64_t>(o.drift_ppm_most);
+    auto const ppm = static_cast<std::int32_t>(w.dice().below(2 * drift + 1)) - o.drift_ppm_most;
+    auto const offset = w.dice().between(duration{0}, std::chrono::seconds{4});
+    return {w, p, offset, ppm, o.clock_step};
+}
 
 /// The position of the host whose node leads in the newest term and is alive; 0 if there is none.
 template <class Hosts>

@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <map>
 #include <optional>
 #include <quorate/quorum_system.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -33,13 +34,16 @@ struct packet {
     transports::frame_head head;
     std::uint8_t kind;
     bool bulk;
+    std::uint64_t group;
     shared_bytes beside;
 
-    explicit packet(parcel const& p)
+    /// `endpoint`: the group of the sending endpoint, which is 0 or `any_group`.
+    explicit packet(parcel const& p, std::uint64_t endpoint = 0)
         : kind{transports::message_kind(p.message)},
-          bulk{transports::is_bulk(p.message)},
+          bulk{transports::is_bulk(endpoint, p)},
+          group{endpoint == transports::any_group ? p.group : 0},
           beside{shared_bytes::allocate(transports::beside_size(p))} {
-        transports::encode_head(head, 0, p);
+        transports::encode_head(head, group, p);
         auto* to = beside.mutable_data();
         auto const put = [&](bytes_view v) {
             if (v.empty()) return;
@@ -53,7 +57,7 @@ struct packet {
     std::optional<parcel> open() && {
         return transports::to_parcel({transports::protocol_version, kind,
                                       head.view().subspan(transports::frame_header_size),
-                                      std::move(beside)});
+                                      std::move(beside), group});
     }
 };
 
@@ -171,8 +175,21 @@ public:
         if (has_power(node)) disconnect_all(node);
     }
 
+    /// This witness judges what hosts send in that group.
+    void watch(group_id group, witness& oracle) { groups_[group.value] = {&oracle}; }
+    /// How many messages the replicas of a watched group have sent.
+    std::uint64_t sent_in(group_id group) const { return groups_.at(group.value).sent; }
+
     // What endpoints call.
-    void attach(process& owner, void* endpoint, hooks const& how) {
+    /// A host's replica hands over a parcel. It is judged now, because it leaves only after other
+    /// batches, which may change the replica's log.
+    void judge(std::size_t node, parcel const& p) {
+        auto const at = groups_.find(p.group);
+        if (at == groups_.end()) return;
+        ++at->second.sent;
+        at->second.oracle->on_send(node, p.message);
+    }
+    void attach(process& owner, void* endpoint, hooks const& how, std::uint64_t group = 0) {
         if (!has_power(owner.node)) disconnect_all(owner.node);
         dark_until_[owner.node] = {};
         auto& p = ports_[owner.node];
@@ -180,9 +197,11 @@ public:
         p.owner = &owner;
         p.endpoint = endpoint;
         p.how = &how;
+        p.group = group;
     }
     void listen(std::size_t node, local_identity const& self) {
         ports_[node].self = self;
+        if (ports_[node].group != 0) ports_[node].self.address = address_of(node);
         ports_[node].listening = true;
         if (is_expired(node)) tell_expiry(node);
     }
@@ -211,7 +230,7 @@ public:
     bool send(std::size_t node, parcel&& p) {
         auto const to = p.message.to.id.value;
         if (to == 0 || to > nodes_max || !at(node, to).up) return false;
-        oracle_.on_send(node, p.message);
+        if (ports_[node].group == 0) oracle_.on_send(node, p.message);
         ++counts_.sent;
         auto const c = ports_[node].self.cluster;
         auto const& f = faults_of(node, to);
@@ -220,7 +239,7 @@ public:
             return true;  // as with TCP, the sender does not learn it
         }
         bool const twice = dice_.chance(f.duplicate, 1000);
-        packet packed{p};
+        packet packed{p, ports_[node].group};
         if (twice) {
             ++counts_.duplicated;
             carry(node, to, packet{packed}, c);
@@ -265,6 +284,7 @@ private:
         process* owner = nullptr;
         void* endpoint = nullptr;
         hooks const* how = nullptr;
+        std::uint64_t group = 0;  ///< `any_group` for a host
         bool listening = false;
         local_identity self;
         /// By id: the node to which the dialled address leads; 0 is no node.
@@ -274,6 +294,10 @@ private:
         std::array<bool, nodes_max + 1> answered{};
         std::optional<packet> last_heard{};  ///< for strangers to repeat
         bool alive() const { return owner && !owner->dead && listening; }
+    };
+    struct watched_group {
+        witness* oracle = nullptr;
+        std::uint64_t sent = 0;
     };
     struct link {
         bool up = false;  ///< a connection exists; the same in both directions
@@ -446,17 +470,18 @@ private:
                     errc::certificate_invalid,
                     "the certificate of node " + std::to_string(one->owner->node) + " has expired"};
         auto const hello = transports::decode_hello(
-            transports::encode(transports::hello{{}, 0, to, from.self, only_asks}));
+            transports::encode(transports::hello{{}, from.group, to, from.self, only_asks}));
         if (!hello) return {errc::frame_corrupt, "a hello does not decode"};
-        transports::hello_reply reply{transports::judge(dest.self, 0, *hello),
-                                      {{}, 0, {}, dest.self}};
+        transports::hello_reply reply{transports::judge(dest.self, dest.group, *hello),
+                                      {{}, dest.group, {}, dest.self}};
         auto const answer = transports::decode_hello_reply(transports::encode(reply));
         if (!answer) return {errc::frame_corrupt, "a hello's answer does not decode"};
-        return transports::judge_reply(from.self, 0, to, *answer);
+        return transports::judge_reply(from.self, from.group, to, *answer);
     }
 
     world& world_;
     witness& oracle_;
+    std::map<std::uint64_t, watched_group> groups_;
     random dice_;
     slot_set calm_;
     network_counts counts_;

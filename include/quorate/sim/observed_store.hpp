@@ -8,6 +8,7 @@
 #include <quorate/log_store.hpp>
 #include <quorate/sim/oracles.hpp>
 #include <quorate/sim/world.hpp>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -25,7 +26,10 @@ public:
         process* owner = nullptr;
         bool submits = false;  ///< syncs may be submitted, if `Store` is a log_submitter
     };
-    using submitter = observed_store;
+    /// Whether it is the store of a host's replica. The host's log then does the writing.
+    static constexpr bool is_shared = log_stores::log_sharer<Store>;
+    using submitter = std::conditional_t<is_shared, void, observed_store>;
+    using sharer = std::conditional_t<is_shared, observed_store, void>;
     static constexpr bool blocking = Store::blocking;
 
     explicit observed_store(options const& o)
@@ -124,6 +128,11 @@ public:
         if (!result) note_synced();
         return result;
     }
+    template <class Handler>
+        requires is_shared
+    bool when_durable(Handler handler) {
+        return inner_.when_durable(std::move(handler));
+    }
     bool submits() {
         if constexpr (log_stores::log_submitter<Store>) return submits_ && inner_.submits();
         else return false;
@@ -174,7 +183,7 @@ public:
     void release(log_index i) { inner_.release(i); }
 
 private:
-    bool is_writing() const { return !owner_->dead && owner_->writes_in_flight != 0; }
+    bool is_writing() const { return !is_shared && !owner_->dead && owner_->writes_in_flight != 0; }
     void fail(char const* what) { oracle_->fail_at(owner_->node, what); }
     void note_synced() {
         if (is_writing()) fail("O21: a sync has succeeded while its direct write is in flight");

@@ -149,7 +149,13 @@ public:
 
     std::string const& violation() const { return violation_; }
     void fail(std::string text) {
+        if (fleet_) fleet_->fail(text + " (group " + std::to_string(group_.value) + ")");
         if (violation_.empty()) violation_ = std::move(text);
+    }
+    /// It judges one group of a fleet, whose witness gets its violations too.
+    void report_to(witness& fleet, group_id group) {
+        fleet_ = &fleet;
+        group_ = group;
     }
     void fail_if(std::string text) {
         if (!text.empty()) fail(std::move(text));
@@ -246,7 +252,7 @@ public:
     }
     void on_stage(std::size_t node, shadow::operation op) {
         auto& s = shadows_[node];
-        if (op.what == shadow::operation::kind::bind) cluster_ = op.cluster;
+        if (op.what == shadow::operation::kind::bind) on_bind(op.cluster);
         if (op.what == shadow::operation::kind::truncate)
             judge(node, "O4",
                   laws::cut_spares_commits(committed_, s.staged().log, s.staged().ballot.term,
@@ -349,6 +355,14 @@ private:
         };
     }
 
+    /// If a crash took the first configuration before any other node had it, another node may write
+    /// a different one.
+    void on_bind(cluster_id cluster) {
+        auto const is_empty = [](shadow const& s) { return s.staged().log.empty(); };
+        if (cluster != cluster_ && !committed() && std::ranges::all_of(shadows_, is_empty))
+            entries_.clear();
+        cluster_ = cluster;
+    }
     void check_matching(std::size_t node, std::vector<stamp> const& log, std::size_t i) {
         log_index const at{i + 1};
         auto const now = laws::placed(log, at);
@@ -488,6 +502,8 @@ private:
     } commands_;                        ///< the committed ones
     cluster_id cluster_;
     std::string violation_;
+    witness* fleet_ = nullptr;
+    group_id group_;
 };
 
 }  // namespace quorate::inline v1::sim

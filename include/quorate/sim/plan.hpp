@@ -13,7 +13,6 @@
 #include <quorate/sim/strike.hpp>
 #include <string>
 #include <string_view>
-#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -43,11 +42,6 @@ private:
     void draw_apart(fault what, random dice);
     void draw_direct_writes(random dice);
     void draw_failover(random dice);
-    template <class... T>
-    static auto pick(random& dice, T... choices) {
-        std::common_type_t<T...> const all[] = {choices...};
-        return all[dice.below(sizeof...(choices))];
-    }
 };
 
 inline plan plan::draw(std::uint64_t seed, std::size_t nodes) {

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/time.hpp>
+#include <type_traits>
 
 namespace quorate::inline v1::sim {
 
@@ -36,6 +37,13 @@ public:
 private:
     std::uint64_t state_;
 };
+
+/// One of the choices, each with the same chance.
+template <class... T>
+auto pick(random& dice, T... choices) {
+    std::common_type_t<T...> const all[] = {choices...};
+    return all[dice.below(sizeof...(choices))];
+}
 
 }  // namespace quorate::inline v1::sim
 

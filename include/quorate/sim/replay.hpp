@@ -16,6 +16,9 @@
 
 namespace quorate::inline v1::sim {
 
+/// Draws the plan of a seed, as `plan::draw` does for single clusters.
+using planner = plan (*)(std::uint64_t seed, std::size_t nodes);
+
 /// The name of one run: its seed and, if a failing run was shrunk, which of its strikes remain and
 /// which settings are calm. As one word: "17" is all of seed 17; "17:3,8" has only its strikes 3
 /// and 8; "17:-:no_loss,one_client" has none of them, one client, and a network that loses nothing.
@@ -24,9 +27,10 @@ struct replay {
     bool all_strikes = true;
     std::vector<std::size_t> strikes{};  ///< unless all: their positions in the plan, ascending
     std::vector<comfort> calm{};
+    planner draws = plan::draw;
 
     plan draw(std::size_t nodes = 0) const {
-        auto p = plan::draw(seed, nodes);
+        auto p = draws(seed, nodes);
         if (!all_strikes) {
             std::vector<strike> kept;
             for (auto i : strikes) kept.push_back(p.strikes.at(i));
@@ -54,7 +58,8 @@ inline std::string to_string(replay const& r) {
 
 /// The run that the text names, of a simulation of `nodes` nodes (0: as many as the seed says);
 /// nothing if it names none.
-inline std::optional<replay> parse_replay(std::string_view text, std::size_t nodes = 0) {
+inline std::optional<replay> parse_replay(std::string_view text, std::size_t nodes = 0,
+                                          planner draws = plan::draw) {
     auto const take = [&text](char until) {
         auto const end = text.find(until);
         auto const part = text.substr(0, end);
@@ -66,7 +71,7 @@ inline std::optional<replay> parse_replay(std::string_view text, std::size_t nod
         return bad == std::errc{} && rest == digits.data() + digits.size();
     };
     auto const whole = text;
-    replay r;
+    replay r{.draws = draws};
     if (!number(take(':'), r.seed)) return std::nullopt;
     auto which = take(':');
     auto calm = text;
@@ -82,8 +87,7 @@ inline std::optional<replay> parse_replay(std::string_view text, std::size_t nod
     bool const rises = std::ranges::is_sorted(r.strikes, std::ranges::less_equal{}) &&
                        std::ranges::is_sorted(r.calm, std::ranges::less_equal{});
     if (!rises || to_string(r) != whole) return std::nullopt;
-    bool const there =
-        r.strikes.empty() || r.strikes.back() < plan::draw(r.seed, nodes).strikes.size();
+    bool const there = r.strikes.empty() || r.strikes.back() < draws(r.seed, nodes).strikes.size();
     return there ? std::optional{r} : std::nullopt;
 }
 

@@ -16,6 +16,8 @@
 #include <quorate/sim/strike.hpp>
 #include <quorate/time.hpp>
 #include <string>
+#include <string_view>
+#include <utility>
 
 namespace quorate::inline v1::sim {
 
@@ -25,6 +27,34 @@ struct change_counts {
     std::uint64_t refused = 0;
     std::uint64_t given_up = 0;  ///< a new voter did not catch up
     std::uint64_t unknown = 0;   ///< the leader was lost
+};
+
+/// What runs of fleets have reached.
+struct fleet_counts {
+    std::uint64_t created = 0;
+    std::uint64_t moved = 0;
+    std::uint64_t destroyed = 0;
+    std::uint64_t dropped = 0;     ///< replicas
+    std::uint64_t orphans = 0;     ///< replicas that the operator had to drop
+    std::uint64_t rests = 0;       ///< of a replica, before the faults ended
+    std::uint64_t long_rests = 0;  ///< idle periods beyond the long timers
+    std::uint64_t cleanings = 0;   ///< runs of a host that cleaned its log
+    std::uint64_t refusals = 0;    ///< writes that got queue_full
+    std::uint64_t stops = 0;       ///< graceful ones, of a host
+
+    using counter = std::pair<std::string_view, std::uint64_t fleet_counts::*>;
+    static constexpr std::array<counter, 10> counters() {
+        return {{{"created", &fleet_counts::created},
+                 {"moved", &fleet_counts::moved},
+                 {"destroyed", &fleet_counts::destroyed},
+                 {"dropped", &fleet_counts::dropped},
+                 {"orphans", &fleet_counts::orphans},
+                 {"rests", &fleet_counts::rests},
+                 {"long_rests", &fleet_counts::long_rests},
+                 {"cleanings", &fleet_counts::cleanings},
+                 {"refusals", &fleet_counts::refusals},
+                 {"stops", &fleet_counts::stops}}};
+    }
 };
 
 /// What runs have seen. A run that met no faults proves nothing, so the totals matter as much as
@@ -48,6 +78,7 @@ struct report {
     std::uint64_t counted = 0;  ///< runs that did enough to count
     direct_writes direct{};
     aged_read_counts aged_reads{};
+    fleet_counts fleet{};
 
     /// Why this run proves little; empty if it counts.
     std::string too_little() const {
@@ -93,6 +124,7 @@ struct report {
         direct += r.direct;
         aged_reads.all += r.aged_reads.all;
         aged_reads.unchecked += r.aged_reads.unchecked;
+        for (auto const& c : fleet_counts::counters()) fleet.*c.second += r.fleet.*c.second;
         virtual_time += r.virtual_time;
         runs += r.runs;
         counted += r.counted;
@@ -138,6 +170,11 @@ inline std::string describe(report const& r) {
         ", before any write was old enough " + n(r.aged_reads.unchecked) + "\n  direct writes:";
     for (auto const& [name, count] : direct_writes::counters())
         out += " " + std::string{name} + " " + n(r.direct.*count);
+    if (r.fleet.created != 0) {
+        out += "\n  groups:";
+        for (auto const& [name, count] : fleet_counts::counters())
+            out += " " + std::string{name} + " " + n(r.fleet.*count);
+    }
     out += "\n  faults:";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         out += " " + std::string{fault_names[i].name} + " " + n(r.struck[i]);

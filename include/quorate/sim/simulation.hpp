@@ -18,6 +18,7 @@
 #include <quorate/sim/services.hpp>
 #include <quorate/sim/session_clients.hpp>
 #include <quorate/sim/strike.hpp>
+#include <quorate/sim/strike_effects.hpp>
 #include <quorate/sim/subject.hpp>
 #include <string>
 #include <utility>
@@ -98,27 +99,11 @@ private:
     /// Carries out the strike, and says whether it hit anything. Faults of a disk are counted by
     /// the disk, once it has had them.
     bool hit(strike const& s);
-    bool hit_network(strike const& s);
     bool hit_disk(strike const& s);
     void arm_direct_write(strike const& s);
     bool change(strike const& s);
     bool intrude(strike const& s);
     bool reject(strike const& s);
-    void cut_for(duration d, bool (*cuts)(std::size_t from, std::size_t to, strike const&),
-                 strike const& s) {
-        auto const each = [this, cuts, &s](void (network::*act)(std::size_t, std::size_t)) {
-            for (std::size_t a = 1; a <= cluster_.size(); ++a)
-                for (std::size_t b = 1; b <= cluster_.size(); ++b)
-                    if (a != b && cuts(a, b, s)) (cluster_.net().*act)(a, b);
-        };
-        each(&network::cut);
-        later(d, [this, each] {
-            if (!over_) each(&network::heal);
-        });
-    }
-    void end_later(strike const& s, void (*end)(disk_faults&)) {
-        later(s.lasts, [this, end, n = s.a] { end(cluster_.disk(n).faults); });
-    }
     bool slow(strike const& s, void (cluster_type::*set)(std::size_t, latency), latency usual,
               duration most) {
         (cluster_.*set)(s.a, {usual.least, most});
@@ -164,49 +149,8 @@ private:
 };
 
 template <class Subject>
-bool basic_simulation<Subject>::hit_network(strike const& s) {
-    auto& net = cluster_.net();
-    switch (s.what) {
-        case fault::disconnect:
-            if (!net.connected(s.a, s.b)) return false;
-            net.disconnect(s.a, s.b);
-            return true;
-        case fault::stall: net.stall(s.a, s.b, cluster_.world().now() + s.lasts); return s.a != s.b;
-        case fault::slow_name:
-            if (s.a == s.b) return false;
-            net.look_up(s.a, s.b, cluster_.world().now() + s.lasts);
-            return true;
-        case fault::isolate:
-            cut_for(
-                s.lasts, [](auto a, auto b, strike const& t) { return a == t.a || b == t.a; }, s);
-            return true;
-        case fault::mute:
-            cut_for(
-                s.lasts, [](auto a, auto, strike const& t) { return a == t.a; }, s);
-            return true;
-        case fault::deafen:
-            cut_for(
-                s.lasts, [](auto, auto b, strike const& t) { return b == t.a; }, s);
-            return true;
-        case fault::halve:
-            cut_for(
-                s.lasts, [](auto a, auto b, strike const& t) { return (a < t.a) != (b < t.a); }, s);
-            return s.a != 1;
-        default:  // scatter
-            cut_for(
-                s.lasts,
-                [](auto a, auto b, strike const& t) {
-                    return (t.amount >> (8 * (a % 8) + b % 8) & 1U) != 0;
-                },
-                s);
-            return true;
-    }
-}
-
-template <class Subject>
 bool basic_simulation<Subject>::hit_disk(strike const& s) {
     auto& c = cluster_;
-    auto& faults = c.disk(s.a).faults;
     switch (s.what) {
         case fault::slow_disk:
             return slow(s, &cluster_type::set_disk_latency, plan_.cluster.disk, slowness(s));
@@ -216,21 +160,9 @@ bool basic_simulation<Subject>::hit_disk(strike const& s) {
                                      .hangs_until = c.world().now() + s.lasts});
             return true;
         case fault::fill_disk:
-            faults.bytes_max = c.disk(s.a).bytes() + s.amount % 4096;
-            end_later(s, [](disk_faults& f) { f.bytes_max = disk_faults::never; });
-            return false;
         case fault::break_sync:
-            faults.syncs_until_error = s.amount % 8;
-            end_later(s, [](disk_faults& f) { f.syncs_until_error = disk_faults::never; });
-            return false;
         case fault::run_short:
-            faults.short_of_files = true;
-            end_later(s, [](disk_faults& f) { f.short_of_files = false; });
-            return false;
-        case fault::break_reads:
-            faults.reads_fail = true;
-            end_later(s, [](disk_faults& f) { f.reads_fail = false; });
-            return false;
+        case fault::break_reads: break_disk(s, c.world(), c.disk(s.a)); return false;
         case fault::rot:
             if (c.rotten(s.a) || !c.membership().may_lose(s.a) || !c.rot(s.a, s.amount))
                 return false;
@@ -255,10 +187,12 @@ void basic_simulation<Subject>::arm_direct_write(strike const& s) {
             return cluster_.crash_in_write(s.a, s.amount % 2 == 0 ? crash::power : crash::process);
         case fault::break_write:
             faults.next_write = write_fault::io_error;
-            return end_later(s, [](disk_faults& f) { f.next_write.reset(); });
+            return end_later(s, cluster_.world(), faults,
+                             [](disk_faults& f) { f.next_write.reset(); });
         default:  // break_signal
             faults.next_wait_fails = true;
-            return end_later(s, [](disk_faults& f) { f.next_wait_fails = false; });
+            return end_later(s, cluster_.world(), faults,
+                             [](disk_faults& f) { f.next_wait_fails = false; });
     }
 }
 
@@ -329,7 +263,7 @@ bool basic_simulation<Subject>::hit(strike const& s) {
         arm_direct_write(s);
         return false;
     }
-    if (s.what <= fault::slow_name) return hit_network(s);
+    if (s.what <= fault::slow_name) return hit_network(s, c.world(), c.net(), c.size(), over_);
     if (fault::slow_disk <= s.what) return hit_disk(s);
     bool const alive = c.alive(s.a);
     switch (s.what) {

@@ -6,6 +6,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <cstdint>
 #include <quorate/sim/network.hpp>
 #include <quorate/sim/world.hpp>
 #include <quorate/transport.hpp>
@@ -20,6 +21,7 @@ struct transport {
     struct options {
         sim::network* net = nullptr;
         process* owner = nullptr;
+        std::uint64_t group = 0;  ///< a host sets `any_group`
     };
     template <class Executor, class Receiver>
     class endpoint;
@@ -30,7 +32,7 @@ class transport::endpoint {
 public:
     endpoint(Executor const& e, options const& o, Receiver& r)
         : executor_{e}, net_{o.net}, owner_{o.owner}, door_{new door{&r}} {
-        if (!owner_->dead) net_->attach(*owner_, this, how);
+        if (!owner_->dead) net_->attach(*owner_, this, how, o.group);
     }
     endpoint(endpoint const&) = delete;
     endpoint& operator=(endpoint const&) = delete;
@@ -59,6 +61,7 @@ public:
         if (!usable() || gathered_.size() == gathered_max) return false;
         auto const to = p.message.to.id.value;
         if (to == 0 || to > nodes_max || !net_->connected(node(), to)) return false;
+        net_->judge(node(), p);
         gathered_.push_back(std::move(p));
         return true;
     }

@@ -81,6 +81,9 @@ struct process {
     event_counter signal{};
     std::uint64_t writes_submitted = 0;  ///< direct writes that its disk has taken
     std::uint64_t writes_in_flight = 0;  ///< those of them that have not completed
+    /// The CPU time that it takes for each look at its clock, which every batch of work begins
+    /// with. Its next events wait for that, so a process can be overloaded.
+    duration cost_per_look{};
 };
 
 /// Virtual time and the events in it, ordered by (time, number). All that happens in a simulation
@@ -138,6 +141,8 @@ public:
     /// At one of so many looks at a clock the process that looks stops; 0: at none.
     std::uint64_t looks_per_stop = 0;
     void may_stop_within(process& p) {
+        if (p.cost_per_look != duration{})
+            p.paused_until = std::max(p.paused_until, now_) + p.cost_per_look;
         if (looks_per_stop != 0 && dice_.below(looks_per_stop) == 0)
             stop_within(p, dice_.between(duration{0}, std::chrono::seconds{2}));
     }

@@ -1,0 +1,283 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SIM_FLEET_CHECKS_HPP
+#define QUORATE_SIM_FLEET_CHECKS_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <quorate/core/rest.hpp>
+#include <quorate/sim/fleet.hpp>
+#include <quorate/sim/fleet_operator.hpp>
+#include <quorate/sim/host.hpp>
+#include <set>
+#include <string>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::sim {
+
+/// What must hold of a fleet once its faults have ended (O22 to O24).
+class fleet_checks {
+public:
+    fleet_checks(fleet& f, fleet_operator& o) : fleet_{f}, operator_{o} {}
+
+    /// Each group that has a quorum on the serving hosts commits a write within 5 election
+    /// timeouts from now. A group that is refused with queue_full gets that time again.
+    void commits() {
+        auto& probes = probes_.emplace_back();
+        for (auto& g : fleet_.groups())
+            if (lives(g) && has_quorum(g)) probes[g.id()].since = now();
+        auto const is_done = [&] {
+            for (auto& [id, p] : probes) try_write(fleet_.groups()[id.value - 1], &p);
+            return std::ranges::all_of(probes,
+                                       [](auto const& p) { return p.second.has_committed; });
+        };
+        if (!fleet_.poll(fleet_.timeouts(patience), is_done))
+            fleet_.oracle().fail("O23: writes are refused for ever");
+    }
+
+    /// All calls complete, and each group ends with its members, its preferred leader and rest.
+    /// The replicas that remain besides are listed, and are then dropped.
+    void settles() {
+        await([this](fleet_group& g) {
+            if (g.id().value == 1) operator_.resume();
+            return operator_.is_done(g) ? "" : "O22: a creation, move or destruction never ends";
+        });
+        await([this](fleet_group& g) { return unsettled(g); });
+        is_quiet();
+        for (auto& g : fleet_.groups())
+            for (auto const n : strays(fleet_.refresh(g))) {
+                ++fleet_.counts().fleet.orphans;
+                if (!fleet_.failed()) operator_.drop(g, n);
+            }
+        await([this](fleet_group& g) {
+            return strays(g).empty() && operator_.is_done(g) ? "" : "O22: an orphan is not dropped";
+        });
+    }
+
+    /// Each member has all acknowledged writes, the history of each group is linearizable, and the
+    /// disks hold no more than they need. Afterwards no host is alive.
+    void ends() {
+        for (auto& g : fleet_.groups())
+            if (lives(g)) read_everywhere(fleet_.refresh(g));
+        fleet_.run_for(fleet_.timeouts(5));
+        for (auto& g : fleet_.groups()) judge(fleet_.refresh(g));
+        for (std::size_t n = 1; n <= fleet_.size() && !fleet_.failed(); ++n) check_disk(n);
+        for (std::size_t n = 1; n <= fleet_.size() && !fleet_.failed(); ++n) {
+            fleet_.stop(n);
+            if (!fleet_.run_while(fleet_.timeouts(patience),
+                                  [&] { return !fleet_.at(n).stopped.empty(); }))
+                fleet_.oracle().fail_at(n, "O12: never stops");
+            fleet_.end_process(n);
+            fleet_.inspect(n);
+        }
+    }
+
+private:
+    /// In election timeouts: longer than the long timers of rest.
+    static constexpr int patience = core::rest_election_timeouts + 50;
+
+    struct probe {
+        instant since;
+        std::size_t tries = 0;
+        bool has_committed = false;
+    };
+
+    instant now() { return fleet_.world().now(); }
+    bool lives(fleet_group const& g) const {
+        return operator_.phase_of(g) == fleet_operator::phase::living;
+    }
+    bool has_quorum(fleet_group& g) {
+        bool has = true;
+        g.oracle().for_each_effective_rule([&](decision_rule const& rule) {
+            has = has && decides(rule, [&](member_id m) { return fleet_.is_serving(m.id.value); });
+        });
+        return has || is_whole();
+    }
+    bool is_whole() const {
+        for (std::size_t n = 1; n <= fleet_.size(); ++n)
+            if (!fleet_.is_serving(n)) return false;
+        return true;
+    }
+    static std::string story_of(fleet_group& g) {
+        std::string out;
+        for (auto const n : g.replicas()) {
+            auto const s = g.status(n);
+            out += "\n  node " + std::to_string(n) + ": " + to_string(s.state) +
+                   (s.resting ? ", resting " : ", ") + describe(s) + "; " + s.configuration + "; " +
+                   s.text;
+        }
+        return out;
+    }
+    void try_write(fleet_group& g, probe* p) {
+        if (p->has_committed) return;
+        auto const all = fleet_.refresh(g).replicas();
+        if (p->since + fleet_.timeouts(5) < now())
+            return g.oracle().fail("O23: no write is committed in time" + story_of(g));
+        if (all.empty()) return;
+        g.write(all[p->tries++ % all.size()], 0, [this, p](error_code ec) {
+            p->has_committed = p->has_committed || !ec;
+            if (ec == errc::queue_full) p->since = now();
+        });
+    }
+
+    /// Runs until `wrong(group)` is empty for all groups at once.
+    template <class Wrong>
+    void await(Wrong wrong) {
+        fleet_group* first = nullptr;
+        std::string why;
+        auto const is_done = [&] {
+            return std::ranges::all_of(fleet_.groups(), [&](fleet_group& g) {
+                first = &g;
+                why = wrong(fleet_.refresh(g));
+                return why.empty();
+            });
+        };
+        if (!fleet_.poll(fleet_.timeouts(patience), is_done) && !fleet_.failed())
+            first->oracle().fail(why + story_of(*first));
+    }
+    /// The members by the leader's configuration; none if the group has no leader or is destroyed.
+    std::vector<membership::member> members(fleet_group& g) const {
+        auto const n = lives(g) ? g.leader() : 0;
+        return n == 0 ? std::vector<membership::member>{} : g.status(n).members;
+    }
+    static bool is_among(std::vector<membership::member> const& all, member_id who) {
+        return std::ranges::count(all, who, &membership::member::who) != 0;
+    }
+    /// The hosts whose replicas are no members.
+    std::vector<std::size_t> strays(fleet_group& g) const {
+        auto all = g.replicas();
+        auto const wanted = members(g);
+        std::erase_if(all, [&](std::size_t n) { return is_among(wanted, g.oracle().identity(n)); });
+        return all;
+    }
+    /// A replica learns of its removal from a voter of its own configuration that is still a
+    /// member. It does not if that configuration was overwritten: the voter's may then be older.
+    bool can_be_told(fleet_group& g, std::size_t n) const {
+        auto const wanted = members(g);
+        auto const& own = g.oracle().at(n).staged();
+        auto const* const c = g.oracle().configuration_at(n);
+        if (wanted.empty() || !c || !is_among(g.status(n).members, g.oracle().identity(n)))
+            return false;
+        auto const at = own.configurations.back();
+        return g.oracle().at(g.leader()).staged().has({own.log[at - 1].term, {at}}) &&
+               std::ranges::any_of(c->now.voters, [&](member_id m) { return is_among(wanted, m); });
+    }
+    std::string unsettled(fleet_group& g) {
+        auto const wanted = members(g);
+        if (lives(g) && wanted.empty()) return "O23: no leader is elected";
+        for (auto const& m : wanted) {
+            auto const n = m.who.id.value;
+            if (!g.started(n) || g.oracle().identity(n) != m.who)
+                return "O22: a member has no replica";
+            auto const s = g.status(n);
+            if (m.priority != 0 && !s.is_leader()) return "O23: the preferred member does not lead";
+            if (!s.resting) return "O23: does not come to rest";
+            if (s.applied != g.status(g.leader()).last_index) return "O11: a member lacks entries";
+        }
+        for (auto const n : strays(g)) {
+            auto const s = g.status(n);
+            if (s.leader) return "O22: a replica that is no member has a leader";
+            if (can_be_told(g, n)) return "O22: a removed replica is not dropped";
+            auto const troubles = fleet_.at(n).node->status().troubles;
+            auto const listed = std::ranges::find(troubles, g.id(), &group_trouble::group);
+            if (listed == troubles.end() && troubles.size() < host_status::troubles_max)
+                return "O22: an orphan is not listed";
+        }
+        return {};
+    }
+    /// At rest, a group sends at most one round of heartbeats in less than their interval, and
+    /// nearly all events are those of the pulses.
+    void is_quiet() {
+        auto const time = fleet_.timeouts(10);
+        fleet_.run_for(fleet_.timeouts(5));  // for the calls that were still waiting
+        await([this](fleet_group& g) { return unsettled(g); });
+        std::vector<std::uint64_t> before;
+        for (auto& g : fleet_.groups()) before.push_back(fleet_.net().sent_in(g.id()));
+        auto const events = fleet_.world().events();
+        fleet_.run_for(time);
+        auto const hosts = fleet_.size();
+        auto const pulses =
+            static_cast<std::uint64_t>(time / fleet_.options().cluster.core.heartbeat_interval);
+        auto most = 4 * hosts * hosts * pulses;
+        for (auto& g : fleet_.groups()) {
+            auto const orphans = strays(fleet_.refresh(g)).size();
+            most += 10 * hosts * (1 + 10 * orphans);
+            auto const sent = fleet_.net().sent_in(g.id()) - before[g.id().value - 1];
+            if (orphans == 0 && 2 * (hosts - 1) < sent)
+                g.oracle().fail("O23: sends " + std::to_string(sent) + " messages at rest" +
+                                story_of(g));
+        }
+        if (auto const seen = fleet_.world().events() - events; most < seen)
+            fleet_.oracle().fail("O23: " + std::to_string(seen) + " events at rest");
+    }
+
+    void read_everywhere(fleet_group& g) {
+        if (fleet_.failed()) return;
+        auto const newest = g.node(g.leader()).seen();
+        for (auto const n : g.replicas()) {
+            auto const seen = g.read(n, at_least{newest}, g.clients().known());
+            fleet_.run_while(fleet_.timeouts(patience),
+                             [&] { return g.clients().end_of(seen) != ending::open; });
+            if (g.clients().end_of(seen) != ending::applied)
+                return g.oracle().fail_at(n, "O11: answers no read" + story_of(g));
+        }
+    }
+    void judge(fleet_group& g) {
+        if (fleet_.failed()) return;
+        if (auto const& text = g.oracle().snapshots.difference; !text.empty())
+            g.oracle().fail("O17: " + text);
+        if (!lives(g) && !g.replicas().empty()) g.oracle().fail("O22: is back" + story_of(g));
+        g.clients().check_end([](std::size_t) { return false; });
+        g.clients().judge();
+        for (auto const n : g.replicas())
+            if (auto const held = what_is_held(g.status(n)); !held.empty())
+                g.oracle().fail_at(n, "O12: holds " + held);
+    }
+    void check_disk(std::size_t n) {
+        auto& h = fleet_.at(n);
+        std::set<std::string> directories;
+        for (auto& g : fleet_.groups())
+            if (g.started(n))
+                directories.insert("data/snapshots/" + std::to_string(g.id().value) + "-" +
+                                   to_text(g.oracle().at(n).store()));
+        auto const mark = fleet_policies::log_store::mark_bytes;
+        std::uint64_t segments = 0;  // without the page that each begins with
+        std::uint64_t largest = 0;
+        for (auto const& [path, body] : h.disk.names()) {
+            if (path.ends_with(log_stores::segment_suffix)) {
+                segments += std::max<std::uint64_t>(body->seen().size(), mark) - mark;
+                largest = std::max<std::uint64_t>(largest, body->seen().size());
+            }
+            if (path.starts_with("data/snapshots/") &&
+                !directories.contains(path.substr(0, path.rfind('/'))))
+                fleet_.oracle().fail_at(n, "O24: keeps " + path + " of a dropped replica");
+        }
+        // The log is cut between its entries, each of which lies in one segment. A mark follows the
+        // last cut.
+        auto const log = h.node->status().log;
+        auto const& o = fleet_.options();
+        // Only whole segments are removed. A segment is left half empty if a mark does not fit.
+        if (3 * log.live_bytes + o.log_slack_bytes + largest + mark < log.bytes ||
+            2 * log.bytes + 4 * std::max(largest, o.cluster.segment_bytes) < segments)
+            fleet_.oracle().fail_at(n, "O24: its log has " + std::to_string(log.bytes) +
+                                           " bytes in segments of " + std::to_string(segments) +
+                                           ", for " + std::to_string(log.live_bytes) +
+                                           " live ones");
+    }
+
+    fleet& fleet_;
+    fleet_operator& operator_;
+    std::deque<std::map<group_id, probe>> probes_;  ///< their writes may complete later
+};
+
+}  // namespace quorate::inline v1::sim
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,27 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SIM_FLEET_OPTIONS_HPP
+#define QUORATE_SIM_FLEET_OPTIONS_HPP
+
+#include <chrono>
+#include <cstdint>
+#include <quorate/sim/cluster_options.hpp>
+#include <quorate/time.hpp>
+
+namespace quorate::inline v1::sim {
+
+/// The settings of a fleet. Those that `host_options` has too mean the same here.
+struct fleet_options {
+    /// `nodes` is the number of hosts.
+    cluster_options cluster{};
+    std::uint64_t log_slack_bytes = 16U << 10U;
+    std::uint32_t awake_groups_max = 4096;
+    std::uint32_t wakes_per_second = 2000;
+    std::uint32_t snapshot_transfers_max = 1;
+    duration leader_wait = std::chrono::milliseconds{600};
+    duration cost_per_look{};  ///< see `process`
+};
+
+}  // namespace quorate::inline v1::sim
+
+#endif

@@ -1,0 +1,326 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// Scripted faults for simulated hosts. The oracles of sim::fleet judge each scenario too.
+
+#include <algorithm>
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <quorate/sim/fleet_checks.hpp>
+#include <vector>
+#include "scene.hpp"
+
+BOOST_AUTO_TEST_SUITE(sim_fleet)
+
+namespace {
+
+using namespace quorate;
+using std::chrono::microseconds;
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+using outcome_slot = std::shared_ptr<std::optional<error_code>>;
+
+sim::fleet_options hosts(std::size_t count) { return {.cluster = quorate_test::options(count)}; }
+sim::fleet_quorum first_three() { return sim::majority_among({{1}, {2}, {3}}); }
+
+/// A fleet whose hosts are open.
+struct open_fleet : sim::fleet {
+    explicit open_fleet(sim::fleet_options const& o = hosts(3), std::uint64_t seed = 1)
+        : sim::fleet{seed, o} {
+        BOOST_REQUIRE(start_all());
+    }
+
+    template <class Done>
+    void await(Done done) {
+        bool const is_done = poll(timeouts(100), [&] { return program.resume(), done(); });
+        BOOST_REQUIRE_MESSAGE(is_done, "not reached; " + oracle().violation());
+    }
+    /// A group on the first three hosts, at rest after a write.
+    sim::fleet_group& group() {
+        auto& g = program.create(first_three(), {{1}});
+        await([&] { return program.is_done(g); });
+        checks.commits();
+        checks.settles();
+        BOOST_REQUIRE_EQUAL(oracle().violation(), "");
+        return refresh(g);
+    }
+    /// Calls `async_create` at host n, apart from the operator.
+    outcome_slot create_at(std::size_t n, sim::fleet_group const& g) {
+        auto const told = std::make_shared<std::optional<error_code>>();
+        at(n).node->async_create(g.id(), sim::members_of<first_member>(g.id(), first_three()),
+                                 first_three(), [told](error_code ec) { *told = ec; });
+        return told;
+    }
+    void move(sim::fleet_group& g, std::vector<node_id> const& to) {
+        auto const before = counts().fleet.moved;
+        BOOST_REQUIRE(program.move(g, sim::majority_among(to)));
+        await([&] { return counts().fleet.moved != before; });
+    }
+    bool has(std::size_t n, sim::fleet_group const& g) {
+        auto const all = at(n).node->groups();
+        return std::ranges::count(all, g.id()) != 0;
+    }
+    void isolate(std::size_t n) {
+        for (std::size_t other = 1; other <= size(); ++other) {
+            net().cut(n, other);
+            net().cut(other, n);
+        }
+    }
+    /// The next job of that disk takes this long. Later ones are as fast as ever.
+    void hang_next_job(std::size_t n, duration d) {
+        at(n).disk_latency.hangs_until = world().now() + d;
+        run_for(milliseconds{20});
+        at(n).disk_latency.hangs_until = {};
+    }
+    /// Ends all faults, and requires that every group recovers.
+    void recover() {
+        calm();
+        BOOST_REQUIRE_MESSAGE(start_all(), oracle().violation());
+        checks.settles();
+        checks.commits();
+        checks.ends();
+        BOOST_REQUIRE_EQUAL(oracle().violation(), "");
+    }
+
+    sim::fleet_operator program{*this};
+    sim::fleet_checks checks{*this, program};
+};
+
+/// Many groups on hosts whose work takes time.
+struct crowded_fleet : open_fleet {
+    static constexpr std::size_t count = 150;
+
+    explicit crowded_fleet(sim::fleet_options o)
+        : open_fleet{(o.cost_per_look = microseconds{100}, o)} {
+        for (std::size_t i = 0; i < count; ++i) {
+            program.create(first_three(), {{1 + i % 3}});
+            run_for(milliseconds{30});
+        }
+        await_rest();
+    }
+    void await_rest() {
+        await([&] {
+            return at(1).node->status().resting + at(2).node->status().resting +
+                       at(3).node->status().resting ==
+                   3 * count;
+        });
+    }
+    std::uint64_t terms() {
+        std::uint64_t sum = 0;
+        for (auto& g : groups()) sum += refresh(g).status(1).term.value;
+        return sum;
+    }
+};
+
+}  // namespace
+
+// (rule: restart-waits-for-the-log)
+BOOST_AUTO_TEST_CASE(a_replica_answers_only_when_its_store_is_durable) {
+    open_fleet f;
+    f.program.create(sim::majority_among({{2}}), {{2}});
+    f.hang_next_job(2, seconds{10});
+    auto& g = f.program.create(first_three(), {{1}});
+    f.run_for(seconds{2});
+    BOOST_TEST(f.has(2, g));
+    BOOST_TEST(!f.refresh(g).started(2));
+    f.crash_now(2, sim::crash::power);
+    f.recover();
+}
+
+// (rule: new-replica-is-a-new-store)
+BOOST_AUTO_TEST_CASE(a_replica_that_moves_away_and_back_is_another_store) {
+    open_fleet f{hosts(4)};
+    auto& g = f.group();
+    auto const before = g.status(3).store;
+    f.move(g, {{1}, {2}, {4}});
+    f.await([&] { return !f.has(3, g); });
+    f.checks.settles();
+    f.move(g, {{1}, {2}, {3}});
+    BOOST_TEST((f.refresh(g).status(3).store != before));
+    f.recover();
+    BOOST_TEST(g.oracle().dropped() == 2U);
+}
+
+// The replica catches up one entry at a time, so it sees its removal just before its admission.
+// (rule: only-removed-replicas-are-dropped)
+BOOST_AUTO_TEST_CASE(a_replica_that_is_admitted_again_while_it_stops_is_kept) {
+    auto o = hosts(3);
+    o.cluster.core.message_entries_max = 1;
+    int restarts = 0;
+    for (std::uint64_t seed = 1; seed <= 60; ++seed) {
+        o.cluster.cpu.most = microseconds{20} * seed;
+        open_fleet f{o, seed};
+        auto& g = f.group();
+        auto const leader = g.leader();
+        auto const n = leader % 3 + 1;
+        auto const node = f.at(n).node->find(g.id());
+        auto const store = node->status().store;
+        f.isolate(n);
+        f.move(g, {{leader}, {n % 3 + 1}});
+        wanted_membership<sim::fleet_quorum> again{
+            sim::members_of<wanted_member>(g.id(), first_three()), first_three(), {}, true};
+        again.members[n - 1].store = store;
+        g.node(f.refresh(g).leader()).async_change_membership(again, [](error_code, auto const&) {
+        });
+        f.run_for(milliseconds{10});
+        f.calm();
+        f.run_for(seconds{1});
+        auto const now = f.at(n).node->find(g.id());
+        if (now && now != node && now->status().store == store) ++restarts;
+        BOOST_REQUIRE_EQUAL(f.oracle().violation(), "");
+    }
+    BOOST_TEST_MESSAGE(restarts << " restarts");
+    BOOST_TEST(restarts != 0);
+}
+
+// (rule: only-removed-replicas-are-dropped)
+BOOST_AUTO_TEST_CASE(the_last_copy_stays_although_all_peers_lack_the_group) {
+    open_fleet f;
+    auto& g = f.group();
+    g.oracle().may_lose_voters = true;
+    f.program.drop(g, 2);
+    f.program.drop(g, 3);
+    f.run_for(f.timeouts(2 * core::rest_election_timeouts));
+    BOOST_TEST((!f.has(2, g) && !f.has(3, g)));
+    BOOST_TEST(f.at(1).node->status().orphans == 1U);
+    f.crash_now(1, sim::crash::power);
+    BOOST_TEST(!g.oracle().at(1).durable().log.empty());
+    BOOST_TEST(f.oracle().violation() == "");
+}
+
+// (rule: only-invitations-create)
+BOOST_AUTO_TEST_CASE(a_member_that_misses_the_destruction_is_an_orphan_and_revives_nothing) {
+    open_fleet f;
+    auto& g = f.group();
+    auto const n = g.leader() % 3 + 1;
+    f.crash_now(n, sim::crash::power);
+    f.program.destroy(g);
+    f.await([&] { return f.program.is_done(g); });
+    BOOST_REQUIRE(f.start_all());
+    f.refresh(g).write(n, 0, [](error_code ec) { BOOST_TEST(ec.failed()); });
+    f.run_for(f.timeouts(20));
+    for (std::size_t other = 1; other <= 3; ++other) BOOST_TEST(f.has(other, g) == (other == n));
+    BOOST_TEST(f.at(n).node->status().orphans == 1U);
+    f.recover();
+    BOOST_TEST(f.counts().fleet.orphans == 1U);
+}
+
+// (rule: overload-is-refused)
+BOOST_AUTO_TEST_CASE(writes_to_all_groups_at_once_are_refused_in_part_and_start_no_election) {
+    auto o = hosts(3);
+    o.awake_groups_max = 16;
+    crowded_fleet f{o};
+    auto const terms = f.terms();
+    std::size_t applied = 0;
+    std::size_t refused = 0;
+    constexpr std::size_t rounds = 10;
+    for (std::size_t round = 0; round < rounds; ++round) {
+        for (auto& g : f.groups())
+            g.write(1 + round % 3, 0, [&](error_code ec) {
+                if (!ec) ++applied;
+                if (ec == errc::queue_full) ++refused;
+            });
+        f.run_for(milliseconds{200});
+    }
+    f.await([&] { return applied + refused == rounds * f.count; });
+    f.await_rest();
+    BOOST_TEST(applied >= o.awake_groups_max);
+    BOOST_TEST(refused >= f.count);
+    BOOST_TEST(f.terms() == terms);
+}
+
+// (rule: wakes-are-paced)
+BOOST_AUTO_TEST_CASE(the_groups_of_a_dead_host_elect_leaders_at_the_pace_of_the_sweep) {
+    auto o = hosts(3);
+    o.wakes_per_second = 100;
+    crowded_fleet f{o};
+    auto const terms = f.terms();
+    auto const orphaned = f.at(3).node->status().leading;
+    auto const leading = [&] {
+        return f.at(1).node->status().leading + f.at(2).node->status().leading;
+    };
+    f.crash_now(3, sim::crash::process);
+    f.run_for(milliseconds{800});
+    BOOST_TEST(leading() < f.count - orphaned / 4);
+    f.await([&] { return leading() == f.count; });
+    BOOST_TEST(f.terms() - terms <= 2 * orphaned);
+    BOOST_REQUIRE(f.start_all());
+    f.await_rest();
+}
+
+BOOST_AUTO_TEST_CASE(a_creation_is_resumed_after_a_crash_at_any_step) {
+    bool was_done = false;
+    for (std::uint64_t steps = 0; !was_done; steps += 3) {
+        open_fleet f;
+        auto& g = f.program.create(first_three(), {{1}});
+        auto const end = f.world().events() + steps;
+        f.run_while(seconds{10}, [&] { return end <= f.world().events(); });
+        was_done = !f.program.is_busy(g);
+        f.crash_now(1, steps % 2 == 0 ? sim::crash::power : sim::crash::process);
+        f.recover();
+    }
+}
+
+BOOST_AUTO_TEST_CASE(all_members_may_create_a_group_at_once) {
+    for (std::uint64_t seed = 0; seed < 20; ++seed) {
+        open_fleet f{hosts(3), seed};
+        auto& g = f.program.create(first_three(), {{1}});
+        std::vector<outcome_slot> told;
+        for (std::size_t n = 2; n <= 3; ++n) {
+            f.run_for(microseconds{500} * seed);
+            told.push_back(f.create_at(n, g));
+        }
+        f.await([&] { return *told[0] && *told[1]; });
+        BOOST_TEST((!**told[0] && !**told[1]));
+        f.recover();
+    }
+}
+
+// Host 1 has met the others as joiners, and its disk hangs before the first configuration.
+// (rule: one-first-configuration)
+BOOST_AUTO_TEST_CASE(a_second_creator_gives_way_to_one_that_waits_for_its_disk) {
+    for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+        open_fleet f{hosts(3), seed};
+        auto& g = f.program.create(first_three(), {{1}});
+        BOOST_REQUIRE(f.run_while(seconds{1}, [&] { return !!g.oracle().at(1).staged().cluster; }));
+        f.hang_next_job(1, seconds{3});
+        auto const told = f.create_at(3, g);
+        f.await([&] { return told->has_value(); });
+        BOOST_TEST(!**told);
+        f.recover();
+    }
+}
+
+// Host 3 is named in the first configuration, but has not heard of it.
+// (rule: only-removed-replicas-are-dropped)
+BOOST_AUTO_TEST_CASE(a_member_that_creates_its_group_too_late_keeps_its_replica) {
+    open_fleet f;
+    auto& g = f.program.create(first_three(), {{1}});
+    BOOST_REQUIRE(f.run_while(seconds{1}, [&] { return !!g.oracle().at(1).staged().cluster; }));
+    f.isolate(3);
+    auto const told = f.create_at(3, g);
+    f.await([&] { return f.program.is_done(g); });
+    f.crash_now(1, sim::crash::process);
+    f.run_for(f.timeouts(5));
+    f.calm();
+    f.await([&] { return told->has_value(); });
+    BOOST_TEST(!**told);
+    f.recover();
+}
+
+BOOST_AUTO_TEST_CASE(a_creation_fails_if_the_group_exists_without_this_host) {
+    open_fleet f;
+    auto& g = f.program.create(sim::majority_among({{1}, {2}}), {{1}});
+    f.checks.settles();
+    f.crash_now(1, sim::crash::process);
+    auto const told = f.create_at(3, g);
+    f.await([&] { return told->has_value(); });
+    BOOST_TEST((**told == errc::wrong_cluster));
+    f.recover();
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,37 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// Random runs of fleets. `simulate --fleet` runs more of them, and replays one.
+
+#include <boost/test/unit_test.hpp>
+#include <quorate/sim/campaign.hpp>
+#include <quorate/sim/fleet_simulation.hpp>
+
+extern template quorate::sim::report quorate::sim::run_fleet<>(replay const&);
+
+BOOST_AUTO_TEST_SUITE(sim_fleet_seeds)
+
+using namespace quorate;
+
+BOOST_AUTO_TEST_CASE(no_oracle_objects_and_the_seeds_reach_everything) {
+    sim::campaign c{.shrink_runs = 50, .draws = sim::draw_fleet};
+    c.go(1, 48, sim::run_fleet<>, [](sim::campaign const&) {});
+    BOOST_REQUIRE_MESSAGE(!c.failed, (c.failed ? describe(*c.failed) : ""));
+    BOOST_TEST(c.passed());
+    for (auto const& [name, count] : sim::fleet_counts::counters())
+        BOOST_TEST((c.sum.fleet.*count) != 0U, name << " is reached");
+    BOOST_TEST(c.sum.snapshots.installed != 0U);
+    BOOST_TEST(c.sum.aged_reads.all != 0U);
+    BOOST_TEST(c.sum.direct.confirmed != 0U);
+    for (auto const what : {sim::fault::kill, sim::fault::lose_power, sim::fault::fail_at_disk,
+                            sim::fault::pause, sim::fault::mute, sim::fault::break_sync})
+        BOOST_TEST(c.sum.struck[static_cast<std::size_t>(what)] != 0U, to_string(what));
+}
+
+BOOST_AUTO_TEST_CASE(a_seed_replays_bit_for_bit) {
+    auto const first = sim::run_fleet({7});
+    BOOST_TEST(sim::run_fleet({8}).trace != first.trace);
+    BOOST_TEST(sim::run_fleet({7}).trace == first.trace);
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,11 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// The random runs of fleets, and the engine of their replicas. Tests and examples share them.
+
+#include <quorate/driver/engine.hpp>
+#include <quorate/sim/fleet_simulation.hpp>
+
+template class quorate::driver::engine<
+    quorate::hosting::hosted_policies<quorate::sim::fleet_policies>>;
+template quorate::sim::report quorate::sim::run_fleet<>(replay const&);
