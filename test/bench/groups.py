@@ -18,7 +18,7 @@ from collections.abc import Callable, Iterator, Sequence
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "groups"))
 from hosts import (  # noqa: E402
-    Failure, Host, ask_all, start_all, three_hosts, total, wait_for_rest, wait_until)
+    Failure, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest, wait_until)
 
 MANY = 10_000
 REST_PERIOD = 60  # seconds between two heartbeats of a resting leader
@@ -97,7 +97,7 @@ class Bench:
 
     def spread(self) -> None:
         with self.resting(3000) as hosts:
-            leading = [status["leading"] for status in ask_all(hosts, "status")]
+            leading = each(hosts, "leading")
             self.report(f"3,000 groups that one host has created: the hosts lead {leading}",
                         all(900 <= count <= 1100 for count in leading), "1,000, within a tenth")
 
@@ -110,8 +110,8 @@ class Bench:
             empty = sum(host.resident_bytes() for host in hosts)
             took = seconds_of(lambda: hosts[0].ask("create", MANY))
             report_rest(f"creating {MANY:,} groups", took)
-            each = (sum(host.resident_bytes() for host in hosts) - empty) / (3 * MANY)
-            self.report(f"{each / 1024:.1f} KiB for each idle replica, "
+            size = (sum(host.resident_bytes() for host in hosts) - empty) / (3 * MANY)
+            self.report(f"{size / 1024:.1f} KiB for each idle replica, "
                         f"{max(len(host.descriptors()) for host in hosts)} descriptors for a host")
             took = seconds_of(lambda: hosts[2].ask("stop"))
             self.report(f"stopping one host: {took:.1f} s; "

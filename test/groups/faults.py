@@ -11,6 +11,7 @@ For power cuts each host has ext4 on a loop device, which needs root. Without it
 import argparse
 import contextlib
 import fcntl
+import operator
 import os
 import pathlib
 import random
@@ -24,7 +25,7 @@ from collections.abc import Callable, Sequence
 
 sys.dont_write_bytecode = True
 from hosts import (  # noqa: E402
-    Failure, Host, ask_all, start_all, three_hosts, total, wait_for_rest, wait_until)
+    Failure, Host, ask_all, each, start_all, three_hosts, wait_for_rest, wait_until)
 
 WRITES_IN_FLIGHT = 64  # at each host
 EXT4_IOC_SHUTDOWN = 0x8004587D
@@ -74,10 +75,8 @@ class Trial:
 
     def await_writes(self, hosts: Sequence[Host], count: int) -> None:
         """Until each of these hosts has acknowledged so many more."""
-        def counts() -> list[int]:
-            return [status["acknowledged"] for status in ask_all(hosts, "status")]
-        goals = [now + count for now in counts()]
-        wait_until(lambda: all(now >= goal for now, goal in zip(counts(), goals, strict=True)),
+        goals = [now + count for now in each(hosts, "acknowledged")]
+        wait_until(lambda: all(map(operator.ge, each(hosts, "acknowledged"), goals)),
                    "acknowledged writes")
 
     def outage(self, victims: Sequence[Host]) -> None:
@@ -120,10 +119,9 @@ class Trial:
     def run(self, seconds: float) -> None:
         start_all(self.hosts)
         self.hosts[0].ask("create", self.groups)
-        wait_until(lambda: total(self.hosts, "resting") == 3 * self.groups, "the groups")
+        wait_for_rest(self.hosts, self.groups)
         ask_all(self.hosts, "load_all", WRITES_IN_FLIGHT)
-        wait_until(lambda: all(s["moved_bytes"] for s in ask_all(self.hosts, "status")),
-                   "the cleaning of each log")
+        wait_until(lambda: all(each(self.hosts, "moved_bytes")), "the cleaning of each log")
         end = time.monotonic() + seconds
         plan: list[tuple[Callable[[Sequence[Host]], None], int]] = [
             (self.kill, 1), (self.pause, 1), (self.cut_power, 1), (self.cut_power, 3)]

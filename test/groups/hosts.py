@@ -54,7 +54,7 @@ class Host:
         with contextlib.suppress(BrokenPipeError):  # `answer` reports it
             print(*words, file=self.process.stdin, flush=True)
 
-    def answer(self) -> Any:
+    def answer(self) -> Any:  # noqa: ANN401
         assert self.process.stdout
         if not select.select([self.process.stdout], [], [], PATIENCE)[0]:
             raise Failure(f"host {self.number} has not answered for {PATIENCE} s")
@@ -63,7 +63,7 @@ class Host:
             raise Failure(f"host {self.number} has exited with {self.process.wait()}")
         return json.loads(line)
 
-    def ask(self, *words: object) -> Any:
+    def ask(self, *words: object) -> Any:  # noqa: ANN401
         self.send(*words)
         return self.answer()
 
@@ -74,16 +74,16 @@ class Host:
 
     def cpu_seconds(self) -> float:
         threads = self.proc("task").glob("*/schedstat")
-        return sum(int(each.read_text().split()[0]) for each in threads) / 1e9
+        return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
 
     def resident_bytes(self) -> int:
         return int(self.proc("statm").read_text().split()[1]) * os.sysconf("SC_PAGESIZE")
 
     def descriptors(self) -> list[str]:
         found = []
-        for each in self.proc("fd").iterdir():
+        for link in self.proc("fd").iterdir():
             with contextlib.suppress(FileNotFoundError):
-                found.append(os.readlink(each))
+                found.append(os.readlink(link))
         return found
 
 
@@ -93,8 +93,16 @@ def ask_all(hosts: Sequence[Host], *words: object) -> list[Any]:
     return [host.answer() for host in hosts]
 
 
+def each(hosts: Sequence[Host], field: str) -> list[int]:
+    """A field of each host's status. No replica may have stopped."""
+    statuses = ask_all(hosts, "status")
+    if any(status["stopped"] for status in statuses):
+        raise Failure(f"replicas have stopped: {statuses}")
+    return [status[field] for status in statuses]
+
+
 def total(hosts: Sequence[Host], field: str) -> int:
-    return sum(status[field] for status in ask_all(hosts, "status"))
+    return sum(each(hosts, field))
 
 
 def start_all(hosts: Sequence[Host]) -> None:

@@ -193,6 +193,7 @@ private:
     }
     std::string status() const {
         auto const s = host_.status();
+        if (s.stopped != 0) std::cerr << s.troubles.front().text << std::endl;
         return json({{"groups", s.groups},
                      {"leading", s.leading},
                      {"resting", s.resting},
