@@ -240,7 +240,7 @@ private:
     }
     void write_until_acknowledged(quorate::group_id group) {
         until_success(group, [&](host::node_type&) {
-            return wait_for([&](auto done) { write(group.value, done); });
+            return wait_for([&](auto const& done) { write(group.value, done); });
         });
     }
     /// Writes once to each of so many groups, without waiting.
@@ -293,7 +293,7 @@ private:
     static std::uint64_t any_of(numbers const& groups) { return groups[random() % groups.size()]; }
 
     template <class Handler>
-    void write(std::uint64_t group, Handler then) {
+    void write(std::uint64_t group, Handler const& then) {
         auto const node = host_.find({group});
         if (!node) fail("this host has no node of group " + std::to_string(group));
         std::uint64_t const id = outcomes_.is_open() ? random() | 1U : 0;
