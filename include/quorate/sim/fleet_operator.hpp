@@ -92,7 +92,7 @@ public:
             auto const why = node ? node->status().failure : failure{};
             // The host itself restarts a node that came second in creating its group.
             if (!why || why.code == errc::wrong_cluster) continue;
-            if (!h.may_stop_with(why.code))
+            if (!is_from_disk(n, why.code))
                 fleet_.groups()[t.group.value - 1].oracle().fail_at(
                     n, "stopped by itself: " + why.text);
             return true;
@@ -131,6 +131,13 @@ private:
         }
     };
 
+    /// Whether host n's disk explains the error. A node that can read none of its snapshots
+    /// reports store_corrupt, and changes nothing.
+    bool is_from_disk(std::size_t n, error_code why) {
+        auto const& h = fleet_.at(n);
+        return h.may_stop_with(why) ||
+               (why == errc::store_corrupt && h.disk.told.reads != h.told_before.reads);
+    }
     task& task_of(fleet_group const& g) { return tasks_[g.id().value - 1]; }
     template <class F>
     completion<F> begin(fleet_group const& g, std::size_t n, F then) {
@@ -161,8 +168,7 @@ private:
                 begin(g, n, [this, &g, &t, at = n](error_code ec) {
                     t.is_created = t.is_created || !ec;
                     bool const is_late = ec == errc::wrong_cluster && t.creators.size() != 1;
-                    if (ec && ec != errc::not_running && !is_late &&
-                        !fleet_.at(at).may_stop_with(ec))
+                    if (ec && ec != errc::not_running && !is_late && !is_from_disk(at, ec))
                         g.oracle().fail_at(at,
                                            "O22: creation fails: " + std::string{message_of(ec)});
                 }));
