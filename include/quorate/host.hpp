@@ -85,15 +85,16 @@ public:
     /// chooses the preferred leader.
     ///
     /// Repeating the call does no harm, here or at another member, and it resumes a creation that
-    /// a crash has interrupted. It also restarts a replica whose node has stopped. Never use the
-    /// number of a destroyed group again.
+    /// a crash has interrupted. It also restarts a replica whose node has stopped. If this host has
+    /// the group already, `members` changes nothing. Only the listed hosts are asked whether the
+    /// number is free. Never use the number of a destroyed group again.
     ///
     /// Completes when this host's replica knows a leader, however long that takes. Errors:
-    /// not_running, option_invalid (a reserved number), configuration_invalid, queue_full
-    /// (`groups_max`), wrong_group (declined on this host), machine_failed, wrong_cluster (the
-    /// group exists, and has not named this host within `forward_timeout`; an empty replica stays
-    /// until `async_drop`), change_in_progress (it is being dropped), store_*, cancelled.
-    /// Cancellation (`terminal`, `partial`): ends the wait; the creation continues.
+    /// not_running, option_invalid (a reserved number), configuration_invalid, address_invalid,
+    /// queue_full (`groups_max`), wrong_group (declined on this host), machine_failed,
+    /// wrong_cluster (the group exists, and has not named this host within `forward_timeout`; an
+    /// empty replica stays until `async_drop`), change_in_progress (it is being dropped), store_*,
+    /// cancelled. Cancellation (`terminal`, `partial`): ends the wait; the creation continues.
     template <class Token = default_token>
         requires(!std::convertible_to<Token, quorum>)
     auto async_create(group_id group, std::vector<first_member> members,
@@ -116,7 +117,7 @@ public:
     ///
     /// Completes when this host's replica is durably gone. Errors: not_running, wrong_group (no
     /// such replica here), and those of `node::async_change_membership`, such as not_leader. After
-    /// an error, repeat the call. Cancellation: none.
+    /// one of those, repeat the call at the leader. Cancellation: none.
     template <class Token = default_token>
         requires(!std::convertible_to<Token, quorum>)
     auto async_destroy(group_id group, Token&& token = default_token()) {

@@ -78,6 +78,8 @@ BOOST_AUTO_TEST_CASE(bad_creations_leave_nothing) {
     BOOST_TEST(says(create(1, {7}, members({2})), errc::configuration_invalid, "not in the list"));
     BOOST_TEST(create(1, {7}, members({1, 1})) == error_code{errc::configuration_invalid});
     BOOST_TEST(create(1, {7}, {}) == error_code{errc::configuration_invalid});
+    BOOST_TEST(says(create(1, {7}, {members({1})[0], {{2}, "127.0.0.1"}}), errc::address_invalid,
+                    "host 2"));
     BOOST_TEST(at(1).groups().empty());
     BOOST_TEST(!create(1, {7}, members({1})));
     BOOST_TEST(says(create(1, {8}, members({1})), errc::queue_full, "groups_max"));

@@ -115,6 +115,18 @@ BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {
     BOOST_TEST(at(3).groups().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_host_that_returns_without_its_disk_leaves_its_groups_degraded) {
+    open_all(3);
+    BOOST_REQUIRE(!create(1, {7}, members()));
+    BOOST_REQUIRE(write(3, {7}, 1) && !stop(3));
+    std::filesystem::remove_all(directory_of(3));
+    BOOST_REQUIRE(!open(3));
+    host_status status;
+    BOOST_REQUIRE(eventually([&] { return (status = at(1).status()).degraded == 1; }));
+    BOOST_TEST(status.troubles.at(0).text.starts_with("host 3 runs no replica"));
+    BOOST_TEST(at(3).groups().empty());
+}
+
 BOOST_AUTO_TEST_CASE(all_members_may_create_a_group_at_once_and_again) {
     open_all(3);
     for (int round = 0; round < 2; ++round) {

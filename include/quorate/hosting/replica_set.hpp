@@ -19,6 +19,7 @@
 #include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/hosting/replica_fate.hpp>
 #include <quorate/node.hpp>
+#include <quorate/transports/address.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -263,6 +264,13 @@ private:
         if (!is_usable(group))
             return {errc::option_invalid, "this group number is reserved; choose another one"};
         if (auto bad = plan.template check<typename Policies::terms>(host_.options.id)) return bad;
+        if constexpr (requires { host_.options.transport.advertise; })  // the transport is over TCP
+            for (auto const& m : plan.members)
+                if (m.id != host_.options.id && transports::parse_places(m.address).empty())
+                    return {
+                        errc::address_invalid,
+                        codecs::concat({"the address of host ", m.id.value, ", '",
+                                        transports::printable(m.address), "', is not host:port"})};
         auto const* const r = find(group);
         if (r && (r->intent.must_drop || r->destruction))
             return {errc::change_in_progress, "the group is being dropped from this host"};
@@ -425,8 +433,12 @@ private:
     void restart(group_id group, replica& r, node_status const& last) {
         if (came_second(last, r.intent))
             after(r.admission, host_.options.node.forward_timeout, group,
-                  [why = last.failure](replica_set&, group_id, replica& late) {
-                      if (!late.node || !late.node->status().cluster) end_creations(late, why);
+                  [](replica_set&, group_id, replica& late) {
+                      if (late.node && late.node->status().cluster) return;
+                      end_creations(late,
+                                    {errc::wrong_cluster,
+                                     "the group exists on other hosts without this replica; choose "
+                                     "another number, or change its membership at its leader"});
                   });
         if (!r.plan) return start(group);
         enqueue(group, r);

@@ -29,10 +29,12 @@ struct link_status {
 
 /// What is wrong with a replica, the worst first.
 enum class trouble : std::uint8_t {
-    stopped,     ///< its node has failed or was stopped, or the program has declined the group
-    orphan,      ///< it has no leader, and another member's host says that it lacks the group
+    stopped,  ///< its node has failed or was stopped, or the program has declined the group
+    /// It has no leader although all members' hosts are reachable, and one of them lacks the group.
+    orphan,
     stalled,     ///< its disk or its state machine makes no progress
     leaderless,  ///< it knows no leader, or waits for its group to be created
+    degraded,    ///< it works, but a member's host lacks the group, as after the loss of a disk
 };
 
 inline char const* to_string(trouble t) {
@@ -41,11 +43,12 @@ inline char const* to_string(trouble t) {
         case trouble::orphan: return "orphan";
         case trouble::stalled: return "stalled";
         case trouble::leaderless: return "leaderless";
+        case trouble::degraded: return "degraded";
     }
     return "unknown";
 }
 
-/// A replica that cannot serve callers.
+/// A replica that needs attention.
 struct group_trouble {
     group_id group;
     trouble what = trouble::leaderless;
@@ -67,11 +70,12 @@ struct host_status {
     std::size_t groups = 0;  ///< all replicas, including those that are starting
     std::size_t leading = 0;
     std::size_t resting = 0;
-    // Each replica in trouble counts in exactly one of these four.
+    // Each replica in trouble counts in exactly one of these five.
     std::size_t stopped = 0;
     std::size_t orphans = 0;
     std::size_t stalled = 0;
     std::size_t leaderless = 0;
+    std::size_t degraded = 0;
     std::vector<group_trouble> troubles;  ///< the worst `troubles_max` of them
 };
 
@@ -82,7 +86,8 @@ namespace quorate::inline v1::hosting {
 /// Counts a replica in trouble, and lists it if it is among the worst. `text()` says why.
 template <class Text>
 void count_trouble(host_status& all, group_id group, trouble what, Text text) {
-    std::size_t* const counts[] = {&all.stopped, &all.orphans, &all.stalled, &all.leaderless};
+    std::size_t* const counts[] = {&all.stopped, &all.orphans, &all.stalled, &all.leaderless,
+                                   &all.degraded};
     ++*counts[static_cast<std::size_t>(what)];
     auto const at = std::ranges::upper_bound(all.troubles, what, {}, &group_trouble::what);
     if (at == all.troubles.end() && all.troubles.size() == host_status::troubles_max) return;
@@ -91,6 +96,7 @@ void count_trouble(host_status& all, group_id group, trouble what, Text text) {
 }
 
 /// Counts the node of a replica. `absent`: the hosts that have said that they lack its group.
+/// Precondition: `all.links` is filled in.
 inline void count_node(host_status& all, group_id group, node_status const& s,
                        std::span<node_id const> absent) {
     auto const add = [&](trouble what, auto text) { count_trouble(all, group, what, text); };
@@ -102,19 +108,35 @@ inline void count_node(host_status& all, group_id group, node_status const& s,
         return add(trouble::stalled, [&]() -> std::string {
             return s.stalled.disk ? "the disk hangs" : "the state machine applies nothing";
         });
-    if (s.leader) return;
-    for (auto const& m : s.members)
-        if (std::ranges::find(absent, m.who.id) != absent.end())
-            return add(trouble::orphan, [&] {
-                return codecs::concat({"host ", m.who.id.value,
-                                       " runs no replica of it; if the group was destroyed or "
-                                       "has moved, call async_drop"});
-            });
+    node_id lacking;
+    node_id unreachable;
+    for (auto const& m : s.members) {
+        auto const l = std::ranges::find(all.links, m.who.id, &link_status::id);
+        if (l != all.links.end() && !l->is_up) unreachable = m.who.id;
+        else if (std::ranges::find(absent, m.who.id) != absent.end()) lacking = m.who.id;
+    }
+    auto const lacks = [&](char const* advice) {
+        return codecs::concat({"host ", lacking.value, " runs no replica of it; ", advice});
+    };
+    if (s.leader) {
+        if (!lacking) return;
+        return add(trouble::degraded, [&] {
+            return lacks("if that host lost its disk, move the replica to a host with a new id");
+        });
+    }
+    if (lacking && !unreachable)
+        return add(trouble::orphan, [&] {
+            return lacks(
+                "call async_drop only if the group was destroyed or has moved, because "
+                "that host may instead have lost its disk");
+        });
     add(trouble::leaderless, [&]() -> std::string {
-        return s.state == run_state::running
-                   ? "it knows no leader"
-                   : "its creation or move is not finished; if that was given up, repeat it or "
-                     "call async_drop";
+        if (s.state != run_state::running)
+            return "its creation or move is not finished; check the links, and repeat the call or "
+                   "call async_drop";
+        if (!unreachable) return "it knows no leader";
+        return codecs::concat(
+            {"it knows no leader, and host ", unreachable.value, " is unreachable"});
     });
 }
 

@@ -26,11 +26,12 @@ inline std::string to_prometheus(metrics::numbers const& n, host_status const& n
     out.gauge("quorate_host_groups", "Replicas on this host.", now.groups);
     out.gauge("quorate_host_groups_leading", "Replicas that lead.", now.leading);
     out.gauge("quorate_host_groups_resting", "Replicas that rest.", now.resting);
-    out.begin("gauge", "quorate_host_groups_in_trouble", "Replicas that cannot serve callers.");
+    out.begin("gauge", "quorate_host_groups_in_trouble", "Replicas that need attention.");
     out.sample(now.stopped, {{"trouble", to_string(trouble::stopped)}});
     out.sample(now.orphans, {{"trouble", to_string(trouble::orphan)}});
     out.sample(now.stalled, {{"trouble", to_string(trouble::stalled)}});
     out.sample(now.leaderless, {{"trouble", to_string(trouble::leaderless)}});
+    out.sample(now.degraded, {{"trouble", to_string(trouble::degraded)}});
     out.begin("gauge", "quorate_host_link_up", "1 if the link to that host is up.");
     for (link_status const& l : now.links)
         out.sample(l.is_up, {{"peer", std::to_string(l.id.value)}});

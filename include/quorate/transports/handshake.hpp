@@ -155,15 +155,15 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
     bool const asks_itself = other.only_asks && other.sender.self == self.self;
     if (other.sender.self.id == self.self.id && !asks_itself)
         return {errc::wrong_identity, both + ": two nodes with one id; give one of them another"};
+    if (group == any_group && other.sender.cluster && other.sender.cluster != self.cluster)
+        return {errc::wrong_cluster,
+                both + ": their names differ; give both hosts the same name, or check the address"};
     if (other.sender.cluster && self.cluster && other.sender.cluster != self.cluster)
-        return {
-            errc::wrong_cluster,
-            codecs::concat(
-                {them, " belongs to cluster ", to_text(other.sender.cluster), ", ", name_of(self),
-                 " to cluster ", to_text(self.cluster),
-                 group == any_group
-                     ? "; give both hosts the same name, or check the address"
-                     : "; one of them was bootstrapped again or has another cluster's address"})};
+        return {errc::wrong_cluster,
+                codecs::concat(
+                    {them, " belongs to cluster ", to_text(other.sender.cluster), ", ",
+                     name_of(self), " to cluster ", to_text(self.cluster),
+                     "; one of them was bootstrapped again or has another cluster's address"})};
     if (auto bad = check_types(self, other.sender)) return bad;
     if (other.sender.terms != self.terms)
         return {

@@ -25,8 +25,20 @@ BOOST_AUTO_TEST_CASE(an_orphan_has_no_leader_and_an_absent_member) {
     hosting::count_node(all, {3}, s, std::vector<node_id>{{2}});
     BOOST_TEST(all.leaderless == 1U);
     BOOST_TEST(all.orphans == 1U);
-    BOOST_TEST_REQUIRE(all.troubles.size() == 2U);
+    BOOST_TEST(all.degraded == 1U);
+    BOOST_TEST_REQUIRE(all.troubles.size() == 3U);
     BOOST_TEST(all.troubles[0].group.value == 2U);
+}
+
+// Its data may be needed for a quorum when that member returns.
+BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
+    host_status all;
+    all.links = {{{2}, "b", true, {}}, {{3}, "c", false, {}}};
+    auto s = member_of_two();
+    s.members.push_back({{{3}, {3, 3}}, "c"});
+    hosting::count_node(all, {1}, s, std::vector<node_id>{{2}});
+    BOOST_TEST(all.orphans == 0U);
+    BOOST_TEST(all.troubles.at(0).text == "it knows no leader, and host 3 is unreachable");
 }
 
 BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
