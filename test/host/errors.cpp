@@ -26,6 +26,7 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
         {"wakes_per_second", [](auto& o) { o.wakes_per_second = 99; }},
         {"snapshot_transfers_max", [](auto& o) { o.snapshot_transfers_max = 0; }},
         {"group_log_bytes_max", [](auto& o) { o.group_log_bytes_max = 1; }},
+        {"small_state_bytes_max", [](auto& o) { o.small_state_bytes_max = (1U << 20U) + 1; }},
         {"entry_bytes_max", [](auto& o) { o.node.entry_bytes_max = 64U << 20U; }},
         {"reads_max", [](auto& o) { o.node.reads_max = 0; }},
         {"heartbeat_interval", [](auto& o) { o.node.core.heartbeat_interval = {}; }}};

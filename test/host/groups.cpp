@@ -5,6 +5,7 @@
 #include <boost/asio/post.hpp>
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
+#include <quorate/backups/take.hpp>
 #include <stdexcept>
 #include "fleet.hpp"
 
@@ -60,7 +61,10 @@ BOOST_AUTO_TEST_CASE(a_resting_group_outlives_the_host_of_its_leader) {
 }
 
 BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
-    configure = [](auto& o) { o.node.snapshot_log_bytes = 1024; };
+    configure = [](auto& o) {
+        o.node.snapshot_log_bytes = 1024;
+        o.small_state_bytes_max = 0;
+    };
     open_all(4);
     BOOST_REQUIRE(!create(1, {7}, members()));
     std::uint64_t written = 0;
@@ -91,6 +95,69 @@ BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
     // The host cannot know that no creator has named the new replica, so it keeps it.
     BOOST_TEST(!result_of(started([&](auto h) { at(1).async_drop({7}, std::move(h)); })));
     BOOST_TEST(at(1).groups().empty());
+}
+
+BOOST_AUTO_TEST_CASE(small_states_make_no_files_and_survive_moves_and_restarts) {
+    constexpr std::uint64_t groups = 10;
+    configure = [](auto& o) { o.node.snapshot_log_bytes = 256; };
+    open_all(4);
+    std::uint64_t written[groups + 1]{};
+    for (std::uint64_t g = 1; g <= groups; ++g) {
+        BOOST_REQUIRE(!create(1, {g}, members()));
+        BOOST_REQUIRE(eventually([&] {
+            return write(1, {g}, ++written[g]) && std::ranges::all_of(members(), [&](auto& m) {
+                       auto const node = at(m.id.value).find({g});
+                       return node && node->status().base;
+                   });
+        }));
+    }
+    wanted_membership<majority> const wanted{.members = {{{4}, at(4).local_address()}},
+                                             .quorum = majority::of(4)};
+    BOOST_REQUIRE(at_leader({1}, [&](auto& host, auto h) {
+        auto const node = host.find({1});
+        if (node) node->async_change_membership(wanted, std::move(h));
+        else h(make_error_code(errc::not_running));
+    }));
+    BOOST_TEST(read(4, {1}).all.size() == written[1]);
+
+    for (std::uint64_t id = 1; id <= 4; ++id) BOOST_TEST(!stop(id));
+    for (std::uint64_t id = 1; id <= 4; ++id)
+        BOOST_TEST(!std::filesystem::exists(directory_of(id) + "/snapshots"));
+    open_all(4);
+    for (std::uint64_t g = 1; g <= groups; ++g)
+        BOOST_TEST(read(g == 1 ? 4 : 2, {g}).all.size() == written[g]);
+}
+
+BOOST_AUTO_TEST_CASE(a_state_on_either_side_of_the_limit_is_backed_up_and_survives_its_node) {
+    configure = [](auto& o) { o.small_state_bytes_max = 50; };
+    open_all(1);
+    BOOST_REQUIRE(!create(1, {7}, members({1})));
+    for (std::uint64_t n = 1; n <= 9; ++n) {
+        BOOST_REQUIRE(write(1, {7}, n));
+        fleet::host_type::node_type::backup backup;
+        BOOST_REQUIRE(!completed([&](auto h) {
+            backups::async_take(*at(1).find({7}),
+                                [&, h = std::move(h)](error_code ec, auto source) mutable {
+                                    backup = std::move(source);
+                                    h(ec);
+                                });
+        }));
+        BOOST_TEST(std::filesystem::exists(directory_of(1) + "/snapshots") ==
+                   (50 < backup.id().digest.bytes));
+        if (n % 3 != 0) continue;
+        BOOST_TEST(eventually([&] { return at(1).find({7})->status().base; }));
+        BOOST_REQUIRE(!completed([&](auto h) { at(1).find({7})->async_stop(std::move(h)); }));
+        BOOST_REQUIRE(eventually([&] { return !create(1, {7}, members({1})); }));
+        BOOST_TEST(read(1, {7}).all.size() == n);
+
+        snapshot_chunk chunk;
+        BOOST_REQUIRE(!backup.read(0, chunk));
+        reader in{chunk.bytes};
+        numbers copy;
+        copy.load(in);
+        BOOST_TEST(copy.all.size() == n);
+    }
+    BOOST_TEST(std::filesystem::exists(directory_of(1) + "/snapshots"));
 }
 
 BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {

@@ -3,13 +3,16 @@
 #ifndef QUORATE_TEST_SUPPORT_JOURNAL_RIG_HPP
 #define QUORATE_TEST_SUPPORT_JOURNAL_RIG_HPP
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/snapshot_sample.hpp>
 #include <utility>
+#include <vector>
 
 /// Journals over a store in memory.
 namespace journal_rig {
@@ -25,9 +28,21 @@ inline failure open(hosting::journal& journal, log_stores::memory& store) {
     return journal.open(store, store.contents(), host, name, progress);
 }
 
+/// A state of so many bytes, in chunks of 100.
+inline snapshot_stores::small_state make_state(log_id at, std::size_t bytes) {
+    auto sample = testing::make_sample(at.index.value, bytes);
+    sample.head.base = testing::make_base(at);
+    snapshot_stores::memory store;
+    snapshot_stores::small_state state;
+    static_cast<void>(store.pin(testing::save_sample(store, sample).first, state));
+    return state;
+}
+
 struct group_facts {
     incarnation store;
     testing::log_facts log;
+    snapshot_id state{};
+    std::vector<std::byte> state_head{};
     friend bool operator==(group_facts const&, group_facts const&) = default;
 };
 using host_facts = std::map<group_id, group_facts>;
@@ -39,6 +54,11 @@ inline host_facts facts_of(hosting::journal const& journal, failure& error) {
         auto& image = *journal.images().find(group);
         all[group] = {image.store, testing::facts_of(image.log, image.log.contents(), error)};
         if (error) break;
+        if (!image.state) continue;
+        writer head;
+        image.state->head().encode(head);
+        all[group].state = image.state->id();
+        all[group].state_head.assign(head.view().begin(), head.view().end());
     }
     return all;
 }
@@ -53,6 +73,9 @@ inline void change_something(hosting::journal& journal, std::uint64_t& seed) {
     auto const last = log.id_at(log.last());
     auto const some = log.base().index + below(last.index - log.base().index + 1);
     auto const what = below(100);
+    auto const state_at = [&](log_id at) {
+        return what % 3 == 0 ? hosting::base_state{} : make_state(at, what % 5 * 90);
+    };
     if (what < 55) {
         auto const term = last.term.value + (what < 5 || !last.term ? 1 : 0);
         auto const kind = what % 16 == 0 ? entry_kind::configuration : entry_kind::command;
@@ -67,9 +90,12 @@ inline void change_something(hosting::journal& journal, std::uint64_t& seed) {
     } else if (what < 75) {
         journal.truncate_after(*image, some);
     } else if (what < 95) {
-        if (1 < some.value) journal.compact_to(*image, testing::make_base(log.id_at(some)));
+        auto const at = log.id_at(some);
+        if (1 < some.value)
+            journal.compact_to(*image, testing::make_base(at), state_at(what < 85 ? at : last));
     } else if (what < 98) {
-        journal.reset_to(*image, testing::make_base({{last.term.value + 1}, some + 5}));
+        log_id const at{{last.term.value + 1}, some + 5};
+        journal.reset_to(*image, testing::make_base(at), state_at(at));
     } else {
         journal.drop(*image);
     }

@@ -7,7 +7,9 @@
 #include <list>
 #include <map>
 #include <memory>
+#include <optional>
 #include <quorate/log_stores/memory.hpp>
+#include <quorate/snapshot_stores/small_states.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <vector>
@@ -21,21 +23,34 @@ struct log_offset {
     std::uint64_t offset = 0;        ///< at or after entry_offset
 };
 
+/// None if a log needs no snapshot, or has it in a file.
+using base_state = std::optional<snapshot_stores::small_state>;
+
 /// The log of one replica, in memory. Only the journal changes `log`, on the strand, and only when
 /// the replica's node asks for it. So that node may read it on another thread while it opens.
 struct group_image {
     group_id group;
     incarnation store;
     log_stores::memory log{};
-    log_offset begun{};          ///< where its newest complete image begins
+    base_state state{};  ///< at the base of `log`, or at one of its entries; changes with the base
+    snapshot_stores::small_states::pointer saved{};  ///< by its newest node; null before the first
+    log_offset begun{};                              ///< where its newest complete image begins
     log_index newest{};          ///< the entry of the shared log with its newest change in this run
     bool is_new = false;         ///< it was created in this run
     std::uint32_t openings = 0;  ///< in this run; used by its node alone
 
+    /// About the bytes that a state takes in the shared log.
+    static std::uint64_t weight_of(base_state const& state) {
+        if (!state) return 0;
+        constexpr std::uint64_t fixed_fields = 128;
+        auto bytes = fixed_fields + state->id().digest.bytes;
+        for (auto const& c : state->head().base.configurations) bytes += c.payload.size();
+        return bytes;
+    }
     /// About the bytes that an image of it takes in the shared log.
     std::uint64_t weight() const {
         constexpr std::uint64_t fixed_records = 256;
-        auto bytes = fixed_records + log.bytes();
+        auto bytes = fixed_records + log.bytes() + weight_of(state);
         for (auto const& c : log.outline().configurations) {
             if (log.base().index < c.at.index) break;
             bytes += c.payload.size();

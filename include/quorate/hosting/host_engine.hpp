@@ -48,6 +48,8 @@ failure check_options(host_options<Policies> const& o) {
         return bad("entry_bytes_max: must not exceed 63 MiB on a host");
     if (o.group_log_bytes_max < o.node.entry_bytes_max)
         return bad("group_log_bytes_max: must be at least node.entry_bytes_max");
+    if ((1U << 20U) < o.small_state_bytes_max)
+        return bad("small_state_bytes_max: must not exceed 1 MiB");
     return option_checks::validate_limits(o.id, o.node);
 }
 
@@ -111,7 +113,8 @@ public:
         auto log = shared_log<Policies>::make(
             executor(), home_.strand(),
             {std::move(store), options_.disk, options_.clock, options_.observer,
-             options_.log_slack_bytes, options_.group_log_bytes_max});
+             options_.log_slack_bytes, options_.group_log_bytes_max,
+             options_.small_state_bytes_max});
         {
             std::lock_guard const lock{log_guard_};
             log_ = std::move(log);

@@ -75,7 +75,7 @@ public:
     }
 
     // The staging calls of log_store.hpp, with its preconditions. The image must be in `images()`.
-    // An entry, or the configurations of a base together, have at most records::command_bytes_max.
+    // An entry, a state, or the configurations of a base have at most records::command_bytes_max.
 
     void save_ballot(group_image& image, ballot b) {
         change(image, b, [&] { image.log.save_ballot(b); });
@@ -100,21 +100,24 @@ public:
         if (image.log.last() <= i) return;
         change(image, records::truncate{i}, [&] { image.log.truncate_after(i); });
     }
-    void compact_to(group_image& image, log_base base) {
+    /// `state` replaces that of the image. Without one, the new base depends on a snapshot file.
+    void compact_to(group_image& image, log_base base, base_state state = {}) {
         if (base.at.index <= image.log.base().index) return;
+        replace_state(image, std::move(state));
         records::compact r{std::move(base)};
         change(image, r, [&] { image.log.compact_to(std::move(r.to)); });
-        last_base_ = next_;
+        if (!image.state) last_base_ = next_;
     }
-    void reset_to(group_image& image, log_base base) {
+    void reset_to(group_image& image, log_base base, base_state state = {}) {
+        replace_state(image, std::move(state));
         records::reset r{std::move(base)};
         change(image, r, [&] { image.log.reset_to(std::move(r.to)); });
-        last_base_ = next_;
+        if (!image.state) last_base_ = next_;
     }
 
     /// The entry that has the newest record. It may still be open.
     log_index last() const { return records_.size() == 0 ? next_ - 1 : next_; }
-    /// The newest entry of this run that gives a group another base.
+    /// The newest entry of this run that gives a group a base whose snapshot is a file.
     log_index last_base() const { return last_base_; }
     /// Whether there are records that the store has not been given.
     bool has_records() const { return records_.size() != 0 || !closed_.empty(); }
@@ -217,6 +220,13 @@ private:
         apply();
         live_ += image.weight();
     }
+    /// The record of the new base must follow (rule: state-precedes-its-cut).
+    void replace_state(group_image& image, base_state state) {
+        if (state) write(image.group, *state);
+        live_ -= group_image::weight_of(image.state);
+        image.state = std::move(state);
+        live_ += group_image::weight_of(image.state);
+    }
     /// Writes the entries of the image from `first` on.
     void write_entries(group_image const& image, log_index first) {
         for (entry_runs runs; image.log.load(first, ~std::uint32_t{0}, limits_.entry_bytes, runs);
@@ -235,6 +245,7 @@ private:
         write(image.group, found.ballot);
         write(image.group, records::joined{found.joined});
         write(image.group, found.identity.cluster);
+        if (image.state) write(image.group, *image.state);
         write(image.group, records::reset{{found.base, std::move(found.configurations)}});
         write_entries(image, next(found.base.index));
         write(image.group, records::end{});

@@ -81,6 +81,12 @@ struct host_options {
     std::uint64_t log_slack_bytes = 64U << 20U;
     /// A group whose log exceeds this many bytes stops with store_full. The others keep running.
     std::uint64_t group_log_bytes_max = 256U << 20U;
+    /// A state of up to this many bytes stays in memory, and goes to the shared log when its
+    /// group's log is cut. After a restart, newer small snapshots are gone, also those of
+    /// `async_take_snapshot`, and the log is applied instead. A larger state is a file, and so are
+    /// all later states of that replica, and all states of a durable machine. 0: always files.
+    /// At most 1 MiB.
+    std::uint64_t small_state_bytes_max = 64U << 10U;
 };
 
 }  // namespace quorate::inline v1

@@ -3,19 +3,26 @@
 #ifndef QUORATE_HOSTING_RECORDS_HPP
 #define QUORATE_HOSTING_RECORDS_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/snapshot_store.hpp>
+#include <quorate/snapshot_stores/small_states.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string_view>
 #include <utility>
 #include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// The records in the entries of a host's log. doc/formats/host.md describes the format.
 namespace quorate::inline v1::hosting::records {
@@ -37,7 +44,7 @@ enum class kind : std::uint8_t {
     truncate,
     compact,
     reset,
-    // 12 is reserved for a small snapshot.
+    state,
 };
 
 /// The host was opened. This is the only record of group 0.
@@ -69,11 +76,13 @@ struct compact {
 struct reset {
     log_base to;
 };
+/// The snapshot that the base of the next record, `compact` or `reset`, depends on.
+using state = snapshot_stores::small_state;
 
 struct record {
     group_id group;
     std::variant<start, begin, end, gone, ballot, joined, cluster_id, entries, truncate, compact,
-                 reset>
+                 reset, state>
         content;
 };
 
@@ -138,6 +147,13 @@ inline void encode(writer& out, group_id group, reset const& r) {
     put_head(out, group, kind::reset);
     put_base(out, r.to);
 }
+inline void encode(writer& out, group_id group, state r) {
+    put_head(out, group, kind::state);
+    r.head().encode(out);
+    out.u32(static_cast<std::uint32_t>(r.id().digest.bytes));
+    snapshot_chunk c;
+    for (std::uint32_t n = 0; n < r.id().digest.chunks && !r.read(n, c); ++n) out.bytes(c.bytes);
+}
 
 inline log_id get_id(reader& in) { return {in.number<term>(), in.number<log_index>()}; }
 inline log_base get_base(reader& in) {
@@ -149,13 +165,24 @@ inline log_base get_base(reader& in) {
     if (!base.is_lawful()) in.fail();
     return base;
 }
+inline state get_state(reader& in) {
+    auto const head = snapshot_head::decode(in);
+    snapshot_stores::memory::draft to;
+    if (!head || snapshot_stores::memory{}.begin(*head, to)) return in.fail(), state{};
+    for (auto rest = in.bytes(in.u32()); in.ok() && !rest.empty();) {
+        auto const piece = rest.first(std::min<std::size_t>(rest.size(), head->chunk_bytes));
+        if (to.write({to.chunks(), codecs::crc32c(0, piece), piece})) in.fail();
+        rest = rest.subspan(piece.size());
+    }
+    return to.written();
+}
 
 /// Reads the next record. Total: it fails with store_version for a kind that a newer program may
 /// write, and with store_corrupt for anything else that is no record.
 inline failure decode(reader& in, record& out) {
     out.group = in.number<group_id>();
     auto const k = static_cast<kind>(in.u8());
-    if (kind::reset < k)
+    if (kind::state < k)
         return {errc::store_version,
                 codecs::concat({"a record has the unknown kind ", static_cast<std::uint8_t>(k)})};
     auto& c = out.content;
@@ -175,6 +202,7 @@ inline failure decode(reader& in, record& out) {
         case kind::truncate: c = truncate{in.number<log_index>()}; break;
         case kind::compact: c = compact{get_base(in)}; break;
         case kind::reset: c = reset{get_base(in)}; break;
+        case kind::state: c = get_state(in); break;
         default: in.fail();
     }
     if (!in.ok() || (k == kind::start) == static_cast<bool>(out.group))
@@ -208,5 +236,7 @@ inline std::pair<node_id, failure> decode_label(bytes_view payload) {
 }
 
 }  // namespace quorate::inline v1::hosting::records
+
+#include <quorate/macros/pop.hpp>
 
 #endif

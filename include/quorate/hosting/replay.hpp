@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/match.hpp>
 #include <quorate/codecs/reader.hpp>
@@ -17,6 +18,7 @@
 #include <quorate/types.hpp>
 #include <set>
 #include <utility>
+#include <variant>
 
 namespace quorate::inline v1::hosting {
 
@@ -25,7 +27,8 @@ namespace quorate::inline v1::hosting {
 /// in proportion to its input.
 ///
 /// An image counts from its `end` on. A crash may have cut it short, and then the `start` of the
-/// next run discards it (rule: images-are-whole).
+/// next run discards it (rule: images-are-whole). Likewise, a state counts only with the new base
+/// that follows it (rule: state-precedes-its-cut).
 class replay {
 public:
     /// `was_cut`: the log has lost its first entries, so it may begin with obsolete records.
@@ -38,8 +41,9 @@ public:
             at_ = where;
             at_.offset += payload.size() - in.remaining();
             if (auto f = records::decode(in, r)) return f;
-            if (!codecs::match(r.content,
-                               [&](auto const& content) { return apply(r.group, content); }))
+            if (!may_follow_state(r) || !codecs::match(r.content, [&](auto const& content) {
+                    return apply(r.group, content);
+                }))
                 return {errc::store_corrupt,
                         codecs::concat({"a record of group ", r.group.value,
                                         " does not follow from those before it"})};
@@ -58,10 +62,24 @@ public:
 private:
     using memory = log_stores::memory;
 
+    bool may_follow_state(records::record const& r) const {
+        auto const& c = r.content;
+        bool const is_base = std::holds_alternative<records::compact>(c) ||
+                             std::holds_alternative<records::reset>(c);
+        return !state_ || std::holds_alternative<records::start>(c) ||
+               (is_base && r.group == state_group_);
+    }
+
     // Each of these returns false if the record cannot stand here.
 
     bool apply(group_id, records::start) {
         unfinished_.reset();
+        state_.reset();
+        return true;
+    }
+    bool apply(group_id group, records::state const& r) {
+        state_ = r;
+        state_group_ = group;
         return true;
     }
     bool apply(group_id group, records::begin const& r) {
@@ -87,9 +105,14 @@ private:
     }
     template <class Change>
     bool apply(group_id group, Change const& r) {
-        if (unfinished_) return unfinished_->group == group && change(unfinished_->log, r);
-        auto const image = images_.find(group);
-        return image ? change(image->log, r) : skip(group);
+        auto const image = unfinished_ ? unfinished_ : images_.find(group);
+        auto state = std::exchange(state_, std::nullopt);
+        if (!image) return skip(group);
+        if constexpr (requires { r.to; }) {
+            if (state && state->id().at.index < r.to.at.index) return false;
+            image->state = std::move(state);
+        }
+        return image->group == group && change(image->log, r);
     }
     /// The image to which this record belongs was cut off. So a newer one, or `gone`, must follow.
     bool skip(group_id group) {
@@ -132,6 +155,8 @@ private:
     log_offset at_;          ///< of the present record
     image_list images_;
     image_list::pointer unfinished_;
+    base_state state_;  ///< of the previous record
+    group_id state_group_;
     std::set<group_id> without_image_;
 };
 

@@ -343,7 +343,7 @@ private:
         r->node = std::make_shared<node_type>(
             host_.executor,
             options_of_group(host_.options, group, host_.log->store_options(group),
-                             host_.log->snapshot_options(group), host_.over),
+                             host_.log->template snapshot_options<Machine>(group), host_.over),
             machine_factory{host_.make_machine, group, std::move(machine)});
         r->at = stage::starting;
         ++nodes_;

@@ -36,7 +36,9 @@
 #include <quorate/observer.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/snapshot_store.hpp>
-#include <quorate/snapshot_stores/lazy_files.hpp>
+#include <quorate/snapshot_stores/shared.hpp>
+#include <quorate/snapshot_stores/small_states.hpp>
+#include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
@@ -81,8 +83,7 @@ public:
     using pointer = boost::intrusive_ptr<shared_log>;
     using group_store = log_stores::shared<shared_log>;
     using group_snapshots =
-        snapshot_stores::lazy_files<files_type,
-                                    group_chunk_bytes<typename Policies::snapshot_store>()>;
+        snapshot_stores::shared<files_type, group_chunk_bytes<typename Policies::snapshot_store>()>;
 
     /// A group with a larger command stops with store_full.
     static constexpr std::size_t command_bytes_max = records::command_bytes_max;
@@ -96,6 +97,7 @@ public:
         std::uint64_t slack_bytes = 64U << 20U;
         /// A group whose entries take more bytes stops with store_full.
         std::uint64_t group_bytes_max = 256U << 20U;
+        std::uint64_t small_state_bytes_max = 64U << 10U;  ///< as in host_options
     };
 
     /// May be called from any thread.
@@ -160,9 +162,20 @@ public:
     /// For the options of the group's node. Make that node only after `when_durable`: it takes
     /// all that it finds as durable.
     typename group_store::options store_options(group_id group) { return {this, find(group)}; }
+    /// Call it once for each node: the group's cuts use the states that these options receive. Of
+    /// earlier small states the node finds only that in the log, as after a crash.
+    ///
+    /// A durable machine commits a received state before the log has it, and a crash must not
+    /// leave it without that snapshot (rule: durable-machines-use-files).
+    template <class Machine = void>
     typename group_snapshots::options snapshot_options(group_id group) {
         auto const image = find(group);
-        return {image ? directories_.path_of(*image) : std::string{}, settings_.store.files};
+        snapshot_stores::small_states::pointer saved{new snapshot_stores::small_states};
+        if (image) image->saved = saved;
+        if (image && image->state) saved->use([&](auto& s) { s.adopt(*image->state); });
+        return {{image ? directories_.path_of(*image) : std::string{}, settings_.store.files},
+                std::move(saved),
+                durable_machine<Machine> ? 0 : settings_.small_state_bytes_max};
     }
 
     /// Syncs what is staged, unlocks the directory, and posts `done`. It may be called at any time

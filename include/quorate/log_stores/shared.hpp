@@ -57,11 +57,19 @@ public:
     }
     void compact_to(log_base base) {
         check_size(base);
-        if (may_stage()) journal().compact_to(*image_, std::move(base));
+        auto const& log = image_->log;
+        if (!may_stage() || base.at.index <= log.base().index) return;
+        // A leader may cut between two snapshots. One that was received may be beyond the log.
+        auto state = small_state([&](log_id at) {
+            return base.at.index <= at.index && at.index <= log.last() && log.id_at(at.index) == at;
+        });
+        if (!failed_) journal().compact_to(*image_, std::move(base), std::move(state));
     }
     void reset_to(log_base base) {
         check_size(base);
-        if (may_stage()) journal().reset_to(*image_, std::move(base));
+        if (!may_stage()) return;
+        auto state = small_state([&](log_id at) { return at == base.at; });
+        if (!failed_) journal().reset_to(*image_, std::move(base), std::move(state));
     }
 
     bool staged() const { return is_staged_ || anew_; }
@@ -130,7 +138,15 @@ private:
         is_staged_ = true;
         return !failed_;
     }
-    void check_size(std::size_t bytes) {
+    /// The oldest snapshot in memory that fits a new base. If there is none, a file does
+    /// (rule: state-precedes-its-cut).
+    template <class Condition>
+    auto small_state(Condition fits) {
+        auto state = image_->saved ? image_->saved->oldest(fits) : std::nullopt;
+        check_size(image_->weight_of(state));
+        return state;
+    }
+    void check_size(std::uint64_t bytes) {
         if (failed_ || bytes <= Log::command_bytes_max) return;
         failed_ = {errc::store_full,
                    codecs::concat({"group ", image_->group.value, " has an entry of ", bytes,

@@ -20,11 +20,13 @@
 
 namespace quorate::inline v1::snapshot_stores {
 
-/// A snapshot that `files_or_memory` has opened.
+/// A snapshot that `files_or_memory` or `shared` has opened.
 template <class Files>
 class file_or_memory_source {
 public:
     file_or_memory_source() = default;
+    explicit file_or_memory_source(file_source<Files> s) : of_{std::move(s)} {}
+    explicit file_or_memory_source(memory::source s) : of_{std::move(s)} {}
     snapshot_id const& id() const {
         return codecs::match(of_, [](auto const& s) -> snapshot_id const& { return s.id(); });
     }

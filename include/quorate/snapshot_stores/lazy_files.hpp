@@ -3,7 +3,6 @@
 #ifndef QUORATE_SNAPSHOT_STORES_LAZY_FILES_HPP
 #define QUORATE_SNAPSHOT_STORES_LAZY_FILES_HPP
 
-#include <cstdint>
 #include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
@@ -17,16 +16,17 @@
 namespace quorate::inline v1::snapshot_stores {
 
 /// Like `files`, but the directory is made only when the first snapshot is written. Until then,
-/// opening the store changes and syncs nothing. The replicas of a host use it.
-template <class Files, std::uint32_t ChunkBytes = chunk_bytes_default>
+/// opening the store changes and syncs nothing.
+template <class Files>
 class lazy_files {
 public:
     using draft = typename files<Files>::draft;
     using source = typename files<Files>::source;
     using options = file_options<Files>;
-    static constexpr std::uint32_t chunk_bytes = ChunkBytes;
 
     explicit lazy_files(options o) : options_{std::move(o)} {}
+
+    bool has_directory() const { return store_.has_value(); }
 
     std::pair<found_snapshots, failure> open() {
         store_.reset();

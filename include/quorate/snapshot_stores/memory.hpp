@@ -41,6 +41,7 @@ public:
     memory() = default;
     explicit memory(options const&) {}
 
+    class source;
     class draft {
     public:
         draft() = default;
@@ -53,6 +54,8 @@ public:
             of_->order.add(c);
             return {};
         }
+        /// The chunks that it has now. Do not read them while another thread writes the draft.
+        source written() const { return {{head().base.at, of_->order.digest()}, of_}; }
 
     private:
         friend memory;
@@ -88,6 +91,8 @@ public:
         out = source{id, std::move(of)};
         return {};
     }
+    /// Adds a snapshot of another store in memory. Both then count it as pinned.
+    void adopt(source const& s) { whole_.put(s.id_, s.of_); }
     failure remove(snapshot_id const& id) {
         parts_.erase(id);
         if (!whole_.is_pinned(id)) whole_.erase(id);

@@ -113,8 +113,10 @@ BOOST_AUTO_TEST_CASE(a_long_run_stays_within_three_times_the_live_bytes_and_the_
         auto const now = j.figures();
         BOOST_REQUIRE(now.live_bytes == j.images().weight());
         BOOST_REQUIRE(store.bytes() <= now.bytes);
-        // The log begins with the whole entry in which the oldest image begins.
-        BOOST_REQUIRE(now.bytes <= 3 * now.live_bytes + limits.slack_bytes + limits.entry_bytes);
+        // The log begins with the whole entry in which the oldest image begins, and the newest
+        // entry gets its header after the cleaning.
+        auto const rounding = limits.entry_bytes + entry_header_size + 64;
+        BOOST_REQUIRE(now.bytes <= 3 * now.live_bytes + limits.slack_bytes + rounding);
         entry_runs newest;
         static_cast<void>(store.load(store.last(), 1, 0, newest));
         written += driver::count_bytes(newest);
@@ -122,6 +124,22 @@ BOOST_AUTO_TEST_CASE(a_long_run_stays_within_three_times_the_live_bytes_and_the_
     BOOST_TEST(j.figures().moved_bytes > 0U);
     BOOST_TEST(j.figures().moved_bytes < written);
     BOOST_TEST((facts(opened(store)) == facts(j)));
+}
+
+BOOST_AUTO_TEST_CASE(a_state_counts_as_live_until_a_file_replaces_it) {
+    memory store;
+    auto j = opened(store);
+    j.create({1}, {1, 1});
+    auto& image = *j.images().find({1});
+    j.append(image, make_run(1, 1, 5, 10));
+    j.compact_to(image, testing::make_base({{1}, {2}}), journal_rig::make_state({{1}, {2}}, 5000));
+    j.hand_over(store);
+    BOOST_TEST(j.figures().live_bytes > 5000U);
+    BOOST_TEST(opened(store).figures().live_bytes == j.figures().live_bytes);
+    BOOST_TEST(!j.last_base());
+    j.compact_to(image, testing::make_base({{1}, {4}}));
+    BOOST_TEST(j.figures().live_bytes < 1000U);
+    BOOST_TEST((j.last_base() == j.last()));
 }
 
 BOOST_AUTO_TEST_CASE(the_log_of_a_host_without_groups_is_cut_entirely) {

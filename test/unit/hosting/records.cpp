@@ -6,6 +6,7 @@
 #include <quorate/hosting/records.hpp>
 #include <quorate/testing/log_facts.hpp>
 #include <string>
+#include <support/journal_rig.hpp>
 #include <type_traits>
 #include <vector>
 
@@ -79,6 +80,12 @@ BOOST_AUTO_TEST_CASE(records_have_the_documented_bytes) {
           "1100000000000000 0a 0200000000000000 0500000000000000"
           "01 0100000000000000 0400000000000000 03000000 050505");
     check({17}, records::reset{}, "1100000000000000 0b 0000000000000000 0000000000000000 00");
+    auto const state = journal_rig::make_state({{2}, {5}}, 103);
+    writer head;
+    state.head().encode(head);
+    check({17}, state,
+          "1100000000000000 0c" + hex(head.view()) + "67000000" +
+              hex(testing::make_sample(5, 103).state));
 }
 
 BOOST_AUTO_TEST_CASE(what_is_no_record_is_refused) {
@@ -90,7 +97,7 @@ BOOST_AUTO_TEST_CASE(what_is_no_record_is_refused) {
     BOOST_TEST((verdict_on(head({1}, 0)) == errc::store_corrupt));
     BOOST_TEST((verdict_on(head({1}, 1)) == errc::store_corrupt));  // start of a group
     BOOST_TEST((verdict_on(head({0}, 4)) == errc::store_corrupt));  // gone of no group
-    BOOST_TEST((verdict_on(head({1}, 12)) == errc::store_version));
+    BOOST_TEST((verdict_on(head({1}, 13)) == errc::store_version));
     BOOST_TEST((verdict_on(head({1}, 255)) == errc::store_version));
     writer without_configuration;
     records::encode(without_configuration, {1}, records::reset{{{{1}, {4}}, {}}});

@@ -5,11 +5,13 @@
 #include <quorate/hosting/records.hpp>
 #include <quorate/hosting/replay.hpp>
 #include <quorate/testing/log_facts.hpp>
+#include <support/journal_rig.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_replay)
 
 using namespace quorate;
 namespace records = hosting::records;
+using journal_rig::make_state;
 using testing::make_base;
 
 namespace {
@@ -60,6 +62,25 @@ BOOST_AUTO_TEST_CASE(the_next_start_discards_an_unfinished_image) {
     BOOST_TEST(s.last_of(1) == 4U);
 }
 
+// (rule: state-precedes-its-cut)
+BOOST_AUTO_TEST_CASE(a_state_counts_only_with_the_base_that_follows_it) {
+    script s;
+    auto const state_index = [&] {
+        BOOST_REQUIRE((s.replay() == errc::ok));
+        auto const& state = s.images.find({1})->state;
+        return state ? state->id().at.index.value : 0;
+    };
+    s.image(1).of(1, make_state({{2}, {2}}, 10), records::compact{make_base({{2}, {2}})});
+    BOOST_TEST(state_index() == 2U);
+    s.of(1, make_state({{3}, {9}}, 10));
+    BOOST_TEST(state_index() == 2U);
+    s.of(0, records::start{}).of(1, ballot{});
+    BOOST_TEST(state_index() == 2U);
+    s.of(1, make_state({{3}, {9}}, 10)).of(0, records::start{});
+    s.of(1, records::reset{make_base({{3}, {9}})});
+    BOOST_TEST(state_index() == 0U);
+}
+
 BOOST_AUTO_TEST_CASE(a_log_that_was_cut_begins_with_obsolete_records) {
     script s;
     s.of(1, s.entries(2, 9, 1), s.end).of(2, ballot{}).image(1).of(2, records::gone{});
@@ -87,6 +108,13 @@ BOOST_AUTO_TEST_CASE(records_out_of_order_are_corrupt) {
     BOOST_TEST(after_image(records::compact{make_base({{2}, {4}})}));
     BOOST_TEST(after_image(records::compact{make_base({{3}, {2}})}));
     BOOST_TEST(after_image(records::reset{make_base({{2}, in_repair})}, script::entries(2, 0, 1)));
+    auto const state = make_state({{2}, {2}}, 10);
+    records::compact const cut{make_base({{2}, {2}})};
+    BOOST_TEST(!after_image(state, cut));
+    BOOST_TEST(after_image(state, state, cut));
+    BOOST_TEST(after_image(state, ballot{}, cut));
+    BOOST_TEST(after_image(state, records::compact{make_base({{2}, {3}})}));
+    BOOST_TEST(script{}.image(1).image(2).of(2, state).of(1, cut).is_corrupt());
     BOOST_TEST(after_image(script::end));
     BOOST_TEST(after_image(script::begin, script::begin));
     BOOST_TEST(after_image(script::begin, records::gone{}));

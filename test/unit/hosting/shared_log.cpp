@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
@@ -14,10 +15,12 @@
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/testing/crash_disk.hpp>
+#include <quorate/testing/crash_strikes.hpp>
 #include <quorate/testing/log_store_crash_suite.hpp>
 #include <quorate/testing/log_store_suite.hpp>
 #include <quorate/testing/snapshot_store_suite.hpp>
 #include <string>
+#include <support/states_trial.hpp>
 #include <support/temporary_directory.hpp>
 #include <tuple>
 #include <utility>
@@ -27,6 +30,8 @@ BOOST_AUTO_TEST_SUITE(hosting_shared_log)
 
 using namespace quorate;
 using namespace std::chrono_literals;
+using states_trial::count_snapshots;
+using states_trial::receive_sample;
 using testing::crash_disk;
 using testing::crash_files;
 using testing::make_run;
@@ -57,16 +62,21 @@ using group_store = shared_log::group_store;
 static_assert(log_store<group_store> && log_stores::log_sharer<group_store>);
 static_assert(snapshot_store<shared_log::group_snapshots>);
 
+constexpr std::size_t small_bytes = 250;
+
 /// A shared log on one thread. Destroying it is a crash: the context ends first.
 struct rig {
+    using log_type = shared_log;
+
     explicit rig(crash_files files, std::uint64_t slack_bytes = 1U << 20U,
-                 std::uint64_t group_bytes_max = 1U << 20U) {
+                 std::uint64_t group_bytes_max = 1U << 20U, std::uint64_t small_max = small_bytes) {
         log = shared_log::make(io.get_executor(), shared_log::strand_type{io.get_executor()},
                                {.store = {.directory = "d", .segment_bytes = 8192, .files = files},
                                 .clock = clock,
                                 .observer = {&seen},
                                 .slack_bytes = slack_bytes,
-                                .group_bytes_max = group_bytes_max});
+                                .group_bytes_max = group_bytes_max,
+                                .small_state_bytes_max = small_max});
     }
     void run() {
         io.restart();
@@ -206,23 +216,30 @@ std::map<std::string, std::vector<std::byte>> files_on(crash_disk const& disk) {
     for (auto const& path : disk.paths()) all[path] = disk.bytes(path);
     return all;
 }
-/// Saves an empty state, and gives the number of snapshots that were there before.
+/// Saves a large state, and gives the number of snapshots that were there before.
 std::size_t save_snapshot(shared_log& log, group_id group) {
     shared_log::group_snapshots store{log.snapshot_options(group)};
     auto const before = store.open().first.whole.size();
-    shared_log::group_snapshots::draft draft;
-    BOOST_REQUIRE(
-        !store.begin({.base = testing::make_base({{1}, {5 + before}}), .cluster = {}}, draft));
-    BOOST_REQUIRE(!store.finish(draft).second);
+    BOOST_REQUIRE(!save_sample(store, testing::make_sample(5 + before, small_bytes + 1)).second);
     return before;
 }
-std::size_t count_snapshots(crash_disk const& disk) {
-    auto paths = disk.paths();
-    std::erase_if(paths, [](auto const& path) { return !path.ends_with(".snp"); });
-    return paths.size();
+
+/// Gives the number of snapshot files at the end.
+std::size_t pass_crash_kit(std::vector<states_trial::step> steps) {
+    states_trial::trial<rig> trial{std::move(steps)};
+    testing::strike_everywhere(trial, {.exhaustive_up_to = 2, .draws = 0, .second_crashes = false});
+    for (auto const& finding : trial.findings.list()) BOOST_ERROR(finding);
+    BOOST_TEST(trial.moved > 0U);
+    return trial.files;
 }
 
 }  // namespace
+
+struct database {
+    void commit(machine_position const&);
+    machine_position position() const;
+    database fresh() const;
+};
 
 BOOST_AUTO_TEST_CASE(a_group_passes_the_suite_while_others_write) {
     std::vector<std::unique_ptr<crash_disk>> disks;
@@ -479,18 +496,85 @@ BOOST_AUTO_TEST_CASE(the_log_may_be_closed_or_lose_its_context_at_any_step_of_op
 }
 
 BOOST_AUTO_TEST_CASE(snapshots_pass_their_suite_and_need_no_directory_before_the_first) {
+    for (std::uint64_t const small_max : {0U, 150U, 250U, 1000U}) {
+        crash_disk disk;
+        rig r{crash_files{disk}, 1U << 20U, 1U << 20U, small_max};
+        BOOST_REQUIRE(!r.open());
+        std::uint64_t group = 1;
+        r.store_of(group);
+        auto const before = disk.changes;
+        BOOST_TEST(!shared_log::group_snapshots{r.log->snapshot_options({group})}.open().second);
+        BOOST_TEST(disk.changes == before);
+        for (auto const& finding : testing::snapshot_store_suite([&] {
+                 r.store_of(++group);
+                 return shared_log::group_snapshots{r.log->snapshot_options({group})};
+             }))
+            BOOST_ERROR(small_max << ": " << finding);
+        BOOST_TEST((count_snapshots(disk) == 0) == (small_max == 1000));
+    }
+}
+
+// (rule: state-precedes-its-cut)
+BOOST_AUTO_TEST_CASE(small_states_pass_the_crash_kit_and_make_no_file) {
+    BOOST_TEST(pass_crash_kit({{0}, {small_bytes}, {90}, {small_bytes, true}, {1}, {200}}) == 0U);
+}
+
+// (rule: files-follow-files)
+BOOST_AUTO_TEST_CASE(a_state_that_grows_and_shrinks_passes_the_crash_kit) {
+    BOOST_TEST(pass_crash_kit({{90}, {small_bytes + 1}, {90}, {90}}) == 2U);
+    BOOST_TEST(pass_crash_kit({{90, true}, {small_bytes + 1, true}, {90}, {90}}) == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(the_next_node_of_a_replica_finds_the_oldest_state_that_its_log_reaches) {
     crash_disk disk;
     open_rig r{disk};
-    std::uint64_t group = 1;
-    r.store_of(group);
-    auto const before = disk.changes;
-    BOOST_TEST(!shared_log::group_snapshots{r.log->snapshot_options({group})}.open().second);
-    BOOST_TEST(disk.changes == before);
-    for (auto const& finding : testing::snapshot_store_suite([&] {
-             r.store_of(++group);
-             return shared_log::group_snapshots{r.log->snapshot_options({group})};
-         }))
-        BOOST_ERROR(finding);
+    auto& log = r.store_of(1);
+    log.append(make_run(1, 1, 9, 20));
+    auto const sample = [](std::uint64_t index) { return testing::make_sample(index, 90); };
+    auto of_another_log = sample(5);
+    of_another_log.head.base.at.term = {2};
+    shared_log::group_snapshots::source lent;
+    {
+        shared_log::group_snapshots states{r.log->snapshot_options({1})};
+        for (auto const& s : {sample(2), of_another_log, sample(6), sample(8), sample(20)})
+            BOOST_REQUIRE(!save_sample(states, s).second);
+        log.compact_to(testing::make_base({{1}, {4}}));
+        BOOST_REQUIRE(!states.pin(sample(8).id(), lent));
+    }
+    shared_log::group_snapshots states{r.log->snapshot_options({1})};
+    BOOST_TEST((states.open().first.whole == std::vector{sample(6).id()}));
+    BOOST_TEST(compare(states, sample(6)) == "");
+    snapshot_chunk chunk;
+    BOOST_TEST((!lent.read(0, chunk) && std::ranges::equal(chunk.bytes, sample(8).state)));
+}
+
+// (rule: durable-machines-use-files)
+BOOST_AUTO_TEST_CASE(a_durable_machine_gets_a_file_even_for_an_empty_state) {
+    crash_disk disk;
+    open_rig r{disk};
+    r.store_of(1);
+    shared_log::group_snapshots states{r.log->snapshot_options<database>({1})};
+    BOOST_TEST(!receive_sample(states, testing::make_sample(5, 0)));
+    BOOST_TEST(count_snapshots(disk) == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(a_state_that_fails_to_move_to_its_file_leaves_none_and_can_continue) {
+    auto const s = testing::make_sample(5, small_bytes + 50);
+    for (std::uint64_t change = 0; change < 4; ++change) {
+        crash_disk disk;
+        open_rig r{disk};
+        r.store_of(1);
+        auto const before = disk.paths();
+        shared_log::group_snapshots states{r.log->snapshot_options({1})};
+        shared_log::group_snapshots::draft draft;
+        BOOST_REQUIRE(!states.begin(s.head, draft) && !write_chunks(draft, s, 2));
+        disk.fail_at = disk.changes + change;
+        disk.fail_with = errc::store_shortage;
+        BOOST_TEST((draft.write(s.chunk(2)).code == errc::store_shortage));
+        BOOST_TEST((disk.paths() == before));
+        BOOST_TEST((!write_chunks(draft, s, 3) && !states.finish(draft).second));
+        BOOST_TEST(compare(states, s) == "");
+    }
 }
 
 BOOST_AUTO_TEST_CASE(snapshots_are_removed_only_when_the_drop_is_durable) {
