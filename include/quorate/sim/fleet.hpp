@@ -3,13 +3,16 @@
 #ifndef QUORATE_SIM_FLEET_HPP
 #define QUORATE_SIM_FLEET_HPP
 
+#include <algorithm>
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <map>
 #include <memory>
+#include <quorate/core/log_view.hpp>
 #include <quorate/hosting/journal.hpp>
+#include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/sim/fleet_group.hpp>
 #include <quorate/sim/fleet_options.hpp>
@@ -18,6 +21,7 @@
 #include <quorate/sim/network.hpp>
 #include <quorate/sim/report.hpp>
 #include <quorate/sim/world.hpp>
+#include <quorate/snapshot_stores/lazy_files.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include <utility>
@@ -215,7 +219,8 @@ private:
                               .awake_groups_max = options_.awake_groups_max,
                               .wakes_per_second = options_.wakes_per_second,
                               .snapshot_transfers_max = options_.snapshot_transfers_max,
-                              .log_slack_bytes = options_.log_slack_bytes};
+                              .log_slack_bytes = options_.log_slack_bytes,
+                              .small_state_bytes_max = options_.small_state_bytes_max};
         if (c.has_disk_executor) o.disk = executor{world_, p, executor::kind::disk, h.disk_latency};
         if (c.machine) o.machine = executor{world_, p, executor::kind::cpu, h.machine_latency};
         return o;
@@ -236,8 +241,21 @@ private:
             oracle.on_store(n, image ? image->store : incarnation{});
             if (oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
             oracle.check_durable();
+            if (image && !has_snapshot(*image, on))
+                oracle.fail_at(n, "recovery: its log was cut, and has no snapshot");
         }
         return {};
+    }
+    /// Whether the log of a replica is uncut, or continues a small state or a snapshot file.
+    bool has_snapshot(hosting::group_image const& image, files const& on) {
+        auto const log = image.log.contents();
+        if (!log.base.index) return true;
+        core::term_view const held{log.base, log.last, log.terms};
+        ++(image.state ? counts_.fleet.small_states : counts_.fleet.state_files);
+        if (image.state) return held.holds(image.state->id().at);
+        auto const directory = hosting::snapshot_directories{on, "data"}.path_of(image);
+        auto const found = snapshot_stores::lazy_files<files>{{directory, on}}.open().first;
+        return std::ranges::any_of(found.whole, [&](auto const& id) { return held.holds(id.at); });
     }
 
     void step() {

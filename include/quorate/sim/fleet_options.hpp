@@ -15,6 +15,7 @@ struct fleet_options {
     /// `nodes` is the number of hosts.
     cluster_options cluster{};
     std::uint64_t log_slack_bytes = 16U << 10U;
+    std::uint64_t small_state_bytes_max = 64U << 10U;
     std::uint32_t awake_groups_max = 4096;
     std::uint32_t wakes_per_second = 2000;
     std::uint32_t snapshot_transfers_max = 1;

@@ -39,6 +39,8 @@ struct fleet_plan {
         p.options.awake_groups_max = pick(dice, 4U, 4096U, 4096U, 4096U);
         p.options.wakes_per_second = pick(dice, 100U, 2000U);
         p.options.snapshot_transfers_max = pick(dice, 1U, 8U);
+        // A state has about 50 bytes and the filler of its last command, so it grows and shrinks.
+        p.options.small_state_bytes_max = pick(dice, 0U, 100U, 300U, 1200U, 65536U);
         return p;
     }
 };
@@ -84,7 +86,8 @@ inline std::string describe(fleet_plan const& p) {
     return n(p.groups) + " groups at first, changed in " + n(p.changes) +
            " of 100 turns, idle for " + n(p.idle / std::chrono::seconds{1}) + " s; at most " +
            n(p.options.awake_groups_max) + " awake, " + n(p.options.wakes_per_second) +
-           " wakes a second, log slack " + n(p.options.log_slack_bytes >> 10U) + " KiB";
+           " wakes a second, log slack " + n(p.options.log_slack_bytes >> 10U) +
+           " KiB, small states up to " + n(p.options.small_state_bytes_max) + " bytes";
 }
 
 }  // namespace quorate::inline v1::sim

@@ -34,16 +34,18 @@ struct fleet_counts {
     std::uint64_t created = 0;
     std::uint64_t moved = 0;
     std::uint64_t destroyed = 0;
-    std::uint64_t dropped = 0;     ///< replicas
-    std::uint64_t orphans = 0;     ///< replicas that the operator had to drop
-    std::uint64_t rests = 0;       ///< of a replica, before the faults ended
-    std::uint64_t long_rests = 0;  ///< idle periods beyond the long timers
-    std::uint64_t cleanings = 0;   ///< runs of a host that cleaned its log
-    std::uint64_t refusals = 0;    ///< writes that got queue_full
-    std::uint64_t stops = 0;       ///< graceful ones, of a host
+    std::uint64_t dropped = 0;       ///< replicas
+    std::uint64_t orphans = 0;       ///< replicas that the operator had to drop
+    std::uint64_t rests = 0;         ///< of a replica, before the faults ended
+    std::uint64_t long_rests = 0;    ///< idle periods beyond the long timers
+    std::uint64_t cleanings = 0;     ///< runs of a host that cleaned its log
+    std::uint64_t small_states = 0;  ///< inspected logs of replicas that had their snapshot
+    std::uint64_t state_files = 0;   ///< ... or needed a file
+    std::uint64_t refusals = 0;      ///< writes that got queue_full
+    std::uint64_t stops = 0;         ///< graceful ones, of a host
 
     using counter = std::pair<std::string_view, std::uint64_t fleet_counts::*>;
-    static constexpr std::array<counter, 10> counters() {
+    static constexpr std::array<counter, 12> counters() {
         return {{{"created", &fleet_counts::created},
                  {"moved", &fleet_counts::moved},
                  {"destroyed", &fleet_counts::destroyed},
@@ -52,6 +54,8 @@ struct fleet_counts {
                  {"rests", &fleet_counts::rests},
                  {"long_rests", &fleet_counts::long_rests},
                  {"cleanings", &fleet_counts::cleanings},
+                 {"small_states", &fleet_counts::small_states},
+                 {"state_files", &fleet_counts::state_files},
                  {"refusals", &fleet_counts::refusals},
                  {"stops", &fleet_counts::stops}}};
     }
