@@ -62,7 +62,8 @@ quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
     ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
 if(NOT WIN32)  # a script of POSIX makes the certificates
     quorate_suite(hosts 600 host CALLS_ONLY LINK quorate_hosted ${tls}
-        ASAN host/errors.cpp host/groups.cpp TSAN host/errors.cpp host/groups.cpp)
+        ASAN host/errors.cpp host/groups.cpp host/backups.cpp host/lost_groups.cpp
+        TSAN host/errors.cpp host/groups.cpp host/backups.cpp)
 endif()
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 cores OPTIMIZED)
@@ -144,7 +145,7 @@ quorate_check(tls_cluster 90 "${here}/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 <backup> SAYS "by mistake: -995\nrestored: 5")
 quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, none twice")
 quorate_check(grow 60 <grow> SAYS "node 3 votes, lags [0-9]+\nadded 7: [^\n]*, now 12")
-quorate_check(shards 300 <shards> SAYS "all 100 rows are there.*dropped the table")
+quorate_check(shards 300 <shards> SAYS "all 100 rows are there.*dropped the table.*all 125 rows")
 quorate_check(threads 120 <threads> SAYS "read back: 3 bytes and hello")
 quorate_check(live_counter 300 "${here}/live_counter/run" <live_counter> <quoratectl>)
 if(NOT QUORATE_SANITIZE AND NOT WIN32)

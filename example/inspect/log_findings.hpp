@@ -42,9 +42,16 @@ public:
     /// Reads all of it. A running node adds batches and removes segments, and for a moment that
     /// looks like damage. So what is wrong counts if a second look finds the same.
     quorate::failure read(quorate::work_progress& progress) {
+        return read(progress, [] { return quorate::failure{}; });
+    }
+    /// The same, and `more()` is a part of each look. It reads entries, also before a damage.
+    template <class More>
+    quorate::failure read(quorate::work_progress& progress, More more) {
         quorate::failure before;
         for (int looks = 0; looks < looks_max; ++looks) {
             auto found = look(progress);
+            if (!found || found.code == quorate::errc::store_corrupt)
+                if (auto further = more(); !found) found = std::move(further);
             if (!found || found.text == before.text) return found;
             before = std::move(found);
         }
@@ -54,6 +61,10 @@ public:
     std::vector<segment_finding> const& segments() const { return segments_; }
     /// After a failure: what the log says before the damage.
     stores::log_image const& image() const { return image_; }
+    bool is_of_host() const {
+        auto const& owner = image_.state.identity;
+        return owner.node == stores::owner_host && owner.store;
+    }
     std::string const& note() const { return note_; }
 
     /// Calls f(entry_view) for the entries from `first` to `last`. A failure names the one that

@@ -20,8 +20,10 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 #include "command_text.hpp"
 #include "command_types.hpp"
+#include "host_findings.hpp"
 #include "report.hpp"
 #include "table.hpp"
 
@@ -39,6 +41,7 @@ Usage: quorate_inspect [OPTION]... DIRECTORY|FILE
 
   --entries FROM[-TO]  show the log entries with these indexes, at most 1000. The commands of
                        example/kv are decoded; those of other programs are shown as bytes
+  --group N            in the directory of a host, show this group as a node is shown
   --json               print one JSON object
   --rehearse FILE      replay the log in a copy of a kv directory. If FILE does not exist, write
                        checksums of the results to it; otherwise compare the results with those
@@ -56,12 +59,15 @@ struct options {
     std::string path;
     quorate::log_index first;
     quorate::log_index last;
+    quorate::group_id group;
     bool json = false;
     std::string rehearse;
 };
 
-std::optional<quorate::log_index> parse_index(std::string_view text) {
-    quorate::log_index i;
+/// `Number` is an index or an id. Zero is neither.
+template <class Number = quorate::log_index>
+std::optional<Number> parse_number(std::string_view text) {
+    Number i;
     auto const [end, ec] = std::from_chars(text.data(), text.data() + text.size(), i.value);
     if (ec != std::errc{} || end != text.data() + text.size() || !i) return std::nullopt;
     return i;
@@ -73,12 +79,17 @@ std::string parse(int argc, char** argv, options& o) {
         std::string_view const word = argv[i];
         if (word == "--json") o.json = true;
         else if (word == "--rehearse" && i + 1 < argc) o.rehearse = argv[++i];
-        else if (word == "--entries") {
+        else if (word == "--group") {
+            auto const group =
+                ++i == argc ? std::nullopt : parse_number<quorate::group_id>(argv[i]);
+            if (!group) return "--group: needs the number of a group, which is at least 1";
+            o.group = *group;
+        } else if (word == "--entries") {
             if (++i == argc) return "--entries: needs an index, or two: 10-20";
             std::string_view const range = argv[i];
             auto const dash = range.find('-');
-            auto const first = parse_index(range.substr(0, dash));
-            auto const last = dash == range.npos ? first : parse_index(range.substr(dash + 1));
+            auto const first = parse_number(range.substr(0, dash));
+            auto const last = dash == range.npos ? first : parse_number(range.substr(dash + 1));
             if (!first || !last || *last < *first || 1000 <= *last - *first)
                 return "--entries " + std::string{range} +
                        ": must be an index, or two of which the second is larger, by 999 at most";
@@ -92,6 +103,7 @@ std::string parse(int argc, char** argv, options& o) {
             o.path = word;
         }
     }
+    if (o.group && !o.rehearse.empty()) return "--rehearse: does not work with --group";
     return o.path.empty() ? "name a data directory, a snapshot or a backup; see --help" : "";
 }
 
@@ -116,19 +128,45 @@ struct ending {
     }
 };
 
-/// Nothing if there is no log that can be read.
-quorate::failure inspect_directory(options const& o, quorate::work_progress& progress,
-                                   ending& out) {
-    inspect::log_findings log{o.path};
-    auto const bad = log.read(progress);
-    if (bad && bad.code != quorate::errc::store_corrupt) return bad;
-    out.note(bad);
+quorate::failure no_host(options const& o) {
+    return {quorate::errc::option_invalid,
+            "--group: " + o.path + " is not the directory of a host"};
+}
+
+void add_log(inspect::log_findings const& log, ending& out) {
+    if (!log.note().empty()) out.report["note"] = log.note();
+    out.report["segments"] = inspect::segments(log);
+}
+
+void add_snapshots(options const& o, std::vector<inspect::snapshot_finding> const& all,
+                   ending& out) {
+    json::array found;
+    for (auto const& s : all) {
+        found.push_back(inspect::snapshot(s));
+        out.note(s.bad);
+    }
+    out.report["snapshots"] = std::move(found);
+    out.report["free_bytes"] = fs::space(o.path).available;
+}
+
+/// `log` has `for_each_entry`, and `state` is its state.
+template <class Log>
+void add_entries(options const& o, Log& log, inspect::stores::log_state const& state,
+                 bool is_foreign, ending& out) {
+    if (!o.first) return;
+    json::array entries;
+    auto const first = std::max(o.first, quorate::next(state.base.index));
+    out.note(log.for_each_entry(first, std::min(o.last, state.last.index), [&](auto const& e) {
+        entries.push_back(inspect::entry<kv::store, kv::policies>(e, is_foreign));
+    }));
+    out.report["entries"] = std::move(entries);
+}
+
+void inspect_node(options const& o, inspect::log_findings& log, quorate::work_progress& progress,
+                  ending& out) {
     auto& r = out.report;
-    r["directory"] = o.path;
-    r["in_use"] = is_in_use(o.path);
     inspect::add_state(r, log.image().state);
-    if (!log.note().empty()) r["note"] = log.note();
-    r["segments"] = inspect::segments(log);
+    add_log(log, out);
     r["configurations"] = inspect::configurations<kv::policies>(log.image().configurations);
     auto const types = inspect::command_types(o.path, log.image().state.identity.store);
     bool const is_foreign = !types.empty() && types.front().fingerprint != own_fingerprint;
@@ -137,25 +175,68 @@ quorate::failure inspect_directory(options const& o, quorate::work_progress& pro
         for (auto const& type : types)
             list.push_back({{"number", list.size()}, {"fields", type.text}});
     }
-    json::array found;
-    for (auto const& s : inspect::look_around(o.path + "/snapshots", progress)) {
-        found.push_back(inspect::snapshot(s));
-        out.note(s.bad);
+    add_snapshots(o, inspect::look_around(o.path + "/snapshots", progress), out);
+    add_entries(o, log, log.image().state, is_foreign, out);
+}
+
+void inspect_group(options const& o, inspect::log_findings const& log,
+                   inspect::group_findings const& group, quorate::work_progress& progress,
+                   ending& out) {
+    auto& r = out.report;
+    r["group"] = o.group.value;
+    inspect::add_state(r, group.state);
+    add_log(log, out);
+    r["configurations"] = inspect::configurations<kv::policies>(group.configurations());
+    add_snapshots(o, group.snapshots(progress), out);
+    add_entries(o, group, group.state, true, out);  // a host does not record its command types
+}
+
+void inspect_host(options const& o, inspect::log_findings const& log,
+                  inspect::host_findings const& host, quorate::work_progress& progress,
+                  ending& out) {
+    auto& r = out.report;
+    r["host"] = host.id().value;
+    r["store"] = quorate::to_text(log.image().state.identity.store);
+    r["starts"] = log.image().state.start.value;
+    add_log(log, out);
+    json::array groups;
+    for (auto const id : host.groups()) {
+        auto const group = *host.find(id);
+        auto const snapshots = group.snapshots(progress);
+        for (auto const& s : snapshots) out.note(s.bad);
+        groups.push_back(inspect::group_line<kv::policies>(group, snapshots));
     }
-    r["snapshots"] = std::move(found);
+    r["groups"] = std::move(groups);
     r["free_bytes"] = fs::space(o.path).available;
-    if (!o.first) return {};
-    json::array entries;
-    auto const& state = log.image().state;
-    auto const first = std::max(o.first, quorate::next(state.base.index));
-    out.note(log.for_each_entry(first, std::min(o.last, state.last.index), [&](auto const& e) {
-        entries.push_back(inspect::entry<kv::store, kv::policies>(e, is_foreign));
-    }));
-    r["entries"] = std::move(entries);
-    return {};
+}
+
+/// Nothing if there is no log that can be read.
+quorate::failure inspect_directory(options const& o, quorate::work_progress& progress,
+                                   ending& out) {
+    inspect::log_findings log{o.path};
+    inspect::host_findings host{o.path};
+    auto const bad = log.read(progress, [&] { return host.read(log); });
+    if (bad && bad.code != quorate::errc::store_corrupt) return bad;
+    out.note(bad);
+    out.report["directory"] = o.path;
+    out.report["in_use"] = is_in_use(o.path);
+    if (!o.group && !log.is_of_host())
+        return inspect_node(o, log, progress, out), quorate::failure{};
+    if (!o.group && o.first)
+        return {quorate::errc::option_invalid,
+                "--entries: this is a host; name a group with --group"};
+    if (!o.group) return inspect_host(o, log, host, progress, out), quorate::failure{};
+    if (auto const group = host.find(o.group))
+        return inspect_group(o, log, *group, progress, out), quorate::failure{};
+    if (bad) return bad;  // the damage may hide the group
+    if (!log.is_of_host()) return no_host(o);
+    return {quorate::errc::wrong_group, o.path + ": this host has no replica of group " +
+                                            std::to_string(o.group.value) +
+                                            "; omit --group to list its groups"};
 }
 
 quorate::failure inspect_snapshot(options const& o, quorate::work_progress& progress, ending& out) {
+    if (o.group) return no_host(o);
     auto const found = inspect::look_at(o.path, {}, progress);
     if (found.bad && !found.id.at.index) return found.bad;
     out.note(found.bad);
@@ -174,6 +255,9 @@ int rehearse(options const& o) {
     quorate::work_progress unseen;
     if (auto const f = log.read(unseen))
         return std::fprintf(stderr, "%s\n", f.text.c_str()), not_done;
+    if (log.is_of_host())
+        return std::fputs("--rehearse: needs the directory of a node, not of a host\n", stderr),
+               not_done;
     copy.id = log.image().state.identity.node;
     copy.store.directory = o.path;
     auto const [now, bad] = quorate::rehearse<kv::store>(copy);

@@ -17,6 +17,8 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
+#include "host_findings.hpp"
 #include "log_findings.hpp"
 #include "snapshot_findings.hpp"
 
@@ -83,6 +85,22 @@ inline void add_state(json::object& out, stores::log_state const& s) {
     out["last_term"] = s.last.term.value;
     // The disk has lost entries, and the node waits for them (doc/repair.md).
     if (s.joined == quorate::in_repair) out["repairs"] = true;
+}
+
+/// One row for a group of a host. `snapshot_index` is that of its newest intact snapshot.
+template <class Policies>
+json::object group_line(group_findings const& g, std::vector<snapshot_finding> const& found) {
+    quorate::log_index newest;
+    for (auto const& s : found)
+        if (!s.is_part && !s.bad) newest = std::max(newest, s.id.at.index);
+    auto const& all = g.configurations();
+    return {{"group", g.image.group.value},
+            {"term", g.state.ballot.term.value},
+            {"last_index", g.state.last.index.value},
+            {"log_bytes", g.image.log.bytes()},
+            {"snapshot_index", newest.value},
+            {"members",
+             all.empty() ? "none yet" : configuration_text<Policies>(all.back().payload.view())}};
 }
 
 /// The first bytes of a command, in hexadecimal.

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // A store of named tables, each hashed over several Raft groups (doc/groups.md). One host is
-// killed, one is added and one is drained, and no row is lost. In production, each host is a
-// process of its own.
+// killed, one is added, one is drained, a backup is restored, and no row is lost. In production,
+// each host is a process of its own.
 #include <algorithm>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -19,6 +19,8 @@
 #include <iostream>
 #include <map>
 #include <memory>
+#include <quorate/backups/restore_host.hpp>
+#include <quorate/backups/take_all.hpp>
 #include <quorate/host.hpp>
 #include <quorate/node/retry.hpp>
 #include <random>
@@ -182,6 +184,17 @@ void await_preferred_leaders(shard_host& host) {
         host.find(group)->async_wait(is_preferred, asio::use_future).wait_until(deadline);
 }
 
+/// Makes the directory of a host that is the only member of each group of the backup.
+void restore(std::string const& backup, node_id id, std::filesystem::path const& data,
+             std::string const& address) {
+    shard_host::options const options{
+        .id = id, .name = "shards", .directory = (data / std::to_string(id.value)).string()};
+    quorate::work_progress progress;
+    auto const [groups, bad] = quorate::backups::restore_host<shard>(
+        backup, options, quorate::majority::of(id.value), address, progress);
+    if (bad) throw std::runtime_error{bad.text};
+}
+
 void show(cluster const& servers, std::string const& step) {
     std::cout << step << '\n';
     for (auto const& [id, s] : servers) {
@@ -235,9 +248,20 @@ void run(std::filesystem::path const& data) {
     await_preferred_leaders(servers.at({4}).host);
     check("drained and stopped host 1", {2}, {4});
 
+    auto const backup = (data / "backup").string();
+    quorate::backups::async_take_all(servers.at({4}).host, backup, asio::use_future).get();
+    store const catalog = tables;
+
     tables.drop_table(servers, "users");
     for (auto& [id, s] : servers) s.host.async_stop(asio::use_future).get();
     show(servers, "dropped the table");
+
+    servers.clear();
+    restore(backup, {5}, data, "127.0.0.1:7000");  // where hosts that join would dial it
+    start({5}, "127.0.0.1:0");
+    tables = catalog;
+    check("restored the backup", {5}, {5});
+    servers.at({5}).host.async_stop(asio::use_future).get();
 }
 
 }  // namespace

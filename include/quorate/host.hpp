@@ -187,6 +187,8 @@ public:
     }
 
 private:
+    friend driver::engine_access;
+
     struct initiation {
         using executor_type = host::executor_type;
         executor_type get_executor() const noexcept { return engine->executor(); }

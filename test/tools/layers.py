@@ -82,7 +82,7 @@ ALLOWED = {
     "former": BASE | {"core", "status", "node values", "node", "log_stores", "observers",
                       "snapshot_stores"},
     "backups": PROTOCOL | {"log_stores", "snapshot_stores", "status", "calls", "driver",
-                           "node values", "node", "backups"},
+                           "node values", "node", "hosting", "backups"},
     "hosting": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
                            "status", "calls", "driver", "node values", "node", "hosting"},
     "sim": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",

@@ -91,24 +91,36 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
     return {std::move(r), failure{}};
 }
 
-/// Writes the state, and then the log that begins behind it. `Source`: `file` or `stream`.
-template <class Policies, class Source>
-failure write_restored(restored_node const& r, Source& from, node_options<Policies> const& o,
-                       work_progress& progress) {
-    typename Policies::snapshot_store snapshots{o.snapshots};
+/// Copies the state into a snapshot store that is not open yet. `Source`: `file` or `stream`.
+template <class SnapshotStore, class Source>
+failure write_state(restored_node const& r, Source& from, SnapshotStore& snapshots,
+                    work_progress& progress) {
     if (auto f = snapshots.open().second) return f;
-    typename Policies::snapshot_store::draft draft;
+    typename SnapshotStore::draft draft;
     if (auto f = snapshots.begin(r.head, draft)) return f;
     auto const copy = [&](snapshot_chunk const& c) { return draft.write(c); };
     if (auto f = read_all(from, progress, copy)) return f;
-    if (auto f = snapshots.finish(draft).second) return f;
+    return snapshots.finish(draft).second;
+}
 
-    typename Policies::log_store log{o.store};
-    if (auto f = log.open({open_mode::create_if_missing, r.self.id, r.self.store}).second) return f;
+/// Stages the log that begins after the state.
+template <class Log>
+void stage_restored(restored_node const& r, Log& log) {
     log.bind_cluster(r.head.cluster);
     log.save_ballot(r.ballot);
     log.reset_to(r.head.base);
     log.save_joined(r.head.base.at.index);
+}
+
+/// Writes the state, and then the log.
+template <class Policies, class Source>
+failure write_restored(restored_node const& r, Source& from, node_options<Policies> const& o,
+                       work_progress& progress) {
+    typename Policies::snapshot_store snapshots{o.snapshots};
+    if (auto f = write_state(r, from, snapshots, progress)) return f;
+    typename Policies::log_store log{o.store};
+    if (auto f = log.open({open_mode::create_if_missing, r.self.id, r.self.store}).second) return f;
+    stage_restored(r, log);
     return driver::sync_and_close(log);
 }
 
@@ -165,12 +177,10 @@ inline bool is_exchangeable(std::string const& directory) {
 }
 
 /// Fills a directory that is there and must stay. The lock is that of the log, so no node can start
-/// here meanwhile.
-template <class Policies, class Source>
-failure fill_directory(restored_node const& r, Source& from, node_options<Policies> o,
-                       work_progress& progress) {
+/// here meanwhile. The log that `write` makes must be one file, which gets its name at once.
+template <class Write>
+failure fill_directory(std::string const& directory, Write write) {
     log_stores::system_files files;
-    auto const directory = o.store.directory;
     auto const unfinished = codecs::concat({directory, "/", part_directory});
     log_stores::system_files::file lock;
     if (auto f = files.lock(directory + "/lock", lock)) {
@@ -181,13 +191,8 @@ failure fill_directory(restored_node const& r, Source& from, node_options<Polici
     if (auto f = check_empty(directory, exists)) return f;  // another restore may have ended
     std::error_code ignored;
     std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
-    o.store.directory = unfinished;
-    o.snapshots.directory = unfinished + "/snapshots";
-    // The log then is one file, which gets its name at once.
-    if constexpr (requires { o.store.segment_bytes; })
-        o.store.segment_bytes = std::max<std::uint64_t>(o.store.segment_bytes, 1U << 20U);
     auto f = files.make_directory(unfinished);
-    if (!f) f = write_restored<Policies>(r, from, o, progress);
+    if (!f) f = write(unfinished, true);
     if (!f) f = move_up(unfinished, directory);
     std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
     static_cast<void>(files.remove(directory + "/lock"));
@@ -195,11 +200,9 @@ failure fill_directory(restored_node const& r, Source& from, node_options<Polici
 }
 
 /// Writes the directory under another name, and gives it its own when it is whole.
-template <class Policies, class Source>
-failure make_directory(restored_node const& r, Source& from, node_options<Policies> o,
-                       work_progress& progress) {
+template <class Write>
+failure make_directory(std::string const& directory, Write write) {
     log_stores::system_files files;
-    auto const directory = o.store.directory;
     auto const unfinished = directory + ".restoring";
     if (auto f = files.make_directory(codecs::from_path(codecs::to_path(directory).parent_path())))
         return f;
@@ -212,14 +215,45 @@ failure make_directory(restored_node const& r, Source& from, node_options<Polici
     }
     std::error_code ignored;
     std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
-    o.store.directory = unfinished;
-    o.snapshots.directory = unfinished + "/snapshots";
     auto f = files.make_directory(unfinished);
-    if (!f) f = write_restored<Policies>(r, from, o, progress);
+    if (!f) f = write(unfinished, false);
     if (!f) f = files.rename(unfinished, directory);
     if (!f) f = sync_directory_of(directory);
     else std::filesystem::remove_all(codecs::to_path(unfinished), ignored);
     static_cast<void>(files.remove(unfinished + ".lock"));
+    return f;
+}
+
+/// Makes a directory that `check_empty` has accepted, completely or not at all.
+/// `write(path, as_one_file)` fills a temporary one; if `as_one_file`, the log must be one file.
+template <class Write>
+failure write_directory(std::string const& directory, bool exists, Write write) {
+    return exists && !is_exchangeable(directory) ? backups::fill_directory(directory, write)
+                                                 : backups::make_directory(directory, write);
+}
+
+/// Changes the options of a log so that its first file has room for about so many bytes.
+template <class StoreOptions>
+void fit_in_one_file([[maybe_unused]] StoreOptions& o, [[maybe_unused]] std::uint64_t bytes) {
+    if constexpr (requires { o.segment_bytes; })
+        o.segment_bytes = std::max<std::uint64_t>(o.segment_bytes, 2 * bytes + (1U << 20U));
+}
+
+/// The absolute path of a directory, without links and a final slash. Empty if there is none.
+inline std::filesystem::path target_of(std::string const& given) {
+    if (given.empty()) return {};
+    std::error_code ignored;
+    auto const directory = std::filesystem::weakly_canonical(
+        std::filesystem::absolute(codecs::to_path(given), ignored), ignored);
+    return directory.has_filename() ? directory : directory.parent_path();
+}
+
+/// Refuses a state that the machine cannot load. `name` is that of the backup.
+inline failure check_version(state_versions versions, snapshot_head const& head,
+                             std::string const& name) {
+    auto f = versions.accept(head.version);
+    if (f)
+        f.text = "restore: " + name + ": " + f.text + "; restore it with the program that wrote it";
     return f;
 }
 
@@ -243,21 +277,15 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
                                           quorum_of<Policies> const& alone,
                                           std::string const& address, work_progress& progress) {
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
-    std::error_code ignored;
-    auto directory = std::filesystem::weakly_canonical(
-        std::filesystem::absolute(codecs::to_path(options.store.directory), ignored), ignored);
-    if (!directory.has_filename()) directory = directory.parent_path();
-    if (options.store.directory.empty() || directory.empty() ||
-        !options.snapshots.directory.empty())
+    auto const directory = target_of(options.store.directory);
+    if (directory.empty() || !options.snapshots.directory.empty())
         return refuse({errc::option_invalid,
                        "restore: name the directory of the log, and none for the snapshots"});
     options.store.directory = codecs::from_path(directory);
     bool exists = false;
     if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));
     if (auto f = from.open()) return refuse(std::move(f));
-    if (auto const f = versions.accept(from.head().version))
-        return refuse({f.code, "restore: " + name + ": " + f.text +
-                                   "; restore it with the program that wrote it"});
+    if (auto f = check_version(versions, from.head(), name)) return refuse(std::move(f));
     if constexpr (std::is_same_v<Source, file>)
         if (auto f = check_room(directory, from.id().digest.bytes)) return refuse(std::move(f));
 
@@ -267,10 +295,14 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
         plan<typename Policies::terms>(from.head(), self, fresh, alone, address);
     if (refused) return refuse(refused);
 
-    bool const must_stay = exists && !is_exchangeable(options.store.directory);
-    auto f = must_stay ? fill_directory<Policies>(node, from, std::move(options), progress)
-                       : make_directory<Policies>(node, from, std::move(options), progress);
-    if (f) return refuse(std::move(f));
+    auto const write = [&, &r = node](std::string const& path, bool as_one_file) {
+        options.store.directory = path;
+        options.snapshots.directory = path + "/snapshots";
+        if (as_one_file) fit_in_one_file(options.store, 0);
+        return write_restored<Policies>(r, from, options, progress);
+    };
+    if (auto f = backups::write_directory(codecs::from_path(directory), exists, write))
+        return refuse(std::move(f));
     return {{from.id(), node.head.base.at, from.head().cluster, node.head.cluster}, failure{}};
 }
 

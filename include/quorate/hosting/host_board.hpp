@@ -7,6 +7,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <quorate/hosting/status.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -33,6 +34,16 @@ public:
         std::lock_guard const lock{guard_};
         auto const at = entries_.find(group);
         return at == entries_.end() ? nullptr : at->second.node;
+    }
+    /// None if the host has no replica of the group.
+    std::optional<entry> entry_of(group_id group) const {
+        std::lock_guard const lock{guard_};
+        auto const at = entries_.find(group);
+        return at == entries_.end() ? std::nullopt : std::optional{at->second};
+    }
+    run_state state() const {
+        std::lock_guard const lock{guard_};
+        return host_.state;
     }
     std::vector<group_id> groups() const {
         std::vector<group_id> all;

@@ -83,6 +83,8 @@ public:
 
     executor_type const& executor() const { return home_.executor(); }
     node_id id() const { return options_.id; }
+    auto const& disk() const { return options_.disk; }
+    auto const& clock() const { return options_.clock; }
     host_board<node_type> const& board() const { return board_; }
     typename links<Policies>::pointer const& over() const { return links_; }
     std::uint64_t next_id() { return ++last_id_; }

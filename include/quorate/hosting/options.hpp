@@ -73,7 +73,8 @@ struct host_options {
     /// overload, messages queue for longer than an election timeout.
     std::uint32_t pending_writes_max = 1024;
     /// How many groups the host starts, or tells of a changed link, per second. A twentieth of it
-    /// while the host is overloaded. At least 100.
+    /// while the host is overloaded. After a lost link, a group that gets a call does not wait for
+    /// its turn. At least 100.
     std::uint32_t wakes_per_second = 2000;
     /// Snapshots that the host sends at a time, for all groups together. At least 1.
     std::uint32_t snapshot_transfers_max = 8;

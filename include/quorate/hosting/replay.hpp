@@ -50,12 +50,12 @@ public:
         }
         return {};
     }
-    /// Call it after the last entry.
+    /// Call it after the last entry. Even after a failure, `out` gets the complete images.
     failure finish(image_list& out) {
+        out = std::move(images_);
         if (!without_image_.empty())
             return {errc::store_corrupt, codecs::concat({"group ", without_image_.begin()->value,
                                                          " has records, but no image"})};
-        out = std::move(images_);
         return {};
     }
 

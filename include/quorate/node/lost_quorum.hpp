@@ -3,14 +3,11 @@
 #ifndef QUORATE_NODE_LOST_QUORUM_HPP
 #define QUORATE_NODE_LOST_QUORUM_HPP
 
-#include <quorate/codecs/writer.hpp>
-#include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/lone_survivor.hpp>
+#include <quorate/driver/stage_survival.hpp>
 #include <quorate/driver/store_lane.hpp>
-#include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
-#include <quorate/membership/configuration.hpp>
 #include <quorate/node/default_parts.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/node/quorum_of.hpp>
@@ -63,26 +60,12 @@ std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
     if (bad) return {{}, std::move(bad)};
     auto [survivor, refused] = driver::plan_survival<typename Policies::terms>(log, alone);
     auto& report = survivor.report;
+    if (!refused)
+        refused = driver::stage_survival<typename Policies::terms>(store, survivor, fresh);
     if (refused) {
         store.close();
         return {std::move(report), std::move(refused)};
     }
-    if (fresh == report.old_cluster) {
-        store.close();
-        return {std::move(report),
-                {errc::configuration_invalid, "recover: give another cluster than the lost one"}};
-    }
-    report.new_cluster = survivor.next.era.cluster = fresh;
-    writer payload;
-    membership::encode(payload, survivor.next, Policies::terms::name);
-    bytes_view const one[] = {payload.view()};
-    // The new cluster is written first. So whatever a crash leaves of these writes, this node never
-    // goes on alone under the UUID of the old cluster, next to members of it that come back.
-    store.bind_cluster(fresh);
-    store.save_ballot(survivor.ballot);
-    store.append(
-        driver::seal_run({survivor.ballot.term, report.index}, entry_kind::configuration, one));
-    store.save_joined(report.index);
     return {std::move(report), driver::sync_and_close(store)};
 }
 

@@ -1,0 +1,97 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_STOPPED_LOG_HPP
+#define QUORATE_HOSTING_STOPPED_LOG_HPP
+
+#include <quorate/driver/store_lane.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/group_image.hpp>
+#include <quorate/hosting/host_engine.hpp>
+#include <quorate/hosting/journal.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/log_store.hpp>
+#include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
+#include <utility>
+
+namespace quorate::inline v1::hosting {
+
+/// The log of a host that does not run, for the tools of an operator. It holds the directory's
+/// lock. Changes stay in memory until `commit`. All calls block.
+template <class Policies>
+class stopped_log {
+public:
+    /// The staging calls of log_store.hpp for one group. Valid as long as the log.
+    struct group_store {
+        hosting::journal& journal;
+        group_image& image;
+        base_state state{};  ///< for `reset_to`
+
+        void save_ballot(ballot b) { journal.save_ballot(image, b); }
+        void save_joined(log_index i) { journal.save_joined(image, i); }
+        void bind_cluster(cluster_id c) { journal.bind_cluster(image, c); }
+        void append(entry_run run) { journal.append(image, std::move(run)); }
+        void reset_to(log_base base) { journal.reset_to(image, std::move(base), state); }
+    };
+
+    /// The options must outlive it.
+    explicit stopped_log(host_options<Policies>& o)
+        : options_{o}, store_{store_options(o)}, journal_{{.slack_bytes = o.log_slack_bytes}} {}
+    stopped_log(stopped_log const&) = delete;
+    stopped_log& operator=(stopped_log const&) = delete;
+    ~stopped_log() {
+        if (is_open_) store_.close();
+    }
+
+    /// Reads the logs of all groups. Errors: option_invalid, store_*.
+    failure open(open_mode mode) {
+        if (auto f = check_options(options_)) return f;
+        incarnation const fresh{options_.entropy(), options_.entropy() | 1U};
+        auto const [log, bad] = store_.open({mode, log_stores::owner_host, fresh});
+        if (bad) return bad;
+        is_open_ = true;
+        work_progress unseen;
+        auto f = journal_.open(store_, log, options_.id, cluster_of_name(options_.name), unseen);
+        if (f) f.text = options_.directory + ": " + f.text;
+        return f;
+    }
+
+    image_list const& images() const { return journal_.images(); }
+    /// What the node of this image would find.
+    recovered_log contents_of(group_image const& image) const {
+        auto found = image.log.contents();
+        found.identity.node = options_.id;
+        found.identity.store = image.store;
+        return found;
+    }
+    /// Precondition: the group has an image.
+    group_store store_of(group_id group) { return {journal_, *images().find(group)}; }
+    /// Precondition: the group has no image.
+    group_store create(group_id group, incarnation store) {
+        journal_.create(group, store);
+        return store_of(group);
+    }
+
+    /// Makes all changes durable with one sync, and closes the log.
+    failure commit() {
+        journal_.hand_over(store_);
+        is_open_ = false;
+        return driver::sync_and_close(store_);
+    }
+
+private:
+    static auto store_options(host_options<Policies> const& o) {
+        auto store = o.store;
+        store.directory = o.directory;
+        return store;
+    }
+
+    host_options<Policies>& options_;
+    typename Policies::log_store store_;
+    hosting::journal journal_;
+    bool is_open_ = false;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#endif

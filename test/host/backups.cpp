@@ -1,0 +1,340 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <atomic>
+#include <boost/asio/bind_cancellation_slot.hpp>
+#include <boost/asio/cancellation_signal.hpp>
+#include <boost/test/unit_test.hpp>
+#include <filesystem>
+#include <fstream>
+#include <future>
+#include <quorate/backups/restore_host.hpp>
+#include <quorate/backups/take_all.hpp>
+#include <string>
+#include <thread>
+#include <vector>
+#include "tools.hpp"
+
+BOOST_AUTO_TEST_SUITE(host_backups)
+
+using namespace host_test;
+namespace fs = std::filesystem;
+
+struct later_numbers : numbers {
+    static constexpr std::uint32_t snapshot_version = 1;
+};
+
+struct fixture : operated_fleet {
+    struct taken {
+        failure bad;
+        backups::host_backup_report report;
+    };
+    using pending = std::future<taken>;
+
+    /// The call can be cancelled through `signal`.
+    pending begin_backup(std::uint64_t id, backups::take_all_options const& o = {}) {
+        auto const end = std::make_shared<std::promise<taken>>();
+        auto const done = [end](error_code ec, backups::host_backup_report const& r) {
+            end->set_value({{static_cast<errc>(ec.value()), r.text}, r});
+        };
+        auto result = end->get_future();
+        backups::async_take_all(at(id), backup, o,
+                                boost::asio::bind_cancellation_slot(signal->slot(), done));
+        return result;
+    }
+    static taken end_of(pending& p) {
+        BOOST_REQUIRE(p.wait_for(patience) == std::future_status::ready);
+        return p.get();
+    }
+    taken take(std::uint64_t id, backups::take_all_options const& o = {}) {
+        auto p = begin_backup(id, o);
+        return end_of(p);
+    }
+    template <class Machine = numbers>
+    failure restore(host_options<> const& o, std::uint64_t voter = 9) {
+        return backups::restore_host<Machine>(backup, o, majority::of(voter), "127.0.0.1:1",
+                                              progress)
+            .second;
+    }
+    failure restore() { return restore(options_of(9)); }
+    std::string file_of(std::uint64_t group) const { return backups::group_file(backup, {group}); }
+
+    /// Host 1 gets three groups of its own, each with its number.
+    void open_one() {
+        open_all(1);
+        create_all(3, {1});
+        for (std::uint64_t g = 1; g <= 3; ++g) BOOST_REQUIRE(write(1, {g}, g));
+    }
+    /// Starts a backup that has written group 1, and cannot get past group 2.
+    pending begin_stuck_backup() {
+        open_one();
+        BOOST_REQUIRE(!completed([&](auto h) { at(1).find({2})->async_stop(std::move(h)); }));
+        auto p = begin_backup(1, {.groups_at_once = 1, .patience = 1h});
+        BOOST_REQUIRE(eventually([&] { return fs::exists(file_of(1)); }));
+        return p;
+    }
+    std::uint32_t level_of(std::uint64_t id, group_id group) {
+        std::uint32_t level = 0;
+        BOOST_REQUIRE(until_done(id, group, [&](auto& n, auto h) {
+            n.async_membership([&level, h = std::move(h)](error_code ec, auto const& m) mutable {
+                level = m.level;
+                h(ec);
+            });
+        }));
+        return level;
+    }
+
+    std::string backup = directory.path() + "/backup";
+    work_progress progress;
+    std::shared_ptr<boost::asio::cancellation_signal> signal =
+        std::make_shared<boost::asio::cancellation_signal>();
+};
+
+BOOST_FIXTURE_TEST_CASE(a_backup_under_load_has_every_earlier_write, fixture) {
+    constexpr std::uint64_t groups = 60;
+    open_all(3);
+    create_all(groups, {1, 2, 3});
+
+    // Each group gets 1, 2, 3 and so on through host 1, and host 2 takes the backup.
+    std::vector<std::atomic<std::uint64_t>> acknowledged(groups + 1);
+    std::atomic<bool> must_end{false};
+    std::vector<std::uint64_t> before;
+    std::vector<std::thread> writers;
+    for (std::uint64_t first = 1; first <= 4; ++first)
+        writers.emplace_back([&, first, &host = at(1)] {
+            for (auto g = first; !must_end; g = g + 4 <= groups ? g + 4 : first) {
+                auto const next = acknowledged[g] + 1;
+                auto const node = host.find({g});
+                if (node &&
+                    !started([&](auto h) { node->async_propose(next, std::move(h)); }).get())
+                    acknowledged[g] = next;
+            }
+        });
+    BOOST_TEST(eventually([&] {
+        before.assign(acknowledged.begin(), acknowledged.end());
+        return std::all_of(before.begin() + 1, before.end(), [](auto n) { return 2 <= n; });
+    }));
+    auto const [bad, report] = begin_backup(2, {.patience = patience}).get();
+    must_end = true;
+    for (auto& w : writers) w.join();
+    BOOST_TEST_REQUIRE(!bad, bad.text);
+    BOOST_TEST(report.groups == groups);
+    BOOST_TEST(report.bytes > 16 * groups);
+    BOOST_TEST(eventually([&] { return all_rest(); }));
+
+    auto const level = level_of(1, {1});
+    auto const old = at(1).find({1})->status();
+    for (std::uint64_t id = 1; id <= 3; ++id) hosts.erase(id);
+    auto const [restored, refused] = backups::restore_host<numbers>(
+        backup, options_of(9), majority::of(9), "127.0.0.1:1", progress);
+    BOOST_TEST_REQUIRE(!refused, refused.text);
+    BOOST_TEST_REQUIRE(restored.size() == groups);
+    BOOST_TEST(!fs::exists(directory_of(9) + "/snapshots"));
+    BOOST_REQUIRE(!open(9));
+    for (std::uint64_t g = 1; g <= groups; ++g) {
+        auto const found = read(9, {g}).all;
+        BOOST_TEST_REQUIRE(found.size() >= before[g]);
+        BOOST_TEST(*found.rbegin() == found.size());
+    }
+    BOOST_TEST(level != 0U);
+    BOOST_TEST(level_of(9, {1}) == level);
+    BOOST_TEST((restored.at({1}).old_cluster == old.cluster));
+    BOOST_TEST((restored.at({1}).new_cluster == at(9).find({1})->status().cluster));
+    BOOST_TEST((restored.at({1}).new_cluster != old.cluster));
+    BOOST_TEST((restored.at({1}).new_cluster != restored.at({2}).new_cluster));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_restored_host_grows_to_three_members, fixture) {
+    open_one();
+    BOOST_REQUIRE(write(1, {2}, 10) && !take(1).bad);
+    hosts.erase(1);
+    auto options = options_of(9);
+    options.small_state_bytes_max = 16;  // only the state of group 2 is larger
+    // With its lock file, the directory cannot be replaced. So it is filled, as a mount point is.
+    fs::create_directory(directory_of(9));
+    std::ofstream{directory_of(9) + "/lock"}.flush();
+    BOOST_REQUIRE(!restore(options));
+    BOOST_TEST(std::distance(fs::directory_iterator{directory_of(9) + "/snapshots"}, {}) == 1);
+    BOOST_REQUIRE(!open(9) && !open(7) && !open(8));
+    for (std::uint64_t g = 1; g <= 3; ++g) {
+        BOOST_REQUIRE(grow({g}, {7, 8, 9}) && write(9, {g}, 10));
+        for (std::uint64_t id = 7; id <= 8; ++id) BOOST_TEST(read(id, {g}).all.size() == 2U);
+    }
+    hosts.erase(9);
+    for (std::uint64_t g = 1; g <= 3; ++g) {
+        BOOST_REQUIRE(write(7, {g}, 11));
+        BOOST_TEST(read(8, {g}).all == (std::set<std::uint64_t>{g, 10, 11}));
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_backup_waits_until_the_host_admits_each_group, fixture) {
+    configure = [](auto& o) { o.awake_groups_max = 1; };
+    open_one();
+    BOOST_REQUIRE(eventually([&] { return all_rest(); }));
+    auto const [bad, report] = take(1, {.patience = patience});
+    BOOST_TEST(!bad, bad.text);
+    BOOST_TEST(report.groups == 3U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_backup_waits_for_an_election_and_names_a_group_without_quorum, fixture) {
+    configure = [](auto& o) { o.node.leader_wait = {}; };
+    open_all(2);
+    BOOST_REQUIRE(!create(1, {1}, members({1})) && !create(1, {2}, members({1, 2})));
+    BOOST_REQUIRE(write(1, {1}, 1) && write(2, {2}, 2) && !stop(2));
+    BOOST_REQUIRE(eventually([&] { return !at(1).find({2})->status().leader; }));
+    auto const [bad, report] = take(1, {.patience = 100ms, .except = {{1}}});
+    BOOST_TEST(fails(bad, errc::no_leader, "group 2: "));
+    BOOST_TEST(report.failed.value == 2U);
+    BOOST_TEST(fails(restore(), errc::store_not_found, "take the backup again"));
+
+    auto p = begin_backup(1, {.patience = patience});
+    BOOST_REQUIRE(eventually([&] { return fs::exists(file_of(1)); }) && !open(2));
+    BOOST_TEST(end_of(p).report.groups == 2U);
+}
+
+BOOST_FIXTURE_TEST_CASE(groups_that_come_and_go_meanwhile_are_left_out, fixture) {
+    auto p = begin_stuck_backup();
+    BOOST_REQUIRE(!create(1, {4}, members({1})));
+    for (std::uint64_t const g : {3U, 2U})
+        BOOST_REQUIRE(!completed([&](auto h) { at(1).async_drop({g}, std::move(h)); }));
+    auto const [bad, report] = end_of(p);
+    BOOST_TEST(!bad, bad.text);
+    BOOST_TEST((report.dropped == std::vector<group_id>{{2}, {3}}));
+    BOOST_REQUIRE(!restore() && !open(9));
+    BOOST_TEST((at(9).groups() == std::vector<group_id>{{1}}));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_cancelled_backup_is_incomplete_and_is_replaced, fixture) {
+    auto p = begin_stuck_backup();
+    auto const first = std::exchange(signal, std::make_shared<boost::asio::cancellation_signal>());
+    BOOST_TEST(fails(take(1).bad, errc::store_locked, "unfinished"));
+    // The handler clears the slot on the context, so the context is held while it is in use.
+    context.stop();
+    for (auto& t : threads) t.join();
+    first->emit(boost::asio::cancellation_type::terminal);
+    context.restart();
+    for (auto& t : threads) t = std::thread{[this] { context.run(); }};
+    BOOST_TEST(fails(end_of(p).bad, errc::cancelled, "cancelled"));
+    BOOST_TEST(fails(restore(), errc::store_not_found, "not a complete backup"));
+
+    BOOST_REQUIRE(write(1, {3}, 30));
+    BOOST_TEST(take(1, {.except = {{2}, {1}}}).report.groups == 1U);
+    BOOST_TEST(!fs::exists(file_of(1)));
+    BOOST_REQUIRE(!restore() && !open(9));
+    BOOST_TEST(read(9, {3}).all.contains(30));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_backup_ends_with_its_host, fixture) {
+    auto p = begin_stuck_backup();
+    hosts.erase(1);
+    BOOST_TEST(fails(end_of(p).bad, errc::not_running, "has stopped"));
+    BOOST_TEST(!fs::exists(backup + "/groups"));
+}
+
+BOOST_AUTO_TEST_CASE(a_backup_is_destroyed_with_its_context) {
+    std::shared_ptr<boost::asio::cancellation_signal> signal;
+    fixture::pending p;
+    {
+        fixture f;
+        signal = f.signal;
+        p = f.begin_stuck_backup();
+    }
+    BOOST_CHECK_THROW(p.get(), std::future_error);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_backup_overwrites_nothing_else, fixture) {
+    make(1);
+    BOOST_TEST(fails(take(1).bad, errc::not_running, "not open"));
+    open_one();
+    BOOST_TEST(fails(take(1, {.groups_at_once = 0}).bad, errc::option_invalid, "groups_at_once"));
+    BOOST_TEST(!fs::exists(backup));
+    BOOST_REQUIRE(!take(1).bad);
+    BOOST_TEST(fails(take(1).bad, errc::option_invalid, "is not empty"));
+    fs::remove(backup + "/groups");  // the files are not those of an interrupted backup
+    BOOST_TEST(fails(take(1).bad, errc::option_invalid, "is not empty"));
+    BOOST_TEST(fs::exists(file_of(1)));
+    backup = directory_of(1);
+    BOOST_TEST(fails(take(1).bad, errc::option_invalid, "is not empty"));
+    backup.clear();
+    BOOST_TEST(fails(take(1).bad, errc::option_invalid, "name a directory"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_restore_checks_everything_before_it_writes, fixture) {
+    open_one();
+    BOOST_REQUIRE(!take(1).bad);
+    // The parent is made before anything else is written.
+    auto options = options_of(9);
+    options.directory += "/data";
+
+    BOOST_TEST(fails(restore(options_of(1), 1), errc::option_invalid, "is not empty"));
+    BOOST_TEST(fails(restore(options, 8), errc::configuration_invalid, "node 9 alone"));
+    BOOST_TEST(fails(restore<later_numbers>(options), errc::store_version, "group 1: "));
+    auto wrong = options;
+    wrong.groups_max = 2;
+    BOOST_TEST(fails(restore(wrong), errc::option_invalid, "groups_max"));
+    wrong.name.clear();
+    BOOST_TEST(fails(restore(wrong), errc::option_invalid, "name"));
+
+    auto const spare = directory.path() + "/spare";
+    for (auto const& path : {file_of(3), backup + "/groups"}) {
+        fs::copy_file(path, spare);
+        auto const end = static_cast<std::streamoff>(fs::file_size(path));
+        // In the file of a group: its head, its only chunk, and its foot.
+        for (std::streamoff const at : {std::streamoff{30}, end - 32, end - 5}) {
+            std::fstream file{path, std::ios::in | std::ios::out | std::ios::binary};
+            auto const byte = file.seekg(at).get();
+            file.seekp(at).put(static_cast<char>(byte ^ 1)).flush();
+            BOOST_TEST(
+                fails(restore(options), errc::store_corrupt, fs::path{path}.filename().string()));
+            file.seekp(at).put(static_cast<char>(byte));
+        }
+        fs::copy_file(file_of(2), path, fs::copy_options::overwrite_existing);
+        BOOST_TEST(fails(restore(options), errc::store_corrupt, "list of groups"));
+        fs::remove(path);
+        BOOST_TEST(fails(restore(options),
+                         path == file_of(3) ? errc::store_io : errc::store_not_found, "group"));
+        fs::rename(spare, path);
+    }
+    BOOST_TEST(!fs::exists(directory_of(9)));
+    BOOST_TEST(!restore(options));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_restore_that_is_locked_out_or_interrupted_leaves_no_host, fixture) {
+    open_one();
+    BOOST_REQUIRE(!take(1).bad);
+    fs::create_directory(directory_of(9));
+    {
+        log_stores::system_files::file lock;
+        BOOST_REQUIRE(!log_stores::system_files{}.lock(directory_of(9) + "/lock", lock));
+        BOOST_TEST(fails(restore(), errc::store_locked, "another one writes there"));
+    }
+    fs::remove_all(directory_of(9));
+
+    // Ends the restore once it has begun to write.
+    struct interrupting_entropy {
+        std::uint64_t operator()() {
+            if (fs::exists(unfinished)) progress->must_end = true;
+            return ++drawn;
+        }
+        std::string unfinished;
+        work_progress* progress = nullptr;
+        std::uint64_t drawn = 0;
+    };
+    struct policies : default_policies {
+        using entropy = interrupting_entropy;
+    };
+    host_options<policies> const options{.id = {9},
+                                         .name = "tests",
+                                         .directory = directory_of(9),
+                                         .entropy = {directory_of(9) + ".restoring", &progress}};
+    auto const bad =
+        backups::restore_host<numbers>(backup, options, majority::of(9), "a:1", progress).second;
+    BOOST_TEST(fails(bad, errc::not_running, "group 1: "));
+    BOOST_TEST(!fs::exists(directory_of(9)));
+
+    progress.must_end = false;
+    fs::create_directories(directory_of(9) + ".restoring/left by a crash");
+    BOOST_TEST(!restore());
+    BOOST_TEST(!fs::exists(directory_of(9) + ".restoring"));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
