@@ -84,10 +84,10 @@ public:
     /// other hosts need no call, but all must be up. If no member has a priority, `spread_leader`
     /// chooses the preferred leader.
     ///
-    /// Repeating the call does no harm, here or at another member, and it resumes a creation that
-    /// a crash has interrupted. It also restarts a replica whose node has stopped. If this host has
+    /// The call may be repeated, here or at another member, and then resumes a creation that a
+    /// crash has interrupted. It also restarts a replica whose node has stopped. If this host has
     /// the group already, `members` changes nothing. Only the listed hosts are asked whether the
-    /// number is free. Never use the number of a destroyed group again.
+    /// group exists: once it was destroyed, or has left all of them, the call creates a second one.
     ///
     /// Completes when this host's replica knows a leader, however long that takes. Errors:
     /// not_running, option_invalid (a reserved number), configuration_invalid, address_invalid,
@@ -152,9 +152,10 @@ public:
     }
 
     /// Stops the host. Its leaders first hand over, for `forward_timeout` at most. Then the links
-    /// close and all nodes stop, which takes up to an election timeout.
+    /// close and all nodes stop.
     ///
-    /// Completes when the log is closed. Errors: not_running (it had stopped). Cancellation: none.
+    /// Completes when the log is closed. Errors: not_running (it had stopped), store_* (the log has
+    /// failed meanwhile). Cancellation: none.
     template <class Token = default_token>
     auto async_stop(Token&& token = default_token()) {
         return call<Token>(token, [](engine_type& e, operation op) { e.stop(std::move(op)); });

@@ -163,6 +163,17 @@ struct fleet {
             return id != 0 && !completed([&](auto h) { call(at(id), std::move(h)); });
         });
     }
+    /// Makes these hosts the voters of the group.
+    bool change(group_id group, std::vector<std::uint64_t> const& ids) {
+        wanted_membership<majority> wanted;
+        for (auto const& m : members(ids)) wanted.members.push_back({m.id, m.address});
+        wanted.quorum = majority::of(wanted.members);
+        return at_leader(group, [&](auto& host, auto h) {
+            auto const node = host.find(group);
+            if (node) node->async_change_membership(wanted, std::move(h));
+            else h(make_error_code(errc::not_running));
+        });
+    }
     bool all_rest() {
         return std::ranges::all_of(hosts, [](auto const& each) {
             auto const s = each.second.status();

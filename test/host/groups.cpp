@@ -76,13 +76,7 @@ BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
     }));
     BOOST_TEST(!std::filesystem::is_empty(directory_of(1) + "/snapshots"));
 
-    wanted_membership<majority> wanted{.members = {}, .quorum = {{2}, {3}, {4}}};
-    for (auto const& m : members({2, 3, 4})) wanted.members.push_back({m.id, m.address});
-    BOOST_REQUIRE(at_leader({7}, [&](auto& host, auto h) {
-        auto const node = host.find({7});
-        if (node) node->async_change_membership(wanted, std::move(h));
-        else h(make_error_code(errc::not_running));
-    }));
+    BOOST_REQUIRE(change({7}, {2, 3, 4}));
     auto const moved = read(4, {7});
     BOOST_TEST(moved.all.size() == written);
     BOOST_TEST(moved.group.value == 7U);
@@ -90,7 +84,7 @@ BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
         return at(1).groups().empty() && std::filesystem::is_empty(directory_of(1) + "/snapshots");
     }));
 
-    // A program that creates its groups at each start must not begin a second one.
+    // The other listed hosts still have the group, so no second one begins.
     BOOST_TEST(create(1, {7}, members()) == error_code{errc::wrong_cluster});
     // The host cannot know that no creator has named the new replica, so it keeps it.
     BOOST_TEST(!result_of(started([&](auto h) { at(1).async_drop({7}, std::move(h)); })));
@@ -111,13 +105,7 @@ BOOST_AUTO_TEST_CASE(small_states_make_no_files_and_survive_moves_and_restarts) 
                    });
         }));
     }
-    wanted_membership<majority> const wanted{.members = {{{4}, at(4).local_address()}},
-                                             .quorum = majority::of(4)};
-    BOOST_REQUIRE(at_leader({1}, [&](auto& host, auto h) {
-        auto const node = host.find({1});
-        if (node) node->async_change_membership(wanted, std::move(h));
-        else h(make_error_code(errc::not_running));
-    }));
+    BOOST_REQUIRE(change({1}, {4}));
     BOOST_TEST(read(4, {1}).all.size() == written[1]);
 
     for (std::uint64_t id = 1; id <= 4; ++id) BOOST_TEST(!stop(id));
@@ -182,11 +170,39 @@ BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {
     BOOST_TEST(at(3).groups().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_removed_member_that_repeats_the_creation_is_told_so) {
+    configure = [](auto& o) { o.node.forward_timeout = 1s; };
+    open_all(3);
+    BOOST_REQUIRE(!create(1, {7}, members()));
+    BOOST_REQUIRE(change({7}, {1, 3}));
+    BOOST_REQUIRE(eventually([&] { return at(2).groups().empty(); }));
+    BOOST_TEST(create(2, {7}, members()) == error_code{errc::wrong_cluster});
+}
+
+BOOST_AUTO_TEST_CASE(writes_that_wait_for_a_leader_do_not_starve_other_groups) {
+    configure = [](auto& o) {
+        o.pending_writes_max = 2;
+        o.awake_groups_max = 16;
+        o.node.leader_wait = 1h;
+    };
+    open_all(2);
+    BOOST_REQUIRE(!create(1, {1}, members({1})) && !create(1, {2}, members({1, 2})));
+    BOOST_REQUIRE(!stop(2));
+    auto const stuck = at(1).find({2});
+    BOOST_REQUIRE(eventually([&] { return !stuck->status().leader; }));
+    BOOST_REQUIRE(eventually([&] {
+        stuck->async_propose(1, [](error_code, group_id) {});
+        return 2 <= stuck->status().pending_writes && at(1).find({1})->status().resting;
+    }));
+    BOOST_TEST(write(1, {1}, 1));
+}
+
 BOOST_AUTO_TEST_CASE(a_host_that_returns_without_its_disk_leaves_its_groups_degraded) {
     open_all(3);
     BOOST_REQUIRE(!create(1, {7}, members()));
     BOOST_REQUIRE(write(3, {7}, 1) && !stop(3));
     std::filesystem::remove_all(directory_of(3));
+    configure = [address = at(3).local_address()](auto& o) { o.transport.listen = address; };
     BOOST_REQUIRE(!open(3));
     host_status status;
     BOOST_REQUIRE(eventually([&] { return (status = at(1).status()).degraded == 1; }));

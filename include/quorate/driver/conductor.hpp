@@ -243,7 +243,7 @@ public:
     }
     /// Stops a leader that has handed over. True if it did.
     bool stop_if_handed_over() {
-        if (life_.at() != stage::handing_over || pump_.raft()->is_handing_over()) return false;
+        if (life_.at() != stage::handing_over || awaits_successor()) return false;
         advance(event::handed_over);
         return true;
     }
@@ -266,6 +266,13 @@ public:
     void drop() { calls_.drop(); }
 
 private:
+    /// A transport that watches its peers knows when the successor is gone.
+    bool awaits_successor() const {
+        auto const& raft = *pump_.raft();
+        if constexpr (transports::peer_watcher<typename Policies::transport>)
+            return raft.is_handing_over() && network_.reaches(raft.state().transfer->target);
+        else return raft.is_handing_over();
+    }
     void refuse_start(start_operation& op) const {
         std::string text = "a node is started once, and not after it has stopped";
         auto const why = is_open() ? errc::already_running : errc::not_running;

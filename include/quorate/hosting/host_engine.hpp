@@ -285,7 +285,7 @@ private:
         enter(run_state::stopped);
         if (replicas_) std::exchange(replicas_, {})->end(why_not());
         if (opener_) end_call(opener_, failure_ ? failure_ : why_not());
-        for (auto& op : std::exchange(stoppers_, {})) end_call(op, {});
+        for (auto& op : std::exchange(stoppers_, {})) end_call(op, failure_);
         for (auto& op : std::exchange(waiters_, {})) end_call(op, failure_);
         if (is_abandoned_) release();
     }

@@ -134,6 +134,10 @@ public:
         links_[id].verified = address;
     }
 
+    /// The host stops.
+    void take_all_down() {
+        for (auto& [id, l] : links_) go_down(id, l);
+    }
     /// Lets time pass, and takes silent links down.
     void advance(duration planned) {
         now_ += planned;

@@ -120,9 +120,15 @@ public:
         set_alarm();
         return {};
     }
-    /// Sends what is queued, and ends all connections. Nodes and listener hear nothing more.
+    /// Sends what is queued, and ends all connections. The nodes hear that their peers are lost,
+    /// because a resting one would not notice. Then they and the listener hear nothing more.
     void close() {
-        if (endpoint_) endpoint_->flush();
+        if (!endpoint_) return;
+        endpoint_->flush();
+        table_.take_all_down();
+        for (group_id const group : groups_where([](port const&) { return true; }))
+            refresh(*find(group));
+        deliver_events();
         end_io();
     }
     /// The host is gone. Precondition: it is not open.
@@ -435,12 +441,22 @@ private:
 
     /// In ascending order, which does not depend on the hash table.
     template <class Predicate>
-    void enqueue_where(Predicate holds) {
+    std::vector<group_id> groups_where(Predicate holds) const {
         std::vector<group_id> groups;
         for (auto const& [group, p] : ports_)
             if (holds(p)) groups.push_back({group});
         std::ranges::sort(groups);
-        for (group_id const group : groups) sweep_.add(group);
+        return groups;
+    }
+    /// Lets these groups learn of a change. Those that are awake do so at once: they are few, and
+    /// one may be waiting for the answer of a dead leader.
+    template <class Predicate>
+    void enqueue_where(Predicate holds) {
+        for (group_id const group : groups_where(holds)) {
+            auto& p = *find(group);
+            if (p.is_awake) refresh(p);
+            else sweep_.add(group);
+        }
     }
     /// A group that has heard everything already does not count against the budget.
     void sweep() {

@@ -67,14 +67,14 @@ struct host_options {
     /// with queue_full. A host whose timer is a heartbeat interval late admits a sixteenth of it.
     /// At least 1. Too many: heartbeats are late under load, and elections follow.
     std::uint32_t awake_groups_max = 4096;
-    /// While this many writes are pending in all groups together, a group that has one rejects
-    /// further ones with queue_full, and the host admits a sixteenth of `awake_groups_max`. Each
-    /// group counts with at most 64, including forwarded ones. At least 1. Too many: under
-    /// overload, messages queue for longer than an election timeout.
+    /// While this many writes are pending in all groups together, a group that has some rejects
+    /// further ones with queue_full, and the host admits a sixteenth of `awake_groups_max`. A group
+    /// counts with at most 64, including forwarded ones, and with none while it has no leader. At
+    /// least 1. Too many: under overload, messages queue for longer than an election timeout.
     std::uint32_t pending_writes_max = 1024;
     /// How many groups the host starts, or tells of a changed link, per second. A twentieth of it
-    /// while the host is overloaded. After a lost link, a group that gets a call does not wait for
-    /// its turn. At least 100.
+    /// while the host is overloaded. After a lost link, a group that is awake or gets a call does
+    /// not wait for its turn. At least 100.
     std::uint32_t wakes_per_second = 2000;
     /// Snapshots that the host sends at a time, for all groups together. At least 1.
     std::uint32_t snapshot_transfers_max = 8;

@@ -20,6 +20,7 @@
 #include <quorate/hosting/replica_fate.hpp>
 #include <quorate/node.hpp>
 #include <quorate/transports/address.hpp>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <utility>
@@ -110,7 +111,7 @@ public:
             return end_call(op, {errc::change_in_progress, "the group is being destroyed already"});
         r->destruction = std::make_unique<destruction>(std::move(op));
         for (auto const& m : r->node->status().members)
-            if (m.who.id != host_.options.id) r->destruction->others.push_back(m.who.id);
+            if (m.who.id != host_.options.id) r->removed_members.insert(m.who.id);
         r->node->async_change_membership(
             {.members = {{host_.options.id, {}}}, .quorum = std::move(alone)},
             on_node(group, &replica_set::on_alone));
@@ -190,7 +191,6 @@ private:
         explicit destruction(operation o) : op{std::move(o)} {}
 
         operation op;
-        std::vector<node_id> others;
         /// Runs from the moment when this replica is the only member.
         std::unique_ptr<timer_type> timer;
     };
@@ -201,6 +201,8 @@ private:
         std::vector<creator> creators;    ///< they wait for a leader
         std::vector<operation> droppers;
         std::unique_ptr<replica_set::destruction> destruction;
+        /// By all attempts to destroy the group: one that failed may have removed them already.
+        std::set<node_id> removed_members;
         std::unique_ptr<timer_type> grace;  ///< delays the replacement of a joiner
         /// After `came_second`, the creators wait this long for the group to name the replica.
         std::unique_ptr<timer_type> admission;
@@ -314,17 +316,23 @@ private:
             if (!bad) self->launch(group, machine);
         });
     }
-    failure make_machine(group_id group, std::optional<Machine>& machine) const {
-        failure bad{errc::wrong_group, "the program on this host has declined the group"};
-        BOOST_TRY {
-            if (auto made = (*host_.make_machine)(group)) machine.emplace(std::move(*made));
-        }
+    /// Calls `f`, which runs code of the program. An exception fails only this replica.
+    template <class F>
+    static failure call_program(F f) {
+        BOOST_TRY { f(); }
         BOOST_CATCH(...) {
-            bad = {errc::machine_failed,
-                   codecs::concat({"the state machine was not made: ", driver::what_was_thrown()})};
+            return {errc::machine_failed,
+                    codecs::concat({"the replica was not made: ", driver::what_was_thrown()})};
         }
         BOOST_CATCH_END
-        return machine ? failure{} : bad;
+        return {};
+    }
+    failure make_machine(group_id group, std::optional<Machine>& machine) const {
+        auto bad = call_program([&] {
+            if (auto made = (*host_.make_machine)(group)) machine.emplace(std::move(*made));
+        });
+        if (bad || machine) return bad;
+        return {errc::wrong_group, "the program on this host has declined the group"};
     }
     void decline(group_id group, replica& r, failure const& why) {
         r.at = stage::stopped;
@@ -340,11 +348,14 @@ private:
         auto* const r = find(group);
         if (!r || is_closing_) return;
         if (r->intent.must_drop) return drop_now(group, *r);
-        r->node = std::make_shared<node_type>(
-            host_.executor,
-            options_of_group(host_.options, group, host_.log->store_options(group),
-                             host_.log->template snapshot_options<Machine>(group), host_.over),
-            machine_factory{host_.make_machine, group, std::move(machine)});
+        auto const make_node = [&] {
+            r->node = std::make_shared<node_type>(
+                host_.executor,
+                options_of_group(host_.options, group, host_.log->store_options(group),
+                                 host_.log->template snapshot_options<Machine>(group), host_.over),
+                machine_factory{host_.make_machine, group, std::move(machine)});
+        };
+        if (auto bad = call_program(make_node)) return decline(group, *r, bad);
         r->at = stage::starting;
         ++nodes_;
         auto started = on_node(group, &replica_set::on_started);
@@ -456,7 +467,7 @@ private:
     }
     void finish_if_alone(group_id group, replica& r) {
         auto const has_left = [&](node_id id) { return host_.board.is_absent(group, id); };
-        if (r.destruction->timer && std::ranges::all_of(r.destruction->others, has_left))
+        if (r.destruction->timer && std::ranges::all_of(r.removed_members, has_left))
             finish_destruction(group, r);
     }
     void finish_destruction(group_id group, replica& r) {

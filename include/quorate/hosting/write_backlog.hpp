@@ -12,7 +12,7 @@ namespace quorate::inline v1::hosting {
 class write_backlog {
 public:
     /// A group counts with at most this many writes. More of them share batches and cost little,
-    /// and a few hot or leaderless groups must not use up the bound.
+    /// and a few hot groups must not use up the bound.
     static constexpr std::uint32_t counted_max = 64;
 
     explicit write_backlog(std::uint32_t pending_max) : pending_max_{pending_max} {}
@@ -22,8 +22,7 @@ public:
         total_ = total_ - counted(before) + counted(now);
     }
     bool is_full() const { return pending_max_ <= total_; }
-    /// Whether a group with so many pending writes may take more. A group without any always may,
-    /// so other groups cannot starve it.
+    /// Whether a group with so many pending writes may take more. One without any always may.
     bool admits(std::uint32_t pending) const { return pending == 0 || !is_full(); }
 
 private:

@@ -387,6 +387,27 @@ BOOST_AUTO_TEST_CASE(a_link_that_is_down_is_reported_only_when_a_group_needs_it)
     BOOST_TEST(reports == 1);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_node_hears_that_its_host_closes, linked) {
+    node.heard();
+    host.links->close();
+    BOOST_TEST(node.heard() == both_lost, each);
+}
+
+BOOST_AUTO_TEST_CASE(a_group_that_is_awake_does_not_wait_for_the_sweep) {
+    lone_host host{{.wakes_per_second = 100}};
+    lone_replica first{host, 7};
+    lone_replica resting{host, 8};
+    lone_replica awake{host, 9};
+    for (auto* node : {&first, &resting, &awake}) node->meet(2);
+    host.pass(100ms);
+    for (auto* node : {&first, &resting, &awake}) node->heard();
+    awake.end.set_awake(true);
+    host.wire.on_lost({2}, true);
+    host.run();
+    BOOST_TEST(awake.heard() == both_lost, each);
+    BOOST_TEST(resting.heard().empty());
+}
+
 BOOST_AUTO_TEST_CASE(a_listener_may_close_the_host) {
     std::optional<lone_host> host;
     hosting::link_listener listener;
