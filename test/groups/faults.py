@@ -156,16 +156,18 @@ class Trial:
                           f"rejected ones were applied; first (group, id, position): {wrong[0]}")
         saved = sum(len(list(host.disk.glob("data/snapshots/*"))) for host in self.hosts)
         if saved == 0:
-            raise Failure("no replica has saved a snapshot")
+            raise Failure("no replica has saved a snapshot file")
         acknowledged = sum(at != 0 for _, _, at in outcomes)
         print(f"{acknowledged} acknowledged writes are in all replicas of {self.groups} groups, "
               f"and none of {len(outcomes) - acknowledged} rejected ones; "
-              f"{saved} replicas have snapshots")
+              f"{saved} replicas have snapshot files")
 
 
 def can_mount() -> bool:
-    probe = "unshare -m true && losetup -f && command -v mkfs.ext4"
-    return subprocess.run(["sh", "-c", probe], capture_output=True, check=False).returncode == 0
+    probe = "truncate -s 16M image && mkfs.ext4 -q image && unshare -m mount -o loop image ."
+    with tempfile.TemporaryDirectory() as directory:
+        return subprocess.run(["sh", "-c", probe], cwd=directory, capture_output=True,
+                              check=False).returncode == 0
 
 
 def main() -> None:
@@ -187,6 +189,7 @@ def main() -> None:
         unmounts = stack.enter_context(contextlib.ExitStack())
         hosts = stack.enter_context(three_hosts(given.server, root, log_slack_bytes=64 << 10,
                                                 segment_bytes=1 << 20, snapshot_log_bytes=4 << 10))
+        hosts[0].command.append("small_state_bytes_max=0")  # the others keep states in the log
         for host in hosts:
             host.command.append(f"outcomes={host.outcomes}")
             if given.with_mounts:

@@ -118,6 +118,8 @@ struct arguments {
         else if (name == "log_slack_bytes") options.log_slack_bytes = std::stoull(value);
         else if (name == "segment_bytes") options.store.segment_bytes = std::stoull(value);
         else if (name == "snapshot_log_bytes") options.node.snapshot_log_bytes = std::stoull(value);
+        else if (name == "small_state_bytes_max")
+            options.small_state_bytes_max = std::stoull(value);
         else if (name == "awake_groups_max") options.awake_groups_max = narrow(value);
         else if (name == "pending_writes_max") options.pending_writes_max = narrow(value);
         else fail("there is no option " + name);

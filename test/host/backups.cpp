@@ -156,7 +156,7 @@ BOOST_FIXTURE_TEST_CASE(a_restored_host_grows_to_three_members, fixture) {
     BOOST_TEST(std::distance(fs::directory_iterator{directory_of(9) + "/snapshots"}, {}) == 1);
     BOOST_REQUIRE(!open(9) && !open(7) && !open(8));
     for (std::uint64_t g = 1; g <= 3; ++g) {
-        BOOST_REQUIRE(grow({g}, {7, 8, 9}) && write(9, {g}, 10));
+        BOOST_REQUIRE(change({g}, {7, 8, 9}) && write(9, {g}, 10));
         for (std::uint64_t id = 7; id <= 8; ++id) BOOST_TEST(read(id, {g}).all.size() == 2U);
     }
     hosts.erase(9);

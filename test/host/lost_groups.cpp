@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(a_survivor_recovers_its_groups_and_grows_again) {
 
     BOOST_REQUIRE(!open(4) && !open(2));
     BOOST_REQUIRE(!completed([&](auto h) { at(2).async_drop({2}, std::move(h)); }));
-    BOOST_REQUIRE(grow({2}, {1, 2, 4}));
+    BOOST_REQUIRE(change({2}, {1, 2, 4}));
     BOOST_TEST(read(2, {2}).all.size() == written);
 }
 

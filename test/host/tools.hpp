@@ -36,17 +36,6 @@ struct operated_fleet : fleet<> {
             BOOST_REQUIRE(!ec);
         }
     }
-    /// Makes these hosts the voters of the group.
-    bool grow(group_id group, std::vector<std::uint64_t> const& ids) {
-        wanted_membership<majority> wanted{.members = {}, .quorum = {}};
-        for (auto const& m : members(ids)) wanted.members.push_back({m.id, m.address});
-        wanted.quorum = majority::of(wanted.members);
-        return at_leader(group, [&](auto& host, auto h) {
-            auto const node = host.find(group);
-            if (node) node->async_change_membership(wanted, std::move(h));
-            else h(make_error_code(errc::not_running));
-        });
-    }
 };
 
 }  // namespace host_test
