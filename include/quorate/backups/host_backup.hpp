@@ -162,7 +162,7 @@ public:
         if (!f) f = files_.sync_directory(directory_);
         if (!f) f = files_.rename(path_of(list_part), path_of("groups"));
         if (!f) f = files_.sync_directory(directory_);
-        if (!f) static_cast<void>(files_.remove(path_of(marker)));
+        static_cast<void>(files_.remove(path_of(f ? "groups" : marker)));
         close();
         return f;
     }

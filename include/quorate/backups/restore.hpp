@@ -332,8 +332,8 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 ///
 /// Either the whole node is there afterwards, or none: its log gets its name last. What a crash
 /// leaves has the name of the directory and `.restoring`, or is `restoring` in a directory that
-/// must stay, such as a mount point. The next try removes it. The snapshots must be in the
-/// directory of the log, which is the default.
+/// must stay, such as a mount point. The next try removes it, but asks you to remove `snapshots`
+/// if that was moved up already. The snapshots must be in the directory of the log, the default.
 ///
 /// Blocks the calling thread. Errors: option_invalid (the directory is not empty, or not named),
 /// configuration_invalid, store_* (also of the backup; store_full: there is too little room).

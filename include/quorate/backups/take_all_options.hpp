@@ -17,8 +17,9 @@ namespace quorate::inline v1::backups {
 struct take_all_options {
     /// How many groups are woken and save their states at a time. At least 1.
     std::uint32_t groups_at_once = 8;
-    /// How long one group is retried while it has no leader, is overloaded or does not run. It
-    /// does not limit the time for saving and writing a state.
+    /// How long one group is retried while it has no leader, is overloaded or does not run. It is
+    /// checked between attempts, each of which may wait for `leader_wait`, and for as long as the
+    /// state machine needs to catch up and to save its state.
     retries::time_limit patience = std::chrono::seconds{30};
     /// Groups to leave out, such as orphans and those that have lost their quorum.
     std::vector<group_id> except{};

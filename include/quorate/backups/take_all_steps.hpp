@@ -81,8 +81,9 @@ private:
     void open(std::string const& directory) {
         if (options_.groups_at_once == 0)
             fail({errc::option_invalid, "groups_at_once: must be positive"});
-        todo_ = host_->board().groups();
+        // The host is checked first: while it opens, its list of groups is incomplete.
         if (!check_host()) return go_on();
+        todo_ = host_->board().groups();
         std::ranges::sort(options_.except);
         std::erase_if(todo_,
                       [&](group_id g) { return std::ranges::binary_search(options_.except, g); });
@@ -143,9 +144,17 @@ private:
     void on_taken(slot& s, error_code ec, source state) {
         s.signal.slot().clear();
         if (!check_host()) return release(s);
+        if (ec && is_empty(s.group))
+            return retry(
+                s, errc::no_leader,
+                "its creation or move is not finished; call async_drop if it was given up");
         if (ec) return retry(s, static_cast<errc>(ec.value()), message_of(ec));
         s.state = std::move(state);
         taken_.push_back(&s);
+    }
+    bool is_empty(group_id group) const {
+        auto const node = host_->board().find(group);
+        return node && node->status().state == run_state::waiting;
     }
     void retry(slot& s, errc code, std::string const& why) {
         // A replica that does not run may be starting, or about to be dropped.

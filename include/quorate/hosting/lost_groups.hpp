@@ -80,6 +80,9 @@ namespace quorate::inline v1 {
 /// The groups of this host that have no quorum without the hosts `lost`, in ascending order. It
 /// goes by the newest configuration in each replica's log, and changes no group.
 ///
+/// The list therefore includes groups that were moved or destroyed while this host was down. Remove
+/// each group that was destroyed or that another host still serves: recovering it would fork it.
+///
 /// Further error: configuration_invalid (a group has another quorum type, or `lost` has this host).
 template <class Policies>
 std::pair<std::vector<group_id>, failure> find_lost_groups(host_options<Policies> options,

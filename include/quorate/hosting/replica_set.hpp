@@ -250,15 +250,15 @@ private:
             });
     }
 
-    /// Calls `step` with this object, the group and its replica after `delay`. `timer` is a member
-    /// of that replica, so the wait ends with it.
-    template <class Step>
-    void after(std::unique_ptr<timer_type>& timer, duration delay, group_id group, Step step) {
+    /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends with
+    /// that replica.
+    void after(std::unique_ptr<timer_type>& timer, duration delay, group_id group,
+               void (replica_set::*step)(group_id, replica&)) {
         auto& clock = host_.options.clock;
         timer = std::make_unique<timer_type>(clock, host_.over->strand());
         timer->async_wait(clock.now() + clocks::capped(delay),
-                          [self = this->shared_from_this(), group, step = std::move(step)] {
-                              std::invoke(step, *self, group, *self->find(group));
+                          [self = this->shared_from_this(), group, step] {
+                              ((*self).*step)(group, *self->find(group));
                           });
     }
 
@@ -444,16 +444,17 @@ private:
     void restart(group_id group, replica& r, node_status const& last) {
         if (came_second(last, r.intent))
             after(r.admission, host_.options.node.forward_timeout, group,
-                  [](replica_set&, group_id, replica& late) {
-                      if (late.node && late.node->status().cluster) return;
-                      end_creations(late,
-                                    {errc::wrong_cluster,
-                                     "the group exists on other hosts without this replica; choose "
-                                     "another number, or change its membership at its leader"});
-                  });
+                  &replica_set::refuse_if_unnamed);
         if (!r.plan) return start(group);
         enqueue(group, r);
         after(r.grace, host_.options.node.core.election_timeout, group, &replica_set::pace);
+    }
+
+    void refuse_if_unnamed(group_id, replica& r) {
+        if (r.node && r.node->status().cluster) return;
+        end_creations(r, {errc::wrong_cluster,
+                          "the group exists on other hosts without this replica; choose another "
+                          "number, or change its membership at its leader"});
     }
 
     void on_alone(group_id group, replica& r, error_code ec, change_report const& report) {

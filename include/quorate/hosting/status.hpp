@@ -121,7 +121,9 @@ inline void count_node(host_status& all, group_id group, node_status const& s,
     if (s.leader) {
         if (!lacking) return;
         return add(trouble::degraded, [&] {
-            return lacks("if that host lost its disk, move the replica to a host with a new id");
+            return lacks(
+                "see whether its node has stopped there; if that host lost its disk, move the "
+                "replica to a host with a new id");
         });
     }
     if (lacking && !unreachable)
@@ -135,8 +137,9 @@ inline void count_node(host_status& all, group_id group, node_status const& s,
             return "its creation or move is not finished; check the links, and repeat the call or "
                    "call async_drop";
         if (!unreachable) return "it knows no leader";
-        return codecs::concat(
-            {"it knows no leader, and host ", unreachable.value, " is unreachable"});
+        auto text =
+            codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});
+        return lacking ? text + "; " + lacks("it may be an orphan") : text;
     });
 }
 

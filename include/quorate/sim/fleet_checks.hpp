@@ -219,6 +219,7 @@ private:
 
     void read_everywhere(fleet_group& g) {
         if (fleet_.failed()) return;
+        if (g.leader() == 0) return g.oracle().fail("O23: has no leader" + story_of(g));
         auto const newest = g.node(g.leader()).seen();
         for (auto const n : g.replicas()) {
             auto const seen = g.read(n, at_least{newest}, g.clients().known());

@@ -356,10 +356,11 @@ private:
     }
 
     /// If a crash took the first configuration before any other node had it, another node may write
-    /// a different one.
+    /// a different one. Only the members of a fleet repeat each other's creations.
     void on_bind(cluster_id cluster) {
         auto const is_empty = [](shadow const& s) { return s.staged().log.empty(); };
-        if (cluster != cluster_ && !committed() && std::ranges::all_of(shadows_, is_empty))
+        if (fleet_ && cluster != cluster_ && !committed() &&
+            std::ranges::all_of(shadows_, is_empty))
             entries_.clear();
         cluster_ = cluster;
     }

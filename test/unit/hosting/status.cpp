@@ -38,7 +38,9 @@ BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
     s.members.push_back({{{3}, {3, 3}}, "c"});
     hosting::count_node(all, {1}, s, std::vector<node_id>{{2}});
     BOOST_TEST(all.orphans == 0U);
-    BOOST_TEST(all.troubles.at(0).text == "it knows no leader, and host 3 is unreachable");
+    BOOST_TEST(all.troubles.at(0).text ==
+               "it knows no leader, and host 3 is unreachable; host 2 runs no replica of it; it "
+               "may be an orphan");
 }
 
 BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
