@@ -15,8 +15,8 @@ bool says(error_code const& ec, errc code, char const* text) {
 }
 
 BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
-    using change = void (*)(host_options<>&);
-    std::pair<char const*, change> const cases[] = {
+    using spoiler = void (*)(host_options<>&);
+    std::pair<char const*, spoiler> const cases[] = {
         {"id", [](auto& o) { o.id = {}; }},
         {"name", [](auto& o) { o.name.clear(); }},
         {"directory", [](auto& o) { o.directory.clear(); }},

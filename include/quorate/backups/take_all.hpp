@@ -43,8 +43,8 @@ struct initiate_take_all {
 /// node that only uses `transport_for`. The host need not lead. Each group wakes for one read. The
 /// files are written on `host_options::disk`, one at a time.
 ///
-/// A group that moves away meanwhile is listed only in the report's `dropped`, and the backup of its
-/// new host may lack it too. So take backups while no group moves, or check that list.
+/// A group that moves away meanwhile is listed only in the report's `dropped`, and the backup of
+/// its new host may lack it too. So take backups while no group moves, or check that list.
 ///
 /// The directory must be missing, empty, or left by a call that failed, was cancelled or crashed.
 /// Such a backup is incomplete: `restore_host` refuses it, and this call replaces it.

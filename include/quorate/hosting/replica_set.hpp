@@ -250,8 +250,8 @@ private:
             });
     }
 
-    /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends with
-    /// that replica.
+    /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends
+    /// with that replica.
     void after(std::unique_ptr<timer_type>& timer, duration delay, group_id group,
                void (replica_set::*step)(group_id, replica&)) {
         auto& clock = host_.options.clock;
