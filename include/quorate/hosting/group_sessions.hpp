@@ -91,13 +91,13 @@ public:
 
     // ---- what the node calls (transport.hpp)
 
-    /// Later handshakes also show a cluster to which the node is still being bound. They then omit
-    /// its first members: a host that repeats the creation after it was removed must find that the
-    /// group exists, and not wait for the creator to name it.
+    /// Later handshakes also show a cluster to which the node is still being bound. Once it has a
+    /// configuration, they omit its first members: a host that repeats the creation after it was
+    /// removed must find that the group exists, and not wait for the creator to name it.
     void introduce(local_identity const& self) {
         transports::reintroduce(self_, self);
         if (self.cluster) self_.cluster = self.cluster;
-        if (self_.cluster) self_.first_members.clear();
+        if (self_.cluster && self_.configuration != log_id{}) self_.first_members.clear();
     }
     void bind_cluster(cluster_id cluster, session_context& c) {
         self_.cluster = cluster;

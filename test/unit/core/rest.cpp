@@ -106,8 +106,8 @@ BOOST_AUTO_TEST_CASE(a_node_starts_paused_but_campaigns_as_soon_as_it_has_bootst
 
 BOOST_AUTO_TEST_CASE(the_longest_election_timeout_does_not_overflow) {
     core_options options;
-    options.election_timeout = clocks::timeout_max;
-    instant const late{200 * clocks::timeout_max};
+    options.election_timeout = quorate::clocks::timeout_max;
+    instant const late{200 * quorate::clocks::timeout_max};
     core_type const node{options, {}, 1, late};
     BOOST_TEST((node.deadline() == instant::max()));
 }

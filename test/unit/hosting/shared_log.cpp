@@ -52,7 +52,7 @@ struct counting_observer {
 struct policies {
     using executor = boost::asio::io_context::executor_type;
     using blocking_executor = executor;
-    using clock = clocks::manual;
+    using clock = quorate::clocks::manual;
     using observer = counting_observer;
     using log_store = log_stores::wal<crash_files>;
     using snapshot_store = snapshot_stores::files<crash_files>;
@@ -131,7 +131,7 @@ struct rig {
     int resumed = 0;
     recovered_log found;  ///< by the last `store_of`
     std::vector<failure> failures;
-    clocks::manual clock;
+    quorate::clocks::manual clock;
     shared_log::pointer log;
     std::map<std::uint64_t, group_store> stores;
     boost::asio::io_context io;
