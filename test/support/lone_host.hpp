@@ -76,14 +76,14 @@ struct scripted_transport {
 struct lone_policies {
     using executor = boost::asio::io_context::executor_type;
     using transport = scripted_transport;
-    using clock = clocks::manual;
+    using clock = quorate::clocks::manual;
 };
 using lone_links = hosting::links<lone_policies>;
 
 /// Heartbeat interval 100 ms, election timeout 1 s.
 struct lone_host {
     boost::asio::io_context context;
-    clocks::manual clock;
+    quorate::clocks::manual clock;
     wire_ends wire;
     lone_links::pointer links;
     std::set<std::uint64_t> pulsing;  ///< the hosts that send pulses while time passes
