@@ -67,7 +67,7 @@ BOOST_AUTO_TEST_CASE(a_host_of_another_name_shows_in_the_status) {
     }));
     BOOST_TEST(at(2).groups().empty());
     BOOST_TEST(!stop(1));
-    BOOST_TEST(result_of(std::move(creation)) == error_code{errc::not_running});
+    BOOST_TEST(result_of(creation) == error_code{errc::not_running});
 }
 
 BOOST_AUTO_TEST_CASE(bad_creations_leave_nothing) {
@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {
     BOOST_TEST(!open_again());
     BOOST_TEST(open_again() == error_code{errc::already_running});
     BOOST_TEST(!stop(1));
-    BOOST_TEST(!result_of(std::move(stopped)));
+    BOOST_TEST(!result_of(stopped));
     BOOST_TEST(stop(1) == error_code{errc::not_running});
     BOOST_TEST(open_again() == error_code{errc::not_running});
     BOOST_TEST(create(1, {7}, members({1})) == error_code{errc::not_running});

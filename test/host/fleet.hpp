@@ -63,13 +63,14 @@ std::future<error_code> started(Begin begin) {
     begin([end = std::move(end)](error_code ec, auto const&...) mutable { end.set_value(ec); });
     return result;
 }
-inline error_code result_of(std::future<error_code> result) {
+inline error_code result_of(std::future<error_code>& result) {
     BOOST_REQUIRE(result.wait_for(patience) == std::future_status::ready);
     return result.get();
 }
 template <class Begin>
 error_code completed(Begin begin) {
-    return result_of(started(std::move(begin)));
+    auto result = started(std::move(begin));
+    return result_of(result);
 }
 
 /// Hosts with real sockets and directories, on a context with two threads. The test's own thread
@@ -123,6 +124,7 @@ struct fleet {
 
     std::vector<first_member> members(std::vector<std::uint64_t> const& ids = {1, 2, 3}) {
         std::vector<first_member> all;
+        all.reserve(ids.size());
         for (auto const id : ids) all.push_back({{id}, at(id).local_address()});
         return all;
     }

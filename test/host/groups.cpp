@@ -20,7 +20,7 @@ BOOST_AUTO_TEST_CASE(groups_from_one_host_are_spread_rest_and_survive_a_restart)
     for (std::uint64_t g = 1; g <= groups; ++g)
         creations.push_back(
             started([&](auto h) { at(1).async_create({g}, members(), std::move(h)); }));
-    for (auto& c : creations) BOOST_TEST(!result_of(std::move(c)));
+    for (auto& c : creations) BOOST_TEST(!result_of(c));
     for (std::uint64_t g = 1; g <= groups; ++g) BOOST_REQUIRE(write(1 + g % 3, {g}, 100 + g));
 
     for (std::uint64_t g = 1; g <= groups; ++g) {
@@ -217,7 +217,7 @@ BOOST_AUTO_TEST_CASE(all_members_may_create_a_group_at_once_and_again) {
         for (std::uint64_t id = 1; id <= 3; ++id)
             creations.push_back(
                 started([&](auto h) { at(id).async_create({7}, members(), std::move(h)); }));
-        for (auto& c : creations) BOOST_TEST(!result_of(std::move(c)));
+        for (auto& c : creations) BOOST_TEST(!result_of(c));
         BOOST_TEST(write(2, {7}, static_cast<std::uint64_t>(round)));
     }
     BOOST_TEST(read(1, {7}).all.size() == 2U);
@@ -250,7 +250,7 @@ BOOST_AUTO_TEST_CASE(a_creation_waits_for_a_host_that_declines_and_can_be_cancel
     signal.emit(boost::asio::cancellation_type::terminal);
     context.restart();
     for (auto& t : threads) t = std::thread{[this] { context.run(); }};
-    BOOST_TEST(result_of(std::move(creation)) == error_code{errc::cancelled});
+    BOOST_TEST(result_of(creation) == error_code{errc::cancelled});
     BOOST_TEST(!at(2).find({7}));
 }
 
@@ -284,7 +284,7 @@ BOOST_AUTO_TEST_CASE(a_caller_beyond_the_awake_groups_is_refused) {
         auto first = started([&](auto h) { at(1).find({1})->async_propose(1, std::move(h)); });
         auto const second =
             completed([&](auto h) { at(1).find({2})->async_propose(1, std::move(h)); });
-        return result_of(std::move(first)) == errc::queue_full || second == errc::queue_full;
+        return result_of(first) == errc::queue_full || second == errc::queue_full;
     }));
     BOOST_TEST(write(1, {2}, 2));
 }

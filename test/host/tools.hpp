@@ -32,7 +32,7 @@ struct operated_fleet : fleet<> {
             creations.push_back(started(
                 [&](auto h) { at(ids.front()).async_create({g}, members(ids), std::move(h)); }));
         for (auto& c : creations) {
-            auto const ec = result_of(std::move(c));
+            auto const ec = result_of(c);
             BOOST_REQUIRE(!ec);
         }
     }

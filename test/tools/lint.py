@@ -72,7 +72,8 @@ def tidy(files: list[str]) -> list[str]:
             kind = name.replace("/", "_")
         if kind == "others" and name.startswith("test/net/"):  # its `tcp` conflicts with others
             kind = "net"
-        if kind == "others" and name.startswith(("test/bench/", "example/stock/stock.cpp")):
+        if kind == "others" and name.startswith(
+                ("test/bench/", "example/stock/stock.cpp", "example/shards/")):
             kind = name.split("/")[1]  # their global names conflict with others
         lines = kinds.setdefault(kind, [])
         lines.append(f'#define main main_{len(lines)}\n#include "{ROOT / name}"\n#undef main\n')
