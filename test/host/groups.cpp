@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(a_moved_replica_arrives_by_snapshot_and_leaves_no_files) {
     // The other listed hosts still have the group, so no second one begins.
     BOOST_TEST(create(1, {7}, members()) == error_code{errc::wrong_cluster});
     // The host cannot know that no creator has named the new replica, so it keeps it.
-    BOOST_TEST(!result_of(started([&](auto h) { at(1).async_drop({7}, std::move(h)); })));
+    BOOST_TEST(!completed([&](auto h) { at(1).async_drop({7}, std::move(h)); }));
     BOOST_TEST(at(1).groups().empty());
 }
 
