@@ -28,6 +28,16 @@ BOOST_AUTO_TEST_CASE(no_oracle_objects_and_the_seeds_reach_everything) {
         BOOST_TEST(c.sum.struck[static_cast<std::size_t>(what)] != 0U, to_string(what));
 }
 
+// The leader's disk hangs for 7 election timeouts, and its log is the newest.
+BOOST_AUTO_TEST_CASE(the_wait_after_a_long_sync_counts_as_part_of_the_fault) {
+    auto const run = sim::parse_replay(
+        "52077:7,8,9:no_loss,no_duplicates,no_stragglers,fast_cpu,fast_disk,true_clocks,"
+        "small_commands,wide_bounds",
+        0, sim::draw_fleet);
+    BOOST_REQUIRE(run);
+    BOOST_TEST(sim::run_fleet(*run).violation == "");
+}
+
 BOOST_AUTO_TEST_CASE(a_seed_replays_bit_for_bit) {
     auto const first = sim::run_fleet({7});
     BOOST_TEST(sim::run_fleet({8}).trace != first.trace);

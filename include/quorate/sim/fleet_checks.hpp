@@ -27,11 +27,12 @@ public:
     fleet_checks(fleet& f, fleet_operator& o) : fleet_{f}, operator_{o} {}
 
     /// Each group that has a quorum on the serving hosts commits a write within 5 election
-    /// timeouts from now. A group that is refused with queue_full gets that time again.
-    void commits() {
+    /// timeouts from now, or from `start` if that is later. A group that is refused with queue_full
+    /// gets that time again.
+    void commits(instant start = {}) {
         auto& probes = probes_.emplace_back();
         for (auto& g : fleet_.groups())
-            if (lives(g) && has_quorum(g)) probes[g.id()].since = now();
+            if (lives(g) && has_quorum(g)) probes[g.id()].since = std::max(start, now());
         auto const is_done = [&] {
             for (auto& [id, p] : probes) try_write(fleet_.groups()[id.value - 1], &p);
             return std::ranges::all_of(probes,
@@ -122,7 +123,7 @@ private:
         if (all.empty()) return;
         g.write(all[p->tries++ % all.size()], 0, [this, p](error_code ec) {
             p->has_committed = p->has_committed || !ec;
-            if (ec == errc::queue_full) p->since = now();
+            if (ec == errc::queue_full) p->since = std::max(p->since, now());
         });
     }
 

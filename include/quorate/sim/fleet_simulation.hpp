@@ -53,13 +53,13 @@ public:
 
         end_faults();
         fleet_checks checks{fleet_, operator_};
-        checks.commits();
+        checks.commits(end_of_sync_waits());
         checks.settles();
         auto const victim = any_host();
         fleet_.crash_now(victim, dice_.chance(1, 2) ? crash::power : crash::process);
-        checks.commits();
+        checks.commits(end_of_sync_waits());
         end_faults();
-        checks.commits();
+        checks.commits(end_of_sync_waits());
         checks.settles();
         checks.ends();
         return summary();
@@ -207,6 +207,16 @@ private:
         };
         if (!fleet_.poll(fleet_.timeouts(60), is_up))
             fleet_.oracle().fail("O23: a host neither opens nor stops");
+    }
+
+    /// After a sync, a node delays its campaign by twice the time that the sync took, and it may be
+    /// the only node that can win (rule: no-campaign-during-a-sync).
+    instant end_of_sync_waits() const {
+        instant end{};
+        for (auto const& s : plan_.strikes)
+            if (s.what == fault::hang_disk || s.what == fault::pause)
+                end = std::max(end, instant{s.at + 3 * s.lasts});
+        return end;
     }
 
     void count_rests() {
