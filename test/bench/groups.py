@@ -4,12 +4,15 @@
 """Measures three hosts with thousands of groups: idle, busy, overloaded, and after a host's death.
 
 Each process has a replica of every group, the default options and two threads for the disk. Writes
-are durable and have 256 bytes. CPU time is that of all processes, including the callers."""
+are durable and have 256 bytes. CPU time and memory are those of all processes, including the
+callers. The parts compare_idle and compare_busy give dragonboat the same work."""
 import argparse
 import collections
 import contextlib
+import dataclasses
 import pathlib
 import signal
+import statistics
 import sys
 import tempfile
 import time
@@ -21,11 +24,52 @@ from hosts import (  # noqa: E402
     Failure, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest, wait_until)
 
 MANY = 10_000
+COMPARED = 1000
 REST_PERIOD = 60  # seconds between two heartbeats of a resting leader
 WRITES_IN_FLIGHT = 256
 LOAD_SECONDS = 10
 OFFERED = 90_000  # writes a second, several times what two cores can serve
 RECOVERY_SECONDS = 15
+REPLICA_KIB_MAX = 12
+QUIESCE_SECONDS = 25  # dragonboat stops the heartbeats of a group that was idle for 20 s
+
+
+@dataclasses.dataclass(frozen=True)
+class Figure:
+    """Something that is compared. quorate should be at least `aim` times as good as dragonboat."""
+    name: str
+    aim: float
+    is_more_better: bool = False
+
+
+IDLE_CPU = Figure("idle CPU, s a minute", 10)
+MEMORY = Figure("KiB for each idle replica", 20)
+CREATE = Figure("creating, until all have leaders, s", 1)
+REOPEN = Figure("reopening after SIGKILL, until all have leaders, s", 1)
+COMMITS = Figure("commits a second", 10, is_more_better=True)
+P99 = Figure("p99, ms", 5)
+FAILOVER = Figure("SIGKILL of a host, until all have committed, s", 1)
+COMMITS_OF_ONE = Figure("commits a second with one group", 2, is_more_better=True)
+
+
+@dataclasses.dataclass(frozen=True)
+class Library:
+    name: str
+    server: str
+    creators: int  # how many hosts must be told to create a group
+    wait_until_idle: Callable[[Sequence[Host], int], None]
+
+    def create(self, hosts: Sequence[Host], groups: int) -> None:
+        ask_all(hosts[:self.creators], "create", groups)
+        wait_for_leaders(hosts, groups)
+
+
+@dataclasses.dataclass(frozen=True)
+class Load:
+    per_second: float
+    cpu_microseconds: float  # for each commit
+    p99_milliseconds: float
+    failed: collections.Counter[str]
 
 
 def seconds_of(action: Callable[[], object]) -> float:
@@ -38,12 +82,62 @@ def cpu_seconds(hosts: Sequence[Host]) -> float:
     return sum(host.cpu_seconds() for host in hosts)
 
 
+def idle_cpu_seconds(hosts: Sequence[Host]) -> float:
+    """In one period, so that each resting leader sends one heartbeat."""
+    before = cpu_seconds(hosts)
+    time.sleep(REST_PERIOD)
+    return cpu_seconds(hosts) - before
+
+
+def resident_kib(hosts: Sequence[Host]) -> float:
+    """The mean of the hosts."""
+    return statistics.mean(host.resident_bytes() for host in hosts) / 1024
+
+
+def wait_for_leaders(hosts: Sequence[Host], groups: int) -> None:
+    wait_until(lambda: total(hosts, "groups") == len(hosts) * groups
+               and total(hosts, "leading") == groups and total(hosts, "leaderless") == 0,
+               "leaders", pause=0.05)
+
+
+def kill_all(hosts: Sequence[Host]) -> None:
+    for host in hosts:
+        host.kill()
+
+
 def sockets(hosts: Sequence[Host]) -> set[str]:
     return {name for host in hosts for name in host.descriptors() if name.startswith("socket:")}
 
 
-def finish(hosts: Sequence[Host]) -> collections.Counter[str]:
-    return sum(map(collections.Counter, ask_all(hosts, "finish")), collections.Counter())
+def counts(hosts: Sequence[Host], command: str) -> collections.Counter[str]:
+    return sum(map(collections.Counter, ask_all(hosts, command)), collections.Counter())
+
+
+def p99(histogram: collections.Counter[str]) -> int:
+    above = histogram.total() // 100
+    for value in sorted(histogram, key=int, reverse=True):
+        above -= histogram[value]
+        if above < 0:
+            return int(value)
+    raise Failure("no write was acknowledged")
+
+
+def load(hosts: Sequence[Host]) -> Load:
+    """Each host writes to the groups that it leads, with its share of the writes in flight."""
+    leading = each(hosts, "leading")
+    before, began = cpu_seconds(hosts), time.monotonic()
+    for host, count in zip(hosts, leading, strict=True):
+        host.ask("load_led", round(WRITES_IN_FLIGHT * count / max(1, sum(leading))))
+    time.sleep(LOAD_SECONDS)
+    outcomes = counts(hosts, "finish")
+    took, used = time.monotonic() - began, cpu_seconds(hosts) - before
+    slow = p99(counts(hosts, "latencies"))
+    commits = outcomes.pop("acknowledged")
+    return Load(commits / took, used / commits * 1e6, slow / 1000, outcomes)
+
+
+def number(value: float) -> str:
+    return f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
 
 
 def described(outcomes: collections.Counter[str]) -> str:
@@ -51,9 +145,13 @@ def described(outcomes: collections.Counter[str]) -> str:
 
 
 class Bench:
-    def __init__(self, server: str, directory: str) -> None:
-        self.server = server
-        self.directory = directory
+    def __init__(self, given: argparse.Namespace) -> None:
+        self.quorate = Library("quorate", given.server, 1, wait_for_rest)
+        self.dragonboat = given.dragonboat and Library(
+            "dragonboat", given.dragonboat, 3, lambda *_: time.sleep(QUIESCE_SECONDS))
+        self.directory = given.dir
+        self.turns = given.turns
+        self.huge_groups = given.huge
         self.shortfalls: list[str] = []
 
     def report(self, line: str, is_on_target: bool = True, target: str = "") -> None:
@@ -62,38 +160,60 @@ class Bench:
             self.shortfalls.append(f"{line} (target: {target})")
 
     @contextlib.contextmanager
-    def empty_hosts(self, **options: int) -> Iterator[list[Host]]:
+    def empty_hosts(self, library: Library, **options: int) -> Iterator[list[Host]]:
         with (tempfile.TemporaryDirectory(prefix="quorate-bench.", dir=self.directory) as root,
-              three_hosts(self.server, pathlib.Path(root), **options) as hosts):
+              three_hosts(library.server, pathlib.Path(root), **options) as hosts):
             start_all(hosts)
             yield hosts
 
     @contextlib.contextmanager
     def resting(self, groups: int, **options: int) -> Iterator[list[Host]]:
-        with self.empty_hosts(**options) as hosts:
+        with self.empty_hosts(self.quorate, **options) as hosts:
             hosts[0].ask("create", groups)
             wait_for_rest(hosts, groups)
             yield hosts
 
-    def idle(self) -> None:
-        def measure(hosts: list[Host], what: str, seconds_max: float) -> None:
-            before = cpu_seconds(hosts)
-            time.sleep(REST_PERIOD)
-            used = cpu_seconds(hosts) - before
-            self.report(f"{what}: {used:.2f} s of CPU a minute, {used / REST_PERIOD:.1%} of a core",
-                        used <= seconds_max, f"{seconds_max} s")
+    def report_idle(self, hosts: list[Host], what: str, seconds_max: float) -> None:
+        used = idle_cpu_seconds(hosts)
+        self.report(f"{what}: {used:.2f} s of CPU a minute, {used / REST_PERIOD:.1%} of a core",
+                    used <= seconds_max, f"{seconds_max} s")
 
+    def report_rest(self, hosts: list[Host], groups: int, what: str, took: float) -> None:
+        later = seconds_of(lambda: wait_for_rest(hosts, groups))
+        self.report(f"{what}: {took:.1f} s; all rest after {took + later:.1f} s")
+
+    def create(self, hosts: list[Host], groups: int) -> None:
+        empty = resident_kib(hosts)
+        took = seconds_of(lambda: hosts[0].ask("create", groups))
+        self.report_rest(hosts, groups, f"creating {groups:,} groups", took)
+        size = (resident_kib(hosts) - empty) / groups
+        self.report(f"{size:.1f} KiB for each idle replica, "
+                    f"{max(len(host.descriptors()) for host in hosts)} descriptors for a host",
+                    size <= REPLICA_KIB_MAX, f"{REPLICA_KIB_MAX} KiB")
+
+    def huge(self) -> None:
+        groups = self.huge_groups
+        with self.empty_hosts(self.quorate) as hosts:
+            self.create(hosts, groups)
+            self.report_idle(hosts, f"{groups:,} idle groups", 0.2 * REST_PERIOD)
+            kill_all(hosts)
+            took = seconds_of(lambda: start_all(hosts))
+            self.report(f"opening all hosts after SIGKILL: {took:.1f} s", took < 60, "60 s")
+            took += seconds_of(lambda: wait_for_rest(hosts, groups))
+            self.report(f"all rest after {took:.1f} s")
+
+    def idle(self) -> None:
         with self.resting(MANY) as hosts:
-            measure(hosts, f"{MANY:,} idle groups", 0.02 * REST_PERIOD)
+            self.report_idle(hosts, f"{MANY:,} idle groups", 0.02 * REST_PERIOD)
         with self.resting(1000) as hosts:
-            measure(hosts, "1,000 idle groups", 1)
+            self.report_idle(hosts, "1,000 idle groups", 1)
             hosts.pop(0).kill()
             wait_until(lambda: total(hosts, "leading") == 1000, "leaders")
             wait_for_rest(hosts, 1000)
-            measure(hosts, "1,000 idle groups, one host down", 1)
+            self.report_idle(hosts, "1,000 idle groups, one host down", 1)
             hosts.pop(0).kill()
             wait_until(lambda: total(hosts, "leaderless") == 1000, "the end of all leaderships")
-            measure(hosts, "1,000 idle groups, two hosts down", 1)
+            self.report_idle(hosts, "1,000 idle groups, two hosts down", 1)
 
     def spread(self) -> None:
         with self.resting(3000) as hosts:
@@ -102,26 +222,17 @@ class Bench:
                         all(900 <= count <= 1100 for count in leading), "1,000, within a tenth")
 
     def life_cycle(self) -> None:
-        with self.empty_hosts() as hosts:
-            def report_rest(what: str, took: float) -> None:
-                later = seconds_of(lambda: wait_for_rest(hosts, MANY))
-                self.report(f"{what}: {took:.1f} s; all rest after {took + later:.1f} s")
-
-            empty = sum(host.resident_bytes() for host in hosts)
-            took = seconds_of(lambda: hosts[0].ask("create", MANY))
-            report_rest(f"creating {MANY:,} groups", took)
-            size = (sum(host.resident_bytes() for host in hosts) - empty) / (3 * MANY)
-            self.report(f"{size / 1024:.1f} KiB for each idle replica, "
-                        f"{max(len(host.descriptors()) for host in hosts)} descriptors for a host")
+        with self.empty_hosts(self.quorate) as hosts:
+            self.create(hosts, MANY)
             took = seconds_of(lambda: hosts[2].ask("stop"))
             self.report(f"stopping one host: {took:.1f} s; "
                         f"the others then lead {total(hosts[:2], 'leading'):,} groups")
             hosts[2].kill()
             wait_for_rest(hosts[:2], MANY)
-            report_rest("reopening it", seconds_of(lambda: start_all(hosts[2:])))
-            for host in hosts:
-                host.kill()
-            report_rest("reopening all after SIGKILL", seconds_of(lambda: start_all(hosts)))
+            self.report_rest(hosts, MANY, "reopening it", seconds_of(lambda: start_all(hosts[2:])))
+            kill_all(hosts)
+            self.report_rest(hosts, MANY, "reopening all after SIGKILL",
+                             seconds_of(lambda: start_all(hosts)))
 
     def failover(self) -> None:
         for how in signal.SIGKILL, signal.SIGSTOP:
@@ -142,18 +253,15 @@ class Bench:
                         took <= 10, "10 s")
 
     def busy(self) -> None:
-        for groups in 1, 1000, MANY:
+        for groups, cpu_max in (1, 10), (1000, 40), (MANY, 100):
             with self.resting(groups) as hosts:
-                leaders = [host for host in hosts if host.ask("led")]
-                before, began = cpu_seconds(hosts), time.monotonic()
-                ask_all(leaders, "load_led", WRITES_IN_FLIGHT // len(leaders))
-                time.sleep(LOAD_SECONDS)
-                outcomes = finish(hosts)
-                commits = outcomes.pop("acknowledged")
-                self.report(f"{groups:,} busy: {commits / (time.monotonic() - began):,.0f} commits "
-                            f"a second, {(cpu_seconds(hosts) - before) / commits * 1e6:.1f} us of "
-                            f"CPU each; failed: {described(outcomes) or 'none'}",
-                            not outcomes, "no write fails")
+                got = load(hosts)
+                self.report(f"{groups:,} busy: {got.per_second:,.0f} commits a second, "
+                            f"{got.cpu_microseconds:.1f} us of CPU each, "
+                            f"p99 {number(got.p99_milliseconds)} ms; "
+                            f"failed: {described(got.failed) or 'none'}",
+                            not got.failed and got.cpu_microseconds <= cpu_max,
+                            f"{cpu_max} us, and no write fails")
 
     def overload(self) -> None:
         for groups in MANY, 3000:  # all of the latter may be awake
@@ -175,7 +283,7 @@ class Bench:
             ask_all(callers, *command)
             try:
                 wait_for_rest(hosts, groups, RECOVERY_SECONDS)
-                outcomes = finish(callers)
+                outcomes = counts(callers, "finish")
                 end = f"{described(outcomes)}; all rest after {time.monotonic() - began:.1f} s"
                 is_served = set(outcomes) <= {"acknowledged", "queue_full"}
             except Failure:
@@ -189,8 +297,70 @@ class Bench:
                         (is_served and terms <= groups // 100 and closed == 0) or not has_targets,
                         "no error but queue_full, no lost link, elections in at most 1% of groups")
 
+    # ---- beside dragonboat
 
-PARTS = ["overload", "overload_without_bound", "failover", "spread", "life_cycle", "busy", "idle"]
+    def compare_idle(self) -> None:
+        self.compare(self.idle_turn, 1)  # a turn takes minutes, and its figures vary little
+
+    def compare_busy(self) -> None:
+        self.compare(self.busy_turn, self.turns)
+
+    def compare(self, turn: Callable[[Library], dict[Figure, float]], turns: int) -> None:
+        if not self.dragonboat:
+            self.report("skipped: there is no dragonboat server. test/bench/run builds it if Go "
+                        "is installed and can download its modules.")
+            return
+        results = [(turn(self.quorate), turn(self.dragonboat)) for _ in range(turns)]
+        self.report(f"{COMPARED:,} groups; medians of {turns} turn(s):")
+        for figure in results[0][0]:
+            ours, theirs = (statistics.median(one[figure] for one in side)
+                            for side in zip(*results, strict=True))
+            more, less = (ours, theirs) if figure.is_more_better else (theirs, ours)
+            ratio = more / less if less > 0 else float("inf")
+            self.report(f"{figure.name}: quorate {number(ours)}, dragonboat {number(theirs)}; "
+                        f"{ratio:.2f} times as good", ratio >= figure.aim, f"{figure.aim} times")
+
+    def idle_turn(self, library: Library) -> dict[Figure, float]:
+        with self.empty_hosts(library) as hosts:
+            empty = resident_kib(hosts)
+            library.create(hosts, COMPARED)
+            library.wait_until_idle(hosts, COMPARED)
+            return {IDLE_CPU: idle_cpu_seconds(hosts),
+                    MEMORY: (resident_kib(hosts) - empty) / COMPARED}
+
+    def busy_turn(self, library: Library) -> dict[Figure, float]:
+        def settle_and_load(hosts: list[Host]) -> Load:
+            time.sleep(3)  # leadership may still move
+            got = load(hosts)
+            if got.failed:
+                self.report(f"{library.name}: failed writes: {described(got.failed)}",
+                            library is not self.quorate, "no write fails")
+            return got
+
+        with self.empty_hosts(library) as hosts:
+            created = seconds_of(lambda: library.create(hosts, COMPARED))
+            kill_all(hosts)
+            reopened = seconds_of(lambda: start_all(hosts))
+            reopened += seconds_of(lambda: wait_for_leaders(hosts, COMPARED))
+            many = settle_and_load(hosts)
+            leading = each(hosts, "leading")
+            hosts.pop(leading.index(max(leading))).kill()
+            failover = seconds_of(lambda: hosts[0].ask("write_all"))
+        with self.empty_hosts(library) as hosts:
+            library.create(hosts, 1)
+            one = settle_and_load(hosts)
+        return {COMMITS: many.per_second, P99: many.p99_milliseconds, CREATE: created,
+                REOPEN: reopened, FAILOVER: failover, COMMITS_OF_ONE: one.per_second}
+
+
+PARTS = ["overload", "overload_without_bound", "failover", "spread", "life_cycle", "busy", "idle",
+         "huge", "compare_idle", "compare_busy"]
+
+
+def positive(text: str) -> int:
+    if int(text) < 1:
+        raise argparse.ArgumentTypeError("it must be at least 1")
+    return int(text)
 
 
 def main() -> None:
@@ -198,8 +368,12 @@ def main() -> None:
     parser.add_argument("server", help="the program group_server")
     parser.add_argument("--dir", default=tempfile.gettempdir(), help="where the logs are written")
     parser.add_argument("--only", nargs="+", choices=PARTS, default=PARTS)
+    parser.add_argument("--dragonboat", help="the program dragonboat_server")
+    parser.add_argument("--turns", type=positive, default=3, help="of the part compare_busy")
+    parser.add_argument("--huge", type=positive, default=100_000, metavar="GROUPS",
+                        help="of the part huge")
     given = parser.parse_args()
-    bench = Bench(given.server, given.dir)
+    bench = Bench(given)
     for part in given.only:
         print(f"{part.replace('_', ' ')}:", flush=True)
         try:

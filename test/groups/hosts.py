@@ -20,12 +20,13 @@ class Failure(Exception):
     pass
 
 
-def wait_until(condition: Callable[[], bool], what: str, patience: float = PATIENCE) -> None:
+def wait_until(condition: Callable[[], bool], what: str, patience: float = PATIENCE,
+               pause: float = 0.2) -> None:
     end = time.monotonic() + patience
     while not condition():
         if time.monotonic() > end:
             raise Failure(f"waited {patience} s for {what}")
-        time.sleep(0.2)
+        time.sleep(pause)
 
 
 class Host:

@@ -13,6 +13,7 @@
 // a line "GROUP ID POSITION" for each acknowledged write, and "GROUP ID 0" for each rejected one.
 #include <algorithm>
 #include <atomic>
+#include <bit>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
@@ -155,8 +156,10 @@ public:
         if (name == "led") return json(led());
         if (name == "ids") return ids({first});
         if (name == "finish") return finish();
+        if (name == "latencies") return latencies();
         if (name == "create") create(first);
         else if (name == "write") write_until_acknowledged({first});
+        else if (name == "write_all") write_all();
         else if (name == "burst") burst(first);
         else if (name == "offer") offer(first, std::chrono::seconds{second});
         else if (name == "load_all") load(all(), first);
@@ -245,6 +248,20 @@ private:
             return wait_for([&](auto const& done) { write(group.value, done); });
         });
     }
+    /// Returns when each group has acknowledged a write.
+    void write_all() {
+        for (auto const group : all()) {
+            ++in_flight_;
+            write_and_retry(group);
+        }
+        finish();
+    }
+    void write_and_retry(std::uint64_t group) {
+        write(group, [this, group](error_code ec) {
+            if (ec) after_pause([this, group] { write_and_retry(group); });
+            else --in_flight_;
+        });
+    }
     /// Writes once to each of so many groups, without waiting.
     void burst(std::uint64_t groups) {
         for (std::uint64_t group = 1; group <= groups; ++group) write(group, [](error_code) {});
@@ -272,11 +289,16 @@ private:
             --in_flight_;
             return;
         }
-        write(any_of(loaded_), [this](error_code ec) {
-            if (!ec) return write_again();
-            auto const timer = std::make_shared<asio::steady_timer>(context_, pause);
-            timer->async_wait([this, timer](error_code) { write_again(); });
+        write(any_of(loaded_), [this, began = steady::now()](error_code ec) {
+            if (ec) return after_pause([this] { write_again(); });
+            ++latencies_[rounded(static_cast<std::uint64_t>((steady::now() - began) / 1us))];
+            write_again();
         });
+    }
+    template <class Action>
+    void after_pause(Action action) {
+        auto const timer = std::make_shared<asio::steady_timer>(context_, pause);
+        timer->async_wait([action, timer](error_code) { action(); });
     }
     /// Ends the load and waits for all writes. Returns their number by outcome since the last call.
     std::string finish() {
@@ -285,6 +307,19 @@ private:
         auto counts = std::exchange(failed_, {});
         counts["acknowledged"] = acknowledged_.exchange(0);
         return json(counts);
+    }
+
+    /// After `finish`: the closed loop's acknowledged writes by microseconds, since the last call.
+    std::string latencies() {
+        std::map<std::string, std::uint64_t> counts;
+        for (auto const& [time, n] : std::exchange(latencies_, {}))
+            counts[std::to_string(time)] = n;
+        return json(counts);
+    }
+    /// Keeps the six highest bits.
+    static std::uint64_t rounded(std::uint64_t n) {
+        auto const dropped = std::bit_width(n >> 6U);
+        return n >> dropped << dropped;
     }
 
     static std::uint64_t random() {
@@ -322,6 +357,7 @@ private:
     std::ofstream outcomes_;
     numbers loaded_;
     std::map<std::string, std::uint64_t> failed_;
+    std::map<std::uint64_t, std::uint64_t> latencies_;
     std::atomic<std::uint64_t> acknowledged_{0};
     std::atomic<std::uint64_t> in_flight_{0};  ///< calls, and the callers of a closed loop
     std::atomic<bool> is_loading_{false};

@@ -273,8 +273,15 @@ run_quoracle() {
         test/quoracle/run build/demo/bin/quorum_lab
 }
 
+go_is_formatted() { # It parses the files, and downloads nothing.
+    command -v gofmt >/dev/null || return 0
+    local changes
+    changes=$(gofmt -d "$1") && [ -z "$changes" ] && return
+    echo "$changes" && return 1
+}
 start_bench() {
     local targets
+    python3 -B test/bench/groups.py --help && go_is_formatted test/bench/dragonboat || return 1
     mapfile -t targets < <(ninja -C build/clang-asan-ubsan -t targets all | grep -o '^bench_\w*')
     [ ${#targets[@]} -gt 0 ] && compiles clang-asan-ubsan "${targets[@]}"
 }
