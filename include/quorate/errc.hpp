@@ -110,6 +110,9 @@ enum class errc : std::uint8_t {
 
     /// The deadline of a client's call has passed. A write was certainly not executed.
     timed_out,
+
+    /// A host has reached `groups_max` or `live_bytes_max`. A write was certainly not executed.
+    host_full,
 };
 
 }  // namespace quorate::inline v1

@@ -91,7 +91,8 @@ public:
     ///
     /// Completes when this host's replica knows a leader, however long that takes. Errors:
     /// not_running, option_invalid (a reserved number), configuration_invalid, address_invalid,
-    /// queue_full (`groups_max`), wrong_group (declined on this host), machine_failed,
+    /// wrong_group (declined on this host), machine_failed, host_full (if the full host was not
+    /// linked before, the creation continues until it has room, or until `async_drop`),
     /// wrong_cluster (the group exists, and has not named this host within `forward_timeout`; an
     /// empty replica stays until `async_drop`), change_in_progress (it is being dropped), store_*,
     /// cancelled. Cancellation (`terminal`, `partial`): ends the wait; the creation continues.

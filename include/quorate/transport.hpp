@@ -129,7 +129,7 @@ namespace quorate::inline v1::transports {
 /// and each new session by `on_peer`. Idle nodes then rest, and nodes without a leader pause
 /// between campaigns (core/rest.hpp). All members of a group must agree on this.
 ///
-/// Its endpoint has four more functions:
+/// Its endpoint has five more functions:
 ///
 /// - `void set_awake(bool)` is called after each batch, so it must be cheap. The argument is false
 ///   while the node rests, pauses or is in no cluster, and last of all before `close`.
@@ -139,6 +139,8 @@ namespace quorate::inline v1::transports {
 ///   node's writes that have no outcome yet.
 /// - `bool may_write()` is asked before the node takes its callers' writes. If it returns false,
 ///   they end with `queue_full`.
+/// - `bool has_full_member()` is asked before a leader appends commands, including forwarded ones.
+///   If it returns true, they end with `host_full`.
 template <class T>
 concept peer_watcher = requires { requires T::watches_peers; };
 

@@ -21,6 +21,7 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
         {"name", [](auto& o) { o.name.clear(); }},
         {"directory", [](auto& o) { o.directory.clear(); }},
         {"groups_max", [](auto& o) { o.groups_max = 0; }},
+        {"live_bytes_max", [](auto& o) { o.live_bytes_max = 0; }},
         {"awake_groups_max", [](auto& o) { o.awake_groups_max = 0; }},
         {"pending_writes_max", [](auto& o) { o.pending_writes_max = 0; }},
         {"wakes_per_second", [](auto& o) { o.wakes_per_second = 99; }},
@@ -83,9 +84,58 @@ BOOST_AUTO_TEST_CASE(bad_creations_leave_nothing) {
                     "host 2"));
     BOOST_TEST(at(1).groups().empty());
     BOOST_TEST(!create(1, {7}, members({1})));
-    BOOST_TEST(says(create(1, {8}, members({1})), errc::queue_full, "groups_max"));
+    BOOST_TEST(says(create(1, {8}, members({1})), errc::host_full, "groups_max"));
     BOOST_TEST(completed([&](auto h) { at(1).async_destroy({8}, std::move(h)); }) ==
                error_code{errc::wrong_group});
+}
+
+BOOST_AUTO_TEST_CASE(a_host_with_too_many_groups_refuses_creations_and_moves_from_others) {
+    configure = [](auto& o) { o.groups_max = o.id.value == 2 ? 1 : 10; };
+    open_all(3);
+    BOOST_REQUIRE(!create(2, {1}, members({2})));
+    BOOST_REQUIRE(!create(1, {2}, members({1})));
+    // The first creation makes the link. The second knows the limit at once, and leaves nothing.
+    BOOST_TEST(says(create(3, {3}, members({2, 3})), errc::host_full, "host 2 has reached"));
+    BOOST_TEST(says(create(3, {4}, members({2, 3})), errc::host_full, "groups_max"));
+    BOOST_TEST(at(3).groups() == std::vector<group_id>{{3}});
+
+    wanted_membership<majority> wanted{.quorum = majority::of(1, 2)};
+    for (auto const& m : members({1, 2})) wanted.members.push_back({m.id, m.address});
+    error_code moved;
+    BOOST_REQUIRE(eventually([&] {
+        moved = completed(
+            [&](auto h) { at(1).find({2})->async_change_membership(wanted, std::move(h)); });
+        return moved != errc::leader_not_ready && moved != errc::node_not_found;
+    }));
+    BOOST_TEST(says(moved, errc::host_full, "host 2 has reached its groups_max"));
+    BOOST_TEST(write(2, {1}, 1));
+}
+
+// (rule: full-hosts-stop-writes)
+BOOST_AUTO_TEST_CASE(a_full_follower_stops_the_writes_of_its_groups_until_one_has_moved) {
+    configure = [](auto& o) { o.live_bytes_max = o.id.value == 3 ? 4096 : 1U << 30U; };
+    open_all(3);
+    auto led_by_1 = members();
+    led_by_1[0].priority = 1;
+    for (std::uint64_t g = 1; g <= 2; ++g) BOOST_REQUIRE(!create(1, {g}, led_by_1));
+    auto const rejects = [&](std::uint64_t id, group_id group, std::uint64_t number) {
+        auto const node = at(id).find(group);
+        return node && completed([&](auto h) { node->async_propose(number, std::move(h)); }) ==
+                           errc::host_full;
+    };
+    std::uint64_t number = 1;
+    BOOST_REQUIRE(write(1, {1}, number));
+    BOOST_REQUIRE(eventually([&] { return rejects(1, {1}, ++number); }));
+    BOOST_TEST(eventually([&] { return rejects(2, {1}, number); }));  // forwarded
+    BOOST_TEST(eventually([&] { return rejects(1, {2}, 1); }));
+    BOOST_TEST((at(3).status().is_full && !at(1).status().is_full));
+    BOOST_TEST(read(3, {1}).all.contains(1));
+    BOOST_TEST(says(create(3, {3}, members({3})), errc::host_full, "live_bytes_max"));
+
+    BOOST_REQUIRE(change({1}, {1, 2}));
+    BOOST_TEST(write(1, {1}, number));
+    BOOST_TEST(eventually([&] { return !at(3).status().is_full; }));
+    BOOST_TEST(write(3, {2}, 1));
 }
 
 BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {

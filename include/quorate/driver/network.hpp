@@ -242,6 +242,11 @@ public:
     {
         return !endpoint_ || endpoint_->may_write();
     }
+    bool has_full_member()
+        requires transports::peer_watcher<Transport>
+    {
+        return endpoint_ && endpoint_->has_full_member();
+    }
 
     void close() {
         set_awake(false);

@@ -68,6 +68,12 @@ public:
         auto const* const p = find(id);
         return p && p->is_reached;
     }
+    /// Whether a host that gets this replica's entries has no room for more.
+    bool reaches_full_host(link_table const& links) const {
+        return std::ranges::any_of(peers_, [&](peer const& p) {
+            return p.is_reached && !links.limits_of(p.id).takes_writes();
+        });
+    }
     /// The cluster that this replica named for its session; none if it has no session.
     cluster_id cluster_of(member_id sender) const {
         auto const* const p = find(sender.id);
@@ -202,11 +208,12 @@ private:
         c.out.presences.push_back({p.id, false});
         end_and_retry(p, c);
         if (p.question.empty()) return;
-        answer(
-            p.id, transports::peer_at(std::exchange(p.question, {})),
-            {errc::wrong_group, codecs::concat({"host ", p.id.value, " runs no replica of group ",
-                                                group_.value, ": see that host's status"})},
-            c);
+        auto why = refuse_replica(p.id, c.links.limits_of(p.id));
+        if (!why)
+            why = {errc::wrong_group,
+                   codecs::concat({"host ", p.id.value, " runs no replica of group ", group_.value,
+                                   ": see that host's status"})};
+        answer(p.id, transports::peer_at(std::exchange(p.question, {})), std::move(why), c);
     }
     /// It may have been sent before a hello arrived, so the reply to that hello still counts.
     static void take(peer& p, introduction::ended, session_context& c) {

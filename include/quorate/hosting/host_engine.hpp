@@ -40,6 +40,7 @@ failure check_options(host_options<Policies> const& o) {
     if (o.name.empty()) return bad("name: must not be empty; give all hosts the same one");
     if (o.directory.empty()) return bad("directory: must name where the host keeps its log");
     if (o.groups_max == 0) return bad("groups_max: must be positive");
+    if (o.live_bytes_max == 0) return bad("live_bytes_max: must be positive");
     if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");
     if (o.pending_writes_max == 0) return bad("pending_writes_max: must be positive");
     if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
@@ -231,7 +232,19 @@ private:
                     [this](certificate_status const& own) {
                         board_.update([&](host_status& s) { s.certificate = own; });
                         notice(own.warning);
-                    }};
+                    },
+                .limits = [this] { return check_limits(); }};
+    }
+    reached_limits check_limits() {
+        auto const reached = replicas_->limits();
+        if (is_full_ != reached.live_bytes) {
+            is_full_ = reached.live_bytes;
+            board_.update([&](host_status& s) { s.is_full = is_full_; });
+            notice(is_full_ ? refuse_replica(options_.id, reached).text +
+                                  "; until then its groups reject writes"
+                            : "this host is below live_bytes_max again");
+        }
+        return reached;
     }
     void show_links() {
         std::vector<link_status> all;
@@ -321,6 +334,7 @@ private:
     std::vector<operation> waiters_;
     run_state state_ = run_state::idle;
     failure failure_;
+    bool is_full_ = false;  ///< as the status shows
     bool is_closing_ = false;
     bool is_log_closing_ = false;
     bool is_abandoned_ = false;

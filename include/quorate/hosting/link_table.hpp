@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/reached_limits.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -34,6 +35,7 @@ struct link {
     duration heard{};                    ///< when a frame last arrived, or the dial succeeded
     duration down_since{};
     failure why;                ///< of the last refused or failed dial
+    reached_limits reached;     ///< from the last pulse
     bool is_dialled = false;    ///< the connection that this host dialled is established
     bool is_dead = false;       ///< since the link went down, a dial has found no process
     bool must_close = false;    ///< both connections are still to be closed
@@ -61,6 +63,11 @@ public:
     link const* find(node_id id) const {
         auto const at = links_.find(id);
         return at == links_.end() ? nullptr : &at->second;
+    }
+    /// None while the link is down, so that a group can work without that host.
+    reached_limits limits_of(node_id id) const {
+        auto const* const l = find(id);
+        return l && l->is_up() ? l->reached : reached_limits{};
     }
     /// The links that have come up, gone down or been found dead since the last call.
     std::vector<node_id> take_changed() { return std::exchange(changed_, {}); }
@@ -112,6 +119,9 @@ public:
         l->is_dead = l->was_reported = false;
         l->why = {};
         return true;
+    }
+    void on_pulse(node_id from, reached_limits reached) {
+        if (auto* const l = at(from)) l->reached = reached;
     }
     void on_lost(node_id id, bool dialled) {
         auto* const l = at(id);

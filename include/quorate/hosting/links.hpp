@@ -50,6 +50,8 @@ struct link_listener {
     /// A link that a group needs has been down for five seconds. Called once per outage.
     std::function<void(node_id, link const&)> on_long_down;
     std::function<void(certificate_status const&)> on_certificate;
+    /// Asked at least once per heartbeat interval, for the pulses.
+    std::function<reached_limits()> limits;
 };
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
@@ -239,6 +241,9 @@ public:
         backlog_.on_change(std::exchange(p.pending_writes, count), count);
     }
     bool may_write(port const& p) const { return backlog_.admits(p.pending_writes); }
+    bool has_full_member(port const& p) const {
+        return !reached_.takes_writes() || p.sessions.reaches_full_host(table_);
+    }
 
 private:
     friend driver::context_watch<pointer>;
@@ -318,7 +323,9 @@ private:
         if (!table_.on_frame(p.message.from.id)) return;
         if (before != table_.version()) on_table_changed();
         if (p.group != 0) return route(std::move(p));
-        if (auto i = to_introduction(p)) on_introduction(p.message.from.id, std::move(*i));
+        if (auto const* const beat = std::get_if<messages::heartbeat>(&p.message.body))
+            table_.on_pulse(p.message.from.id, from_pulse(*beat));
+        else if (auto i = to_introduction(p)) on_introduction(p.message.from.id, std::move(*i));
         deliver_events();
     }
 
@@ -519,6 +526,7 @@ private:
         for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
         has_table_changed_ |= before != table_.version();
         sweep_.add_due(table_.now());
+        if (listener_.limits) reached_ = listener_.limits();
         if (pulse_at_ <= now) pulse(now);
         forget_unused_links();
         table_.report_long_down(reported_after, [this](node_id id, link const& l) {
@@ -536,9 +544,7 @@ private:
         for (auto const& [id, l] : table_.all())
             if (l.is_dialled) pulse(l.who);
     }
-    void pulse(member_id to) {
-        endpoint_->send({{self_, to, {}, {}, messages::heartbeat{}}, {}, {}});
-    }
+    void pulse(member_id to) { endpoint_->send({{self_, to, {}, {}, to_pulse(reached_)}, {}, {}}); }
 
     bool is_used(node_id id) const {
         return std::ranges::any_of(ports_,
@@ -582,6 +588,7 @@ private:
     cluster_id cluster_;
     std::string address_;
     certificate_status certificate_;
+    reached_limits reached_;  ///< by this host
 
     link_table table_;
     session_context context_;

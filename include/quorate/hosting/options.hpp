@@ -60,9 +60,14 @@ struct host_options {
     /// Further addresses of other hosts, as in `node_options`.
     std::map<node_id, std::string> addresses{};
 
-    /// Replicas on this host. Beyond that, creation fails with queue_full and invitations are
-    /// declined. At least 1.
+    /// Replicas on this host. Beyond that, creations and moves to it fail with host_full. At
+    /// least 1.
     std::uint32_t groups_max = 100'000;
+    /// Bounds the memory for the logs and small states of all groups (`log_figures::live_bytes`).
+    /// While it is reached, the host takes no replica, and writes to its groups fail with host_full
+    /// at all hosts; reads, moves and destruction go on. It is checked each heartbeat interval, so
+    /// the writes of about two intervals can exceed it. State machines are not counted. At least 1.
+    std::uint64_t live_bytes_max = std::uint64_t{4} << 30U;
     /// While this many groups are awake, a write or read that would wake another one is rejected
     /// with queue_full. A host whose timer is a heartbeat interval late admits a sixteenth of it.
     /// At least 1. Too many: heartbeats are late under load, and elections follow.

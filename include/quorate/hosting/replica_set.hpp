@@ -67,6 +67,11 @@ public:
     /// Leaders that `hand_over` has not stopped yet.
     std::size_t handing_over() const { return handing_over_; }
 
+    reached_limits limits() const {
+        return {host_.options.live_bytes_max <= host_.log->figures().live_bytes,
+                host_.options.groups_max <= replicas_.size()};
+    }
+
     /// Starts the replicas that the log has.
     void open() {
         for (group_id const group : host_.log->groups()) {
@@ -133,13 +138,18 @@ public:
         if (is_closing_) return false;
         if (auto const* r = find(group))
             return !r->intent.must_drop && (r->at < stage::running || r->intent.must_restart);
-        if (!is_invitation || host_.options.groups_max <= replicas_.size()) return false;
+        if (!is_invitation || !limits().takes_replicas()) return false;
         start(group);
         return true;
     }
     void on_presence(group_id group, node_id at, bool is_present) {
         host_.board.note_presence(group, at, is_present);
-        if (auto* const r = find(group); r && r->destruction) finish_if_alone(group, *r);
+        auto* const r = find(group);
+        if (!r) return;
+        if (!is_present && r->node && !r->node->status().cluster)
+            if (auto bad = refuse_replica(at, host_.over->table().limits_of(at)))
+                end_creations(*r, bad);
+        if (r->destruction) finish_if_alone(group, *r);
     }
 
     // ---- the end of the host
@@ -276,10 +286,13 @@ private:
         auto const* const r = find(group);
         if (r && (r->intent.must_drop || r->destruction))
             return {errc::change_in_progress, "the group is being dropped from this host"};
-        if (r || replicas_.size() < host_.options.groups_max) return {};
-        return {errc::queue_full, codecs::concat({"this host has ", replicas_.size(),
-                                                  " replicas; raise groups_max, "
-                                                  "or create the group on other hosts"})};
+        if (r) return {};
+        for (auto const& m : plan.members)
+            if (auto bad = refuse_replica(m.id, m.id == host_.options.id
+                                                    ? limits()
+                                                    : host_.over->table().limits_of(m.id)))
+                return bad;
+        return {};
     }
 
     // ---- starting

@@ -66,6 +66,7 @@ struct host_status {
     certificate_status certificate;     ///< if its transport has one
     std::vector<link_status> links;     ///< ascending by id
     hosting::log_figures log;
+    bool is_full = false;  ///< it has reached `live_bytes_max`, so its groups reject writes
 
     std::size_t groups = 0;  ///< all replicas, including those that are starting
     std::size_t leading = 0;

@@ -79,6 +79,7 @@ public:
         if (port_) links_->set_pending_writes(*port_, count);
     }
     bool may_write() { return !port_ || links_->may_write(*port_); }
+    bool has_full_member() { return port_ && links_->has_full_member(*port_); }
 
 private:
     boost::intrusive_ptr<Links> links_;

@@ -93,9 +93,9 @@ struct get {
     void operator()(errc& v) {
         auto const raw = in.u8();
         if (version < 3 && raw > static_cast<std::uint8_t>(errc::log_conflict)) in.fail();
-        // A later program may have more of them.
-        v = raw > static_cast<std::uint8_t>(newest_error) ? errc::outcome_unknown
-                                                          : static_cast<errc>(raw);
+        // A later program may have more of them. Only hosts send host_full.
+        v = static_cast<errc>(raw);
+        if (newest_error < v && v != errc::host_full) v = errc::outcome_unknown;
     }
     void operator()(std::uint32_t& v) { v = in.u32(); }
     void operator()(std::uint64_t& v) { v = in.u64(); }

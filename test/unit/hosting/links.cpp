@@ -373,6 +373,22 @@ BOOST_AUTO_TEST_CASE(pending_writes_of_all_nodes_count_until_they_close) {
     BOOST_TEST((first.end.may_write() && host.links->may_wake()));
 }
 
+// (rule: full-hosts-stop-writes)
+BOOST_FIXTURE_TEST_CASE(a_full_host_counts_for_its_groups_while_its_link_is_up, linked) {
+    lone_replica elsewhere{host, 8};
+    auto const pulse = [&](hosting::reached_limits reached) {
+        parcel p = message_of(2, 0);
+        p.message.body = hosting::to_pulse(reached);
+        host.receive(std::move(p));
+    };
+    pulse({.groups = true});
+    BOOST_TEST(!node.end.has_full_member());
+    pulse({.live_bytes = true});
+    BOOST_TEST((node.end.has_full_member() && !elsewhere.end.has_full_member()));
+    host.wire.on_lost({2}, true);
+    BOOST_TEST(!node.end.has_full_member());
+}
+
 BOOST_AUTO_TEST_CASE(a_link_that_is_down_is_reported_only_when_a_group_needs_it) {
     int reports = 0;
     hosting::link_listener listener;

@@ -223,6 +223,8 @@ private:
     /// Asks who has not answered, or asks the core for the change.
     void go_on(instant now) {
         if (auto text = questions_.missing(); !text.empty()) {
+            if (questions_.refusal() == errc::host_full)
+                return end(errc::host_full, std::move(text), {}, errc::host_full);
             if (give_up_ <= now)
                 return end(errc::node_not_found, std::move(text), {}, questions_.refusal());
             return questions_.ask(network_, now);

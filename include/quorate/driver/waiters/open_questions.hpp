@@ -67,6 +67,7 @@ public:
     std::string missing() const {
         auto const q = std::ranges::find_if(all_, [](auto const& each) { return !each.answer; });
         if (q == all_.end()) return "";
+        if (q->refusal == errc::host_full) return "change: " + q->why;
         return codecs::concat({"change: nobody answers as node ", q->id.value, " at ", q->address,
                                q->why.empty() ? "" : ": " + q->why});
     }

@@ -252,6 +252,9 @@ private:
         writes.keep_to_level(g, raft);
         auto const commands = writes.commands(g);
         if (commands.empty()) return;
+        if constexpr (requires { network_.has_full_member(); })  // (rule: full-hosts-stop-writes)
+            if (network_.has_full_member())
+                return writes.reject(g, errc::host_full, raft.self(), network_);
         auto const why = pump.append(commands, [&](log_index at) { writes.proposed(g, at); });
         if (why != errc::ok) writes.reject(g, why, raft.self(), network_);
     }
