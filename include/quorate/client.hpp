@@ -49,7 +49,8 @@ namespace quorate::inline v1 {
 /// Errors of every call: timed_out, cancelled, queue_full (`client_options::calls_max`),
 /// not_running (the client is closed), not_authenticated, access_denied, certificate_invalid,
 /// wrong_policies (the server has other types), wrong_cluster, and wrong_version or frame_corrupt
-/// (something else listens at the addresses).
+/// (something else listens at the addresses). wrong_group: the servers are hosts, which need
+/// `for_group`.
 template <class M>
 class client {
     static_assert(service::check_interface<M>());
@@ -84,10 +85,26 @@ public:
     client& operator=(client&&) = delete;
     /// Closes the client in the background, as `async_close` does.
     ~client() {
-        if (runner_) runner_->close({});
+        if (runner_) runner_->release(handle_);
     }
 
     executor_type get_executor() const { return runner_->executor(); }
+
+    /// Returns a client of one group of hosts (doc/groups.md), with its own session, `seen()` and
+    /// limits. It shares this client's strand, addresses and connections, one for each host. It
+    /// finds the group at its first call and follows its moves. While it has no calls, it sends
+    /// nothing and takes less than 2 KiB. Each call of this function makes another client.
+    ///
+    /// The client that was made from the options is the parent of all these. Closing or destroying
+    /// it closes them too; closing or destroying one of them affects no other. The objects may be
+    /// destroyed in any order.
+    ///
+    /// Further errors of its calls: wrong_group, once all reachable hosts have lacked the group for
+    /// a second, unless most of its last known members are unreachable; the next call searches
+    /// again. wrong_cluster: the group was restored or created again, so make another client.
+    client for_group(group_id group) const& { return client{runner_, group}; }
+    /// A temporary parent would close the new client at once.
+    client for_group(group_id) const&& = delete;
 
     /// Executes a command. In a session, the writes of one client are executed at most once, in the
     /// order of these calls, whatever fails meanwhile. They may complete in another order.
@@ -168,24 +185,29 @@ public:
     }
 
     /// A position that includes every write and read that this client has completed: for
-    /// `at_least`, at this or any other client of the cluster.
-    log_position seen() const { return runner_->seen(); }
+    /// `at_least`, at this or any other client of the cluster or group.
+    log_position seen() const { return runner_->seen(handle_); }
 
     /// Fails the pending calls with not_running, or with outcome_unknown if a write may be
     /// executed. Then it closes the session, if a server answers within `client_options::silence`.
+    /// A parent does so for the clients of all its groups.
     ///
-    /// Completes when the connections are closed. Signature: void(error_code), which is always
-    /// success. Cancellation: none.
+    /// Completes when the connections are closed; those of a group's client stay open for the
+    /// others. Signature: void(error_code), which is always success. Cancellation: none.
     template <class Token>
     auto async_close(Token&& token) {
-        return driver::initiate<Token, void(error_code)>(service::initiate_client_close{{runner_}},
-                                                         token);
+        return driver::initiate<Token, void(error_code)>(
+            service::initiate_client_close{{runner_}, handle_}, token);
     }
 
 private:
+    client(boost::intrusive_ptr<service::client_runner> runner, group_id group)
+        : runner_{std::move(runner)}, handle_{runner_->add_group(group)} {}
+
     template <class Value, errc IfMalformed, class Payload, class Token>
-    auto start(service::client_call const& call, std::optional<duration> timeout, Payload&& payload,
+    auto start(service::client_call call, std::optional<duration> timeout, Payload&& payload,
                Token&& token) {
+        call.client = handle_;
         using signature = typename driver::propose_signature<Value>::type;
         return driver::initiate<Token, signature>(
             service::initiate_client_call<Value, IfMalformed>{{runner_}, call, timeout}, token,
@@ -206,6 +228,7 @@ private:
     }
 
     boost::intrusive_ptr<service::client_runner> runner_;
+    service::client_handle handle_ = service::parent_client;
 };
 
 }  // namespace quorate::inline v1

@@ -74,7 +74,7 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/machines/session_records.cpp unit/node/session_window.cpp
     unit/service/admin/status_page.cpp
     unit/service/client/address_book.cpp unit/service/client/outcome.cpp
-    unit/service/client/protocol.cpp unit/service/client/trust.cpp
+    unit/service/client/groups.cpp unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
     unit/transports/route.cpp
     unit/hosting/links.cpp)

@@ -16,9 +16,9 @@ inline constexpr std::string_view switching =
     "HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: quorate/1\r\n\r\n";
 
 template <class Message>
-std::string frame_of(std::uint64_t request, Message const& m) {
+std::string frame_of(std::uint64_t request, Message const& m, std::uint64_t group = 0) {
     std::string out;
-    quorate::service::frame_writer{}.append(out, request, m);
+    quorate::service::frame_writer{}.append(out, request, m, group);
     return out;
 }
 
@@ -29,6 +29,7 @@ public:
         quorate::service::frame_kind kind{};
         std::uint64_t request = 0;
         std::string body;
+        std::uint64_t group = 0;
 
         template <class Message>
         Message as() const {
@@ -48,7 +49,8 @@ public:
         auto const body = head ? frames_.body(*head) : std::nullopt;
         if (!body) return std::nullopt;
         frames_.pop(*head);
-        return frame{head->kind, head->request, std::string{quorate::service::chars_of(*body)}};
+        return frame{head->kind, head->request, std::string{quorate::service::chars_of(*body)},
+                     head->group};
     }
 
 private:

@@ -169,6 +169,11 @@ public:
     std::size_t size() const { return writes_.size(); }
     /// The open session, if any: for `close_session` once the window is idle.
     session_id session() const { return session_; }
+    /// Frees the memory that earlier writes have left, if it is idle.
+    void shrink_to_fit() {
+        if (writes_.empty()) writes_ = {};
+        if (failures_.empty()) failures_ = {};
+    }
 
 private:
     struct write_state {

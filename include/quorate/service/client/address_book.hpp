@@ -82,6 +82,10 @@ public:
         for (auto const& m : members)
             if (m.is_learned() && is_dialable(m.text)) note(m);
     }
+    /// Drops the learned address of this member.
+    void forget(node_id node) {
+        std::erase_if(learned_, [node](server_address const& a) { return a.node == node; });
+    }
 
 private:
     void note(server_address const& member) {

@@ -16,12 +16,16 @@
 #include <quorate/service/client/call_table.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/refusal.hpp>
+#include <quorate/service/client/request_table.hpp>
 #include <quorate/service/client/server_link.hpp>
 #include <quorate/service/client/slot_table.hpp>
+#include <quorate/service/client/stream_share.hpp>
 #include <quorate/service/client/wake_time.hpp>
 #include <quorate/service/stream/messages.hpp>
 #include <quorate/time.hpp>
+#include <quorate/types.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -29,20 +33,41 @@
 
 namespace quorate::inline v1::service {
 
+/// A client's turn to send requests on a connection.
+struct send_turn {
+    server_link& link;
+    group_id group{};
+    bool is_shared = false;    ///< other clients may use the connection
+    bool is_doubtful = false;  ///< it is shared, and the group's replica there is not ready
+    bool may_write = true;
+    bool in_session = false;
+    bool was_held_back = false;  ///< set if there was no room for a further request
+};
+
 /// Decides which requests a client sends for its calls, which of them it repeats, and how each call
-/// ends. All requests in flight belong to one connection. Pure; not thread-safe.
+/// ends. All its requests in flight belong to one connection. Pure; not thread-safe.
 class call_queue {
 public:
-    explicit call_queue(client_options const& o)
-        : calls_{o}, window_{o.writes_in_flight}, writes_max_{o.writes_in_flight} {}
+    /// The tables are shared with other clients. Neither they nor this object may move.
+    call_queue(client_options const& o, client_handle self, call_table& calls,
+               request_table& requests)
+        : calls_{calls},
+          requests_{requests},
+          account_{self},
+          window_{o.writes_in_flight},
+          writes_max_{o.writes_in_flight} {}
 
-    call_table& table() { return calls_; }
+    call_account const& account() const { return account_; }
+    bool has_calls() const { return account_.pending != 0; }
+    /// Whether all its calls are watches that wait at the server.
+    bool only_watches() const { return account_.pending <= watches_in_flight_; }
+    bool has_requests() const { return own_requests_.size != 0; }
     bool has_writes_in_flight() const { return writes_in_flight_ != 0; }
     session_id session() const { return window_.session(); }
 
-    /// Precondition: `table().refusal` is none for it.
+    /// Precondition: the call table has no `refusal` for it.
     call_id add(client_call const& c) {
-        auto const id = calls_.add(c);
+        auto const id = calls_.add(account_, c);
         enqueue(c.kind == call_kind::write ? writes_ : ready_, id);
         next_scan_ = std::min(next_scan_, c.deadline);
         return id;
@@ -55,7 +80,7 @@ public:
     }
     void fail_all(failure const& why) {
         auto const errors = errors_of(why);
-        calls_.for_each([&](call_id id, call_state const&) { give_up(id, errors); });
+        calls_.for_each(account_, [&](call_id id, call_state const&) { give_up(id, errors); });
     }
     /// Ends the calls whose deadline has passed, and resumes those that have paused. `trouble()`
     /// returns a line about the servers. One scan serves all calls, so none needs a timer.
@@ -64,7 +89,7 @@ public:
         if (!time.has_come(next_scan_)) return;
         next_scan_ = instant::max();
         call_errors late;
-        calls_.for_each([&](call_id id, call_state& c) {
+        calls_.for_each(account_, [&](call_id id, call_state& c) {
             if (c.deadline <= time.now()) {
                 if (!late.rejected) late = errors_of({errc::timed_out, timeout_line(trouble())});
                 return give_up(id, late);
@@ -79,48 +104,61 @@ public:
         time.has_come(next_scan_);
     }
 
-    /// Sends what may be sent now.
-    void send(server_link& link, wake_time& time, bool may_write, bool in_session) {
-        for (auto const number : cancelled_) link.send(number, cancel_message{});
-        cancelled_.clear();
-        while (!ready_.empty() && has_room(link) && reads_in_flight_ < reads_max) {
-            auto const* const c = calls_.pending(ready_.front());
-            if (c && c->kind == call_kind::write && !may_write) break;
-            auto const id = ready_.take_front();
-            if (c) send_call(link, id);
-        }
-        if (may_write && in_session) send_session_writes(link, time);
-        else if (may_write) send_plain_writes(link);
+    /// Frees what a burst of calls has left. Precondition: no call is pending.
+    void shrink() {
+        if (!std::exchange(has_grown_, false)) return;
+        writes_ = ready_ = {};
+        if (window_calls_.empty()) window_calls_ = {};
+        cancelled_.shrink_to_fit();
+        window_.shrink_to_fit();
+        has_grown_ = !window_.is_idle();
     }
 
-    /// Takes the reply to a request. False if there is no such request.
-    bool take_reply(std::uint64_t number, reply_message const& reply, instant now) {
-        if (!requests_.find(number)) return false;
+    void send_cancels(server_link& link, group_id group) {
+        for (auto const number : cancelled_) link.send(number, cancel_message{}, group);
+        cancelled_.clear();
+    }
+    /// Sends the requests that may be sent now.
+    void send(send_turn& turn, wake_time& time) {
+        while (!ready_.empty() && has_room(turn, request_use::read)) {
+            auto const* const c = calls_.pending(ready_.front());
+            bool const is_write = c && c->kind == call_kind::write;
+            if (is_write && !(turn.may_write && has_room(turn, request_use::write))) break;
+            auto const id = ready_.take_front();
+            if (c) send_call(turn, id);
+        }
+        if (turn.may_write && turn.in_session) send_session_writes(turn, time);
+        else if (turn.may_write) send_plain_writes(turn);
+    }
+
+    /// Takes the reply to one of its requests in flight.
+    void take_reply(std::uint64_t number, reply_message const& reply, instant now) {
         auto const r = take_request(number);
         if (reply.error == errc::ok) last_rejection_ = errc::ok;
         else if (is_temporary(reply.error)) last_rejection_ = reply.error;
         if (r.attempt.serial != 0) take_session_reply(r, reply, now);
         else if (reply.error == errc::ok) end_call(r.call, {}, reply.value);
         else take_error(r.call, reply.error, error_of(reply), now);
-        return true;
     }
     /// Takes a reply that was too large to read. Only a result or an answer can be large.
     void take_oversized(std::uint64_t number, instant now) {
-        auto const* const r = requests_.find(number);
-        if (!r) return;
-        auto const e = r->kind == call_kind::write ? errc::outcome_unknown : errc::frame_too_large;
-        end_call(r->call, driver::as_error_code(e, "the reply exceeds answer_bytes_max"));
+        auto const& r = requests_.at(number);
+        auto const e = r.use == request_use::write ? errc::outcome_unknown : errc::frame_too_large;
+        end_call(r.call, driver::as_error_code(e, "the reply exceeds answer_bytes_max"));
         take_reply(number, {}, now);
     }
-    /// No request in flight will be answered.
-    void connection_ended(instant now) {
+    /// Stops waiting for the requests in flight. `link` is their connection, unless it ended.
+    void leave(server_link* link, group_id group, instant now) {
         cancelled_.clear();
         last_rejection_ = errc::ok;
         error_code lost;
-        requests_.for_each([&](std::uint64_t number, request const&) {
-            auto const r = take_request(number);
+        requests_.for_each(own_requests_, [&](std::uint64_t number, sent_request const& sent) {
+            auto const r = sent;
+            forget(r);
+            requests_.abandon(own_requests_, number, link != nullptr);
+            if (link && r.use != request_use::write) link->send(number, cancel_message{}, group);
             if (r.attempt.serial != 0) return window_.failed(r.attempt, errc::outcome_unknown, now);
-            if (r.kind != call_kind::write) return enqueue(ready_, r.call);
+            if (r.use != request_use::write) return enqueue(ready_, r.call);
             // (rule: unknown-needs-a-session)
             if (!lost) lost = errors_of({errc::not_running, "its connection has ended"}).unknown;
             end_call(r.call, lost);
@@ -130,22 +168,14 @@ public:
 
 private:
     using call_state = call_table::state;
-    struct request {
-        call_id call = 0;  ///< it may have ended
-        call_kind kind = call_kind::write;
-        session_window::attempt attempt{};  ///< its serial is 0 outside the session
-    };
     /// Why a call is given up, for both outcomes that a write may have then.
     struct call_errors {
         error_code rejected;
         error_code unknown;
     };
 
-    /// With one more, the server would not read the next ping.
-    static constexpr std::size_t in_flight_max = stream_requests_max - 1;
-    /// Reads are sent first and may wait long, so they leave room for writes.
-    static constexpr std::size_t reads_max = stream_requests_max / 2;
-    static constexpr std::size_t unsent_bytes_max = 1U << 20U;
+    /// Queues of this length stay allocated while no call is pending.
+    static constexpr std::size_t kept_max = 8;
     static constexpr duration scan_pause = std::chrono::milliseconds{5};
 
     static call_errors errors_of(failure const& why) {
@@ -165,10 +195,11 @@ private:
 
     /// Calls that have ended stay in a queue until their turn, or until they are the majority.
     void enqueue(core::ring<call_id>& queue, call_id id) {
-        if (2 * calls_.size() + 64 < queue.size())
+        if (2 * std::size_t{account_.pending} + 64 < queue.size())
             for (auto left = queue.size(); left != 0; --left)
                 if (auto const old = queue.take_front(); calls_.pending(old)) queue.push_back(old);
         queue.push_back(id);
+        has_grown_ = has_grown_ || kept_max < std::max<std::size_t>(queue.size(), account_.pending);
     }
     /// Removes the oldest write that waits for its turn; 0 if there is none.
     call_id next_write() {
@@ -176,73 +207,94 @@ private:
             if (auto const id = writes_.take_front(); calls_.pending(id)) return id;
         return 0;
     }
-    bool has_room(server_link const& link) const {
-        return reads_in_flight_ + writes_in_flight_ < in_flight_max &&
-               link.unsent() < unsent_bytes_max;
+    bool has_room(send_turn& turn, request_use use) const {
+        auto const own = use == request_use::write ? writes_in_flight_ : reads_in_flight_;
+        auto const& share = turn.link.share();
+        bool const fits =
+            turn.link.has_output_room() &&
+            (turn.is_shared ? share.admits(own, turn.is_doubtful) : share.admits_alone(use, own));
+        turn.was_held_back = turn.was_held_back || !fits;
+        return fits;
     }
-    std::uint64_t add_request(request const& r) {
-        auto const number = requests_.add();
-        requests_.at(number) = r;
-        if (r.kind == call_kind::write) ++writes_in_flight_;
-        if (r.kind == call_kind::read) ++reads_in_flight_;
+    std::uint32_t& in_flight(request_use use) {
+        return use == request_use::write  ? writes_in_flight_
+               : use == request_use::read ? reads_in_flight_
+                                          : watches_in_flight_;
+    }
+    template <class Message>
+    std::uint64_t send_request(send_turn const& turn, request_use use, call_id call,
+                               Message const& m, session_window::attempt const& a = {}) {
+        auto const number =
+            requests_.add(own_requests_, turn.link,
+                          {account_.client, turn.link.id(), use, turn.is_doubtful, false, call, a});
+        ++in_flight(use);
+        turn.link.send(number, m, turn.group);
         return number;
     }
-    request take_request(std::uint64_t number) {
-        auto const r = requests_.at(number);
-        requests_.remove(number);
-        if (r.kind == call_kind::write) --writes_in_flight_;
-        if (r.kind == call_kind::read) --reads_in_flight_;
+    void forget(sent_request const& r) {
+        --in_flight(r.use);
         if (auto* const c = calls_.pending(r.call)) c->request = 0;
+    }
+    sent_request take_request(std::uint64_t number) {
+        auto const r = requests_.at(number);
+        requests_.remove(own_requests_, number);
+        forget(r);
         return r;
     }
 
-    void send_call(server_link& link, call_id id) {
+    void send_call(send_turn const& turn, call_id id) {
         auto& c = *calls_.pending(id);
-        c.request = add_request({id, c.kind});
         c.was_sent = true;
-        if (c.kind == call_kind::write) link.send(c.request, write_message{.command = c.payload});
-        else if (c.kind == call_kind::read) link.send(c.request, read_message{c.mode, c.payload});
-        else link.send(c.request, watch_message{c.unlike, c.payload});
+        if (c.kind == call_kind::write)
+            c.request =
+                send_request(turn, request_use::write, id, write_message{.command = c.payload});
+        else if (c.kind == call_kind::read)
+            c.request = send_request(turn, request_use::read, id, read_message{c.mode, c.payload});
+        else
+            c.request =
+                send_request(turn, request_use::watch, id, watch_message{c.unlike, c.payload});
     }
-    void send_plain_writes(server_link& link) {
-        while (plain_writes_ < writes_max_ && has_room(link)) {
+    void send_plain_writes(send_turn& turn) {
+        while (!writes_.empty() && plain_writes_ < writes_max_ &&
+               has_room(turn, request_use::write)) {
             auto const id = next_write();
             if (id == 0) return;
             ++plain_writes_;
-            send_call(link, id);
+            send_call(turn, id);
         }
     }
-    void send_session_writes(server_link& link, wake_time& time) {
+    void send_session_writes(send_turn& turn, wake_time& time) {
         // The window has no limit of its own, and keeps abandoned writes behind an unanswered one.
-        window_calls_.resize(writes_max_);
         while (window_.size() < writes_max_) {
             auto const id = next_write();
             if (id == 0) break;
-            window_call(calls_.pending(id)->write = window_.add()) = id;
+            calls_.pending(id)->write = window_.add();
+            window_calls_.push_back(id);
+            has_grown_ = has_grown_ || kept_max < window_calls_.size();
         }
         if (window_.is_idle() || !time.has_come(window_.paused_until())) return;
-        while (has_room(link)) {
+        while (has_room(turn, request_use::write)) {
             auto const attempt = window_.next(time.now());
             if (!attempt) return;
-            send_attempt(link, *attempt);
+            send_attempt(turn, *attempt);
         }
     }
-    void send_attempt(server_link& link, session_window::attempt const& a) {
+    void send_attempt(send_turn const& turn, session_window::attempt const& a) {
         if (a.what == session_window::action::open)
-            return link.send(add_request({.attempt = a}), open_session_message{});
+            return void(send_request(turn, request_use::write, 0, open_session_message{}, a));
         auto const id = window_call(a.write);
         write_message m{a.session, a.number, a.lowest};
         if (auto* const c = calls_.pending(id); c && a.what == session_window::action::write) {
             c->was_sent = true;
             m.command = c->payload;
         }
-        link.send(add_request({id, call_kind::write, a}), m);
+        send_request(turn, request_use::write, id, m, a);
     }
-    call_id& window_call(std::uint64_t write) {
-        return window_calls_[static_cast<std::size_t>(write % writes_max_)];
+    call_id window_call(std::uint64_t write) const {
+        return window_calls_[static_cast<std::size_t>(write - first_write_)];
     }
 
-    void take_session_reply(request const& r, reply_message const& reply, instant now) {
+    void take_session_reply(sent_request const& r, reply_message const& reply, instant now) {
         // The window would take `cancelled` for a refusal of the command.
         if (reply.error == errc::cancelled) window_.failed(r.attempt, errc::no_leader, now);
         else if (reply.error != errc::ok) window_.failed(r.attempt, error_of(reply), now);
@@ -255,6 +307,7 @@ private:
             bool const is_explained = unknown && f->why == errc::outcome_unknown;
             end_call(window_call(f->write), is_explained ? unknown : f->why);
         }
+        for (; window_.size() < window_calls_.size(); ++first_write_) window_calls_.pop_front();
     }
     /// Of a read, a watch, or a write without a session.
     void take_error(call_id id, errc e, error_code const& why, instant now) {
@@ -284,17 +337,22 @@ private:
         calls_.end(id, why, value);
     }
 
-    call_table calls_;
-    slot_table<request> requests_;  ///< in flight, by their number
-    core::ring<call_id> writes_;    ///< that wait for their turn
-    core::ring<call_id> ready_;     ///< reads, watches, and rejected writes without a session
+    call_table& calls_;
+    request_table& requests_;
+    call_account account_;
+    slot_list own_requests_;      ///< in flight
+    core::ring<call_id> writes_;  ///< that wait for their turn
+    core::ring<call_id> ready_;   ///< reads, watches, and rejected writes without a session
     std::vector<std::uint64_t> cancelled_;  ///< requests whose cancellation is not sent yet
     session_window window_;
-    std::vector<call_id> window_calls_;  ///< see `window_call`
-    std::size_t writes_max_;
-    std::size_t plain_writes_ = 0;  ///< pending writes without a session that have had their turn
-    std::size_t writes_in_flight_ = 0;
-    std::size_t reads_in_flight_ = 0;
+    core::ring<call_id> window_calls_;  ///< those of the window's writes
+    std::uint64_t first_write_ = 1;     ///< the window's id for the first of them
+    std::uint32_t writes_max_;
+    std::uint32_t plain_writes_ = 0;  ///< pending writes without a session that have had their turn
+    std::uint32_t writes_in_flight_ = 0;
+    std::uint32_t reads_in_flight_ = 0;
+    std::uint32_t watches_in_flight_ = 0;
+    bool has_grown_ = false;  ///< since `shrink`
     instant next_scan_ = instant::max();
     errc last_rejection_ = errc::ok;  ///< on this connection, unless a result came after it
 };

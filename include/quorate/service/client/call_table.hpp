@@ -21,8 +21,13 @@
 
 namespace quorate::inline v1::service {
 
-/// Names a call of one client. Never 0.
+/// Names a call among those of a client and its groups' clients. Never 0.
 using call_id = std::uint64_t;
+
+/// Names a client among those that share their connections.
+using client_handle = std::uint64_t;
+/// The client that was made from the options. Its group is 0.
+inline constexpr client_handle parent_client = 0;
 
 enum class call_kind : std::uint8_t { write, read, watch };
 
@@ -32,6 +37,7 @@ struct client_call {
     read_mode mode{};          ///< of a read
     std::uint64_t unlike = 0;  ///< of a watch
     instant deadline = instant::max();
+    client_handle client = parent_client;
 };
 
 /// Calls that have ended, in that order.
@@ -64,11 +70,20 @@ private:
     std::vector<std::byte> values_;
 };
 
-/// Stores the pending calls of a client within its limits, and ends each exactly once. It reuses
-/// the memory of calls that have ended. Pure; not thread-safe.
+/// The calls of one client. It must stay in place while it has any.
+struct call_account {
+    client_handle client = parent_client;
+    slot_list calls{};  ///< with those that have ended, until their results are taken
+    std::uint32_t pending = 0;
+    std::size_t bytes = 0;  ///< of the payloads of pending calls
+};
+
+/// Stores the pending calls of clients, each within its own limits, and ends each call exactly
+/// once. It reuses the memory of calls that have ended. Pure; not thread-safe.
 class call_table {
 public:
     struct state {
+        call_account* account = nullptr;
         call_kind kind = call_kind::write;
         bool has_ended = false;
         bool was_sent = false;
@@ -85,24 +100,23 @@ public:
     explicit call_table(client_options const& o)
         : calls_max_{o.calls_max}, bytes_max_{o.queued_bytes_max} {}
 
-    /// Unique among the calls whose results were not taken, and less than `calls_max`.
+    /// Unique among the calls whose results were not taken, and less than their largest number.
     static std::size_t index_of(call_id id) { return slot_table<state>::index_of(id); }
-    /// The number of pending calls.
-    std::size_t size() const { return calls_.size() - results_.all().size(); }
 
     /// Why this call cannot be added now, or success.
-    error_code refusal(client_call const& c) const {
+    error_code refusal(call_account const& a, client_call const& c) const {
         if (bytes_max_ < c.payload.size())
             return driver::as_error_code(errc::command_too_large,
                                          "the encoded command or query exceeds queued_bytes_max");
-        if (calls_.size() < calls_max_ && c.payload.size() <= bytes_max_ - bytes_) return {};
+        if (a.calls.size < calls_max_ && c.payload.size() <= bytes_max_ - a.bytes) return {};
         return driver::as_error_code(
             errc::queue_full, "the client has reached calls_max or queued_bytes_max; slow down");
     }
-    call_id add(client_call const& c) {
-        auto const id = calls_.add();
+    call_id add(call_account& a, client_call const& c) {
+        auto const id = calls_.add(a.calls);
         auto& s = calls_.at(id);
-        s = {.kind = c.kind,
+        s = {.account = &a,
+             .kind = c.kind,
              .payload = std::move(s.payload),
              .mode = c.mode,
              .unlike = c.unlike,
@@ -111,6 +125,8 @@ public:
         s.payload.assign(c.payload.begin(), c.payload.end());
         reserved_ += s.payload.capacity();
         bytes_ += c.payload.size();
+        a.bytes += c.payload.size();
+        ++a.pending;
         return id;
     }
     /// Null if the call has ended. Valid until the next `add`.
@@ -118,10 +134,10 @@ public:
         auto* const s = calls_.find(id);
         return s && !s->has_ended ? s : nullptr;
     }
-    /// Calls `f(id, state)` for each pending call. It may end calls.
+    /// Calls `f(id, state)` for each pending call of a client. It may end calls.
     template <class F>
-    void for_each(F f) {
-        calls_.for_each([&](call_id id, state& s) {
+    void for_each(call_account const& a, F f) {
+        calls_.for_each(a.calls, [&](call_id id, state& s) {
             if (!s.has_ended) f(id, s);
         });
     }
@@ -130,13 +146,16 @@ public:
         auto& s = calls_.at(id);
         s.has_ended = true;
         bytes_ -= s.payload.size();
+        s.account->bytes -= s.payload.size();
+        --s.account->pending;
         if (spare_bytes_max < reserved_ - bytes_)
             reserved_ -= std::exchange(s.payload, {}).capacity();
         results_.add(id, error, value);
     }
     /// Replaces `out` by the calls that have ended since the last time.
     void take_results(call_results& out) {
-        for (auto const& r : results_.all()) calls_.remove(r.call);
+        for (auto const& r : results_.all())
+            calls_.remove(calls_.at(r.call).account->calls, r.call);
         out.clear();
         std::swap(out, results_);
     }

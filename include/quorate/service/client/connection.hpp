@@ -12,8 +12,8 @@
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/client/link_pool.hpp>
 #include <quorate/service/client/options.hpp>
-#include <quorate/service/client/router.hpp>
 #include <quorate/service/port/client_stream.hpp>
 #include <quorate/transports/address.hpp>
 #include <quorate/transports/close_on_exec.hpp>

@@ -95,10 +95,12 @@ struct initiate_client_call : driver::initiation<client_runner> {
 };
 
 struct initiate_client_close : driver::initiation<client_runner> {
+    client_handle client = parent_client;
+
     template <class Handler>
     void operator()(Handler&& handler) const {
-        engine->close(
-            driver::make_operation<error_code>(std::forward<Handler>(handler), engine->executor()));
+        engine->close(client, driver::make_operation<error_code>(std::forward<Handler>(handler),
+                                                                 engine->executor()));
     }
 };
 

@@ -39,9 +39,10 @@ struct any_client_tls {
 
 namespace quorate::inline v1 {
 
-/// The options of a `client` (doc/client.md). Only `servers` is required.
+/// The options of a `client` (doc/client.md). Only `servers` is required. The clients of its groups
+/// have the same options, and each has the limits for itself.
 struct client_options {
-    /// The client addresses of one or more members, as host:port. The others are learned.
+    /// The client addresses of one or more members or hosts, as host:port. The others are learned.
     std::vector<std::string> servers{};
     /// A token from the servers' access file, if they have one.
     std::string token{};

@@ -9,6 +9,7 @@
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <quorate/clocks/steady.hpp>
@@ -61,9 +62,20 @@ public:
     /// The deadline of a call that begins now.
     instant deadline_after(duration timeout) const { return clock_.now() + timeout; }
     duration default_timeout() const { return timeout_; }
-    log_position seen() const {
+    log_position seen(client_handle client) const {
         std::lock_guard const lock{guard_};
-        return protocol_.seen();
+        return protocol_.seen(client);
+    }
+    /// Makes a client of a group, which exists until `release`.
+    client_handle add_group(group_id group) {
+        std::lock_guard const lock{guard_};
+        return protocol_.add_group(group);
+    }
+    /// Closes a client that is being destroyed.
+    void release(client_handle client) {
+        if (client == parent_client) return close(client, {});
+        std::unique_lock lock{guard_};
+        if (protocol_.release(client, clock_.now())) post_step(lock);
     }
 
     /// Stores the id of the call in `*id`, unless that is null, before the call can complete.
@@ -87,16 +99,15 @@ public:
         post_step(lock);
     }
     /// `op` may be null.
-    void close(close_operation op) {
+    void close(client_handle client, close_operation op) {
         std::unique_lock lock{guard_};
-        if (is_finished_) {
+        if (is_finished_ || !protocol_.close(clock_.now(), client)) {
             bool const may_complete = op && !is_context_gone_;
             lock.unlock();
             if (may_complete) driver::complete(op, error_code{});
             return;
         }
-        if (op) closers_.push_back(std::move(op));
-        protocol_.close(clock_.now());
+        if (op) closers_.emplace(client, std::move(op));
         post_step(lock);
     }
 
@@ -104,6 +115,7 @@ private:
     using link_type = driver::context_link<executor_type>;
     using connection = client_connection<client_runner, link_type::strand_type>;
     using pointer = boost::intrusive_ptr<client_runner>;
+    using closer_map = std::multimap<client_handle, close_operation>;
     friend connection;
     friend driver::context_watch<pointer>;
 
@@ -150,6 +162,7 @@ private:
         for (auto const& r : effects_.results.all())
             driver::complete_with(due, *op++, r.error, effects_.results.value_of(r));
         due.post();
+        for (auto& closer : std::exchange(closed_, {})) driver::complete(closer, error_code{});
         if (effects_.is_closed) finish();
     }
     /// False if the client has finished.
@@ -161,6 +174,9 @@ private:
         protocol_.advance(clock_.now(), effects_);
         for (auto const& r : effects_.results.all())
             ended_.push_back(std::move(operations_[call_table::index_of(r.call)]));
+        for (auto const client : effects_.closed)
+            while (auto closer = closers_.extract(client))
+                closed_.push_back(std::move(closer.mapped()));
         return true;
     }
     void carry_out(link_order const& order) {
@@ -175,20 +191,20 @@ private:
     }
 
     void finish() {
-        std::vector<close_operation> closers;
+        closer_map closers;
         {
             std::lock_guard const lock{guard_};
             is_finished_ = true;
             closers.swap(closers_);
         }
-        for (auto& op : closers) driver::complete(op, error_code{});
+        for (auto& [client, op] : closers) driver::complete(op, error_code{});
         link_.release();
     }
     /// Called when the execution context shuts down, and by `finish`. Drops everything that belongs
     /// to the context. Handlers are destroyed without the lock, since one may own the client.
     void on_context_gone() {
         std::vector<call_operation> operations;
-        std::vector<close_operation> closers;
+        closer_map closers;
         {
             std::lock_guard const lock{guard_};
             if (!std::exchange(is_finished_, true)) is_context_gone_ = true;
@@ -201,6 +217,7 @@ private:
         for (auto const& c : connections_) c->close();
         connections_.clear();
         ended_.clear();
+        closed_.clear();
     }
 
     link_type link_;
@@ -212,13 +229,14 @@ private:
     mutable std::mutex guard_;  ///< protects this group of members
     client_protocol protocol_;
     std::vector<call_operation> operations_;  ///< by `call_table::index_of`
-    std::vector<close_operation> closers_;
+    closer_map closers_;
     bool is_step_posted_ = false;
     bool is_finished_ = false;
     bool is_context_gone_ = false;
 
     client_effects effects_;
-    std::vector<call_operation> ended_;  ///< those of `effects_.results`
+    std::vector<call_operation> ended_;    ///< those of `effects_.results`
+    std::vector<close_operation> closed_;  ///< those of `effects_.closed`
     std::vector<std::shared_ptr<connection>> connections_;
     driver::alarm<clocks::steady::timer<link_type::strand_type>> alarm_;
 };

@@ -9,10 +9,12 @@
 #include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/service/client/address_book.hpp>
+#include <quorate/service/client/stream_share.hpp>
 #include <quorate/service/client/upgrade.hpp>
 #include <quorate/service/stream/frames.hpp>
 #include <quorate/service/stream/messages.hpp>
 #include <quorate/time.hpp>
+#include <quorate/types.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,16 +49,26 @@ public:
     instant began() const { return began_; }
     /// When the server answered the last ping.
     instant answered() const { return answered_; }
+    /// The server has read everything that was sent before this time.
+    instant confirmed() const { return confirmed_; }
     /// Since when a ping is unanswered, and nothing else has arrived.
     std::optional<instant> silent_since() const { return silent_since_; }
+    /// Whether it has been chosen for requests.
+    bool is_used() const { return is_used_; }
+    void mark_used() { is_used_ = true; }
+    stream_share& share() { return share_; }
+    /// Whether the socket keeps up well enough for further requests.
+    bool has_output_room() const { return unsent() < unsent_bytes_max; }
+    /// Whether a further one of the clients that share it may begin to send.
+    bool has_turn() const { return has_output_room() && share_.has_turn(); }
 
     template <class Message>
-    void send(std::uint64_t request, Message const& m) {
-        writer_.append(output_, request, m);
+    void send(std::uint64_t request, Message const& m, group_id group = {}) {
+        writer_.append(output_, request, m, group.value);
     }
     void ping(instant now) {
         send(ping_request, ping_message{});
-        silent_since_ = now;
+        silent_since_ = pinged_ = now;
         bytes_until_ping_ = unsent();
     }
     std::size_t unsent() const { return output_.size() - taken_; }
@@ -92,11 +104,13 @@ public:
         if (!view_) began_ = now;
         view_ = std::move(view);
         answered_ = now;
+        confirmed_ = pinged_;
         silent_since_.reset();
     }
 
 private:
     static constexpr std::size_t kept_bytes_max = 4U << 20U;
+    static constexpr std::size_t unsent_bytes_max = 1U << 20U;
 
     link_id id_;
     server_address at_;
@@ -106,10 +120,14 @@ private:
     frame_writer writer_;
     std::string response_;
     bool is_upgraded_ = false;
+    bool is_used_ = false;
+    stream_share share_;
     frame_reader frames_;
     std::optional<view_message> view_;
     instant began_;
     instant answered_{};
+    instant pinged_ = instant::min();
+    instant confirmed_ = instant::min();
     std::optional<instant> silent_since_;
 };
 

@@ -39,6 +39,7 @@ public:
         std::uint64_t chance = 0;  ///< shortens the pause, so that clients do not return together
         failure why{};             ///< of the last attempt, if it failed
         bool has_failed = false;   ///< since `begin_round`
+        bool was_reached = false;  ///< the connection that ended last had an answer
     };
 
     server_list(client_options const& o, std::uint64_t seed)
@@ -49,6 +50,9 @@ public:
         for (auto const& at : book_.given())
             if (!find(at)) entries_.push_back({at});
     }
+
+    /// Valid until `accept` or `forget`.
+    std::vector<entry> const& entries() const { return entries_; }
 
     /// Among the addresses that `is_wanted(entry)` accepts, the next one to dial, or null. After
     /// each ending an address pauses twice as long, up to `pause_max`. Those that ended least often
@@ -85,15 +89,25 @@ public:
         return {};
     }
 
+    /// How far a connection has come.
+    enum class progress : std::uint8_t { attempted, reached, useful };
     /// A connection or an attempt has ended: with a failure, or else by the client's choice.
-    void ended(server_address const& at, failure why, bool was_useful, instant now) {
+    /// Returns its entry, or null.
+    entry const* ended(server_address const& at, failure why, progress p, instant now) {
         auto* const e = find(at);
-        if (!e) return;
-        e->endings = was_useful ? 1 : e->endings + 1;
+        if (!e) return nullptr;
+        e->endings = p == progress::useful ? 1 : e->endings + 1;
+        e->was_reached = p != progress::attempted;
         e->ended = now;
         e->chance = codecs::splitmix64(random_);
         e->has_failed = static_cast<bool>(why);
         e->why = std::move(why);
+        return e;
+    }
+    /// Drops the learned address of this member, until a server names it again.
+    void forget(node_id node) {
+        book_.forget(node);
+        take_learned();
     }
 
     /// Earlier failures no longer count for `refusal`.
@@ -115,13 +129,17 @@ public:
         if (!are_all_wrong) return {};
         return {entries_.front().why.code, line_of(entries_.front())};
     }
-    /// One line about the first addresses, for a client that has no server.
-    std::string trouble() const {
+    /// One line about the first addresses that `is_wanted(entry)` accepts; it may be empty.
+    template <class Wanted>
+    std::string trouble(Wanted is_wanted) const {
         std::string out;
-        for (std::size_t i = 0; i < std::min<std::size_t>(entries_.size(), 5); ++i)
-            out += (i == 0 ? "" : "; ") + line_of(entries_[i]);
+        int count = 0;
+        for (auto const& e : entries_)
+            if (is_wanted(e) && count++ < 5) out += (out.empty() ? "" : "; ") + line_of(e);
         if (has_untrusted_)
-            out += "; the token goes to other members only with TLS or trust_network";
+            out +=
+                codecs::concat({out.empty() ? "" : "; ",
+                                "the token goes to other members only with TLS or trust_network"});
         return out;
     }
 
