@@ -36,26 +36,34 @@ class admin_client {
 public:
     /// The credentials must outlive this object. `patience` is for all requests together.
     admin_client(credentials const& own, service::server_address at, steady::duration patience)
-        : own_{own}, at_{std::move(at)}, deadline_{steady::now() + patience} {}
+        : own_{own}, at_{std::move(at)}, deadline_{steady::now() + patience} {
+        auto const named = std::ranges::find(own.learned, at_.text, &service::server_address::text);
+        if (named != own.learned.end()) at_ = *named;  // rule: credentials-need-trust
+    }
 
+    std::string const& address() const { return at_.text; }
+    /// From now on, a path `/v1/REST` is that of this group. Initially it is that of --group.
+    void set_group(group_id group) { group_ = group; }
     void set_patience(steady::duration patience) {
         deadline_ = steady::now() + patience;
         if (connection_) connection_->set_deadline(deadline_);
     }
 
-    http_answer get(std::string const& path) { return finish(begin("GET " + path, "\r\n")); }
+    http_answer get(std::string const& path) { return finish(begin("GET", path, "\r\n")); }
     /// `fields` are further header fields, each with its line end.
     http_answer post(std::string const& path, std::string const& body,
                      std::string const& fields = "") {
-        return finish(
-            begin("POST " + path, fields + "Content-Type: application/json\r\nContent-Length: " +
-                                      std::to_string(body.size()) + "\r\n\r\n" + body));
+        return finish(begin("POST", path,
+                            fields + "Content-Type: application/json\r\nContent-Length: " +
+                                std::to_string(body.size()) + "\r\n\r\n" + body));
     }
     /// Reads only the head of the answer; `connection()` has the rest. `rest` is the request after
     /// the common header fields.
-    http_answer begin(std::string const& line, std::string const& rest) {
+    http_answer begin(std::string const& method, std::string path, std::string const& rest) {
         if (!(connection_ && connection_->is_reusable()) && !connect()) return {};
-        auto head = line + " HTTP/1.1\r\nHost: " + host() + "\r\n";
+        if (group_ && path.starts_with("/v1/"))
+            path.insert(3, "/groups/" + std::to_string(group_.value));
+        auto head = method + " " + path + " HTTP/1.1\r\nHost: " + host() + "\r\n";
         if (!own_.token.empty() && service::may_send_credentials(at_, own_.trust))
             head += "Authorization: Bearer " + own_.token + "\r\n";
         return {true, connection_->request(head + rest) ? connection_->status() : 0};
@@ -83,6 +91,11 @@ public:
             return at_.text + " refuses: " + service::terminal_text(text);
         return at_.text + " answers with HTTP status " + std::to_string(a.status) +
                ", but not as an admin port does";
+    }
+    /// The server's own explanation of a failure, escaped, or else the `complaint`.
+    std::string reason(http_answer const& a) const {
+        auto const text = text_in(a.value, "text");
+        return a.is_denied() || text.empty() ? complaint(a) : service::terminal_text(text);
     }
 
 private:
@@ -127,6 +140,7 @@ private:
 
     credentials const& own_;
     service::server_address at_;
+    group_id group_ = own_.group;
     steady::time_point deadline_;
     std::unique_ptr<http_connection> connection_;
 };

@@ -27,8 +27,9 @@ namespace format = quorate::snapshot_stores;
 /// asks for the range that is missing, so that a backup into a pipe resumes too.
 class http_backup {
 public:
-    http_backup(credentials const& own, seen_server const& from)
-        : client_{own, from.at, saving_time_max}, name_{from.at.text}, cluster_{from.cluster} {}
+    /// The client must outlive this object. Its patience applies to the saving of the state.
+    http_backup(admin_client& client, quorate::cluster_id cluster)
+        : client_{client}, name_{client.address()}, cluster_{cluster} {}
 
     /// Asks for the backup, and reads its head. Returns why that failed.
     std::optional<refused_backup> open(std::string const& resume_key) {
@@ -38,6 +39,7 @@ public:
         service::json_writer body;
         body.begin_object().field("resume", resume_key).end_object();
         auto const a = client_.post("/v1/backups", body.take());
+        is_cut_off_ = a.status == 0;
         if (a.outcome() != service::request_outcome::applied)
             return refused_backup{{quorate::errc::not_running, client_.complaint(a)},
                                   a.outcome() == service::request_outcome::try_again};
@@ -102,7 +104,7 @@ private:
     quorate::failure request_from(std::uint64_t offset) {
         auto const range = std::to_string(offset) + "-";
         auto const a =
-            client_.begin("GET /v1/backups/" + format::to_file_name(id_),
+            client_.begin("GET", "/v1/backups/" + format::to_file_name(id_),
                           "Range: bytes=" + range + "\r\n" +
                               (tag_.empty() ? "" : "If-Range: " + tag_ + "\r\n") + "\r\n");
         is_cut_off_ = a.status == 0;
@@ -116,7 +118,7 @@ private:
         return {};
     }
 
-    admin_client client_;
+    admin_client& client_;
     std::string name_;  ///< of the server
     quorate::cluster_id cluster_;
     quorate::snapshot_id id_;
@@ -127,6 +129,16 @@ private:
     std::vector<std::byte> buffer_;
     bool is_cut_off_ = false;
 };
+
+/// Precondition: the backup is open. `from` is any pointer to it, and is copied.
+template <class Pointer>
+offered_backup offer_of(Pointer const& from) {
+    return {from->id(), from->head(),
+            [from](std::uint32_t number, quorate::snapshot_chunk& out) {
+                return from->read(number, out);
+            },
+            [from] { return from->is_cut_off(); }};
+}
 
 }  // namespace quoratectl
 

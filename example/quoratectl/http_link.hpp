@@ -5,7 +5,6 @@
 
 #include <unistd.h>
 #include <chrono>
-#include <cstdint>
 #include <cstdio>
 #include <future>
 #include <memory>
@@ -22,11 +21,23 @@
 /// How quoratectl talks to a server: by HTTP and JSON, at the port of its `admin_server`.
 namespace quoratectl {
 
+/// The samples that `top` needs, from a group's status: the metrics are those of the whole host.
+inline std::string metrics_of_group(json::value const& status) {
+    auto const sample = [&](std::string const& name, char const* field) {
+        return name + " " + std::to_string(number_in(status, field).value_or(0)) + "\n";
+    };
+    return sample("quorate_applied_index", "applied") +
+           sample("quorate_pending_writes", "pending_writes") +
+           sample("quorate_pending_reads", "pending_reads");
+}
+
 /// The members are always read, because they tell where the other servers are.
 inline sighting look(credentials const& own, service::server_address const& at,
                      std::chrono::milliseconds patience, bool closely) {
     admin_client client{own, at, patience};
     auto const status = client.get("/v1/status");
+    if (is_host_status(status.value))
+        return absence{at.text + " is a host of many groups: name one with --group", true};
     auto server = status.status == 200 ? read_status(status.value) : std::nullopt;
     if (!server) return absence{client.complaint(status), status.is_denied()};
     server->members = read_members(client.get("/v1/members").value);
@@ -35,7 +46,8 @@ inline sighting look(credentials const& own, service::server_address const& at,
             if (m.round_trip)
                 server->round_trips_us[m.id.value] = *m.round_trip / std::chrono::microseconds{1};
     if (!closely) return std::move(*server);
-    if (auto metrics = client.get("/metrics"); metrics.status == 200)
+    if (own.group) server->metrics = metrics_of_group(status.value);
+    else if (auto metrics = client.get("/metrics"); metrics.status == 200)
         server->metrics = std::move(metrics.body);
     return std::move(*server);
 }
@@ -51,8 +63,7 @@ inline answer answer_of(admin_client const& client, http_answer const& a, bool i
             write_value(out.key("result"), result);
     };
     auto const text = text_in(a.value, "text");
-    auto const line = a.is_denied() || text.empty() ? client.complaint(a)  //
-                                                    : service::terminal_text(text);
+    auto const line = client.reason(a);
     switch (a.outcome()) {
         case request_outcome::applied: return {done, service::terminal_text(text), {}, fields};
         case request_outcome::try_again: return {try_again, line, {}, fields};
@@ -103,13 +114,16 @@ inline answer ask(credentials const& own, seen_server const& server,
 
 inline backup_offer open_backup(credentials const& own, seen_server const& server,
                                 std::string const& resume_key) {
-    auto const from = std::make_shared<http_backup>(own, server);
-    if (auto refusal = from->open(resume_key)) return std::move(*refusal);
-    return offered_backup{from->id(), from->head(),
-                          [from](std::uint32_t number, quorate::snapshot_chunk& out) {
-                              return from->read(number, out);
-                          },
-                          [from] { return from->is_cut_off(); }};
+    struct download {
+        download(credentials const& c, seen_server const& s)
+            : client{c, s.at, saving_time_max}, backup{client, s.cluster} {}
+
+        admin_client client;
+        http_backup backup;
+    };
+    auto const from = std::make_shared<download>(own, server);
+    if (auto refusal = from->backup.open(resume_key)) return std::move(*refusal);
+    return offer_of(std::shared_ptr<http_backup>{from, &from->backup});
 }
 
 /// The credentials must outlive the link.

@@ -59,6 +59,11 @@ inline bool flag_in(json::value const& object, char const* name) {
     auto const* const flag = field_of(object, name).if_bool();
     return flag && *flag;
 }
+inline json::array const& array_in(json::value const& object, char const* name) {
+    static json::array const empty;
+    auto const* const array = field_of(object, name).if_array();
+    return array ? *array : empty;
+}
 
 /// One character of a JSON string, as "\u202e" if a terminal would act on it.
 inline std::string harmless_character(std::string_view c) {
@@ -123,6 +128,8 @@ inline void write_fields(service::json_writer& out, json::value const& object) {
     for (auto const& member : object.get_object())
         write_value(out.key(member.key()), member.value());
 }
+
+inline bool is_host_status(json::value const& v) { return flag_in(v, "host"); }
 
 /// GET /v1/status. Nothing if this is not the status of a node.
 inline std::optional<seen_server> read_status(json::value const& v) {

@@ -96,9 +96,7 @@ private:
             return {{exit_code::done, std::move(a)}};
 
         auto const why = client.connection().why();
-        auto const text = text_in(a.value, "text");
-        auto error = a.is_denied() || text.empty() ? client.complaint(a)  //
-                                                   : service::terminal_text(text);
+        auto error = client.reason(a);
         bool const is_unknown = is_write && outcome != rejected && outcome != try_again;
         bool const is_final = outcome == rejected || (!is_write && a.status / 100 == 4) ||
                               (is_unknown && how == repetition::never) ||

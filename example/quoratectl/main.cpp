@@ -8,7 +8,9 @@
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/version.hpp>
 #include <string>
+#include <utility>
 #include "common/commands.hpp"
+#include "hosts/commands.hpp"
 #include "http_link.hpp"
 #include "machine_commands.hpp"
 #include "node_commands.hpp"
@@ -55,6 +57,21 @@ Commands and queries of a service (JSON may be - for standard input, or @FILE; t
                               print the answer to a query; --watch also prints each new answer
 Omit NAME if the command or query is not a variant. --json also prints the position.
 
+Hosts of many groups (GROUPS is like 7 or 1-3000,4000; HOST is an ID; add a new host to --at):
+  hosts                       list the hosts
+  groups [GROUPS] [trouble]   list the groups, or only those in trouble
+  create GROUPS [on HOST,...] create groups, by default on the three least loaded hosts
+  move GROUPS FROM TO         move replicas from one host to another
+  drain HOST [to HOST,...]    move all replicas away from a host, so that it can be stopped
+  replace LOST NEW            give the replicas of a lost host to a host with a new ID
+  destroy GROUPS              delete groups and their data
+  drop GROUPS [on HOST,...]   delete replicas that are orphans, stopped, or were never admitted
+  upgrade [GROUPS]            upgrade the groups, as above
+  backup DIRECTORY [except GROUPS], verify DIRECTORY
+                              back up all groups, or check such a backup
+Put 'plan' before a change for a dry run. Repeat an interrupted change to finish it. Append 'force'
+to destroy or drop several groups. With --group, all other commands go to one group.
+
 Other commands:
   transfer [ID]               transfer leadership to another voter
   snapshot                    take a snapshot on each server in --at, one at a time
@@ -66,11 +83,13 @@ To restore a backup, use the server program itself (doc/backup_howto.md).
 Options:
   --at HOST:PORT,...          the admin ports, or a service's client ports; one is enough to find
                               the others (default: $QUORATE_AT)
+  --group ID                  send the command to this group of the hosts
   --token-file FILE           read the token from FILE (default: the value of $QUORATE_TOKEN)
   --cacert FILE               use TLS, and trust the certificate authorities in FILE
   --cert FILE, --key FILE     present this client certificate
   --trust-network             without TLS, also send the token to addresses that are not in --at
   --wait SECONDS              wait this long for a change to complete (default: 60; never under 10)
+  --parallel N                change N groups at a time (default: 32)
   --rate MIB                  limit the download of a backup to MIB mebibytes per second
   --json                      print one JSON object
   --help, --version
@@ -110,8 +129,14 @@ ending with_outcome(ending e, char const* success) {
     return e;
 }
 
-ending run(options const& o, credentials const& own) {
+ending run(options& o, credentials& own) {
     if (o.is_command("token")) return new_token(o.words);
+    if (auto e = run_host_command(o, own)) return std::move(*e);
+    if (auto const bad = own.group ? locate_group(o, own) : ""; !bad.empty()) {
+        auto const e = fail(exit_code::refused, service::terminal_text(bad));
+        bool const has_outcome = is_change(o) || o.is_command("plan") || o.is_command("propose");
+        return has_outcome ? with_outcome(e, "") : e;
+    }
     auto const link = http_link(own);
     if (o.is_command("status") || o.is_command("snapshot")) {
         if (o.words.size() != 1)

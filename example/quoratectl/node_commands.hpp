@@ -36,6 +36,20 @@ inline void add_rows(std::vector<table_row>& rows, std::string const& name, json
     else if (v.is_uint64()) rows.push_back({name, std::to_string(v.get_uint64())});
 }
 
+/// Adds a row for each link of a host, and for each of its worst troubles.
+inline void add_host_rows(std::vector<table_row>& rows, json::value const& status) {
+    auto const name = [](char const* kind, json::value const& v, char const* field) {
+        return kind + std::to_string(number_in(v, field).value_or(0));
+    };
+    for (auto const& l : array_in(status, "links"))
+        rows.push_back(
+            {name("link to host ", l, "id"),
+             text_in(l, "address") + (flag_in(l, "up") ? " up" : " DOWN " + text_in(l, "why"))});
+    for (auto const& t : array_in(status, "troubles"))
+        rows.push_back(
+            {name("group ", t, "group"), text_in(t, "trouble") + ": " + text_in(t, "text")});
+}
+
 /// Shows each server's own status. They may belong to different clusters: this is how to find out.
 inline ending show_status(options const& o, credentials const& own) {
     std::vector<std::pair<std::string, json::value>> all;
@@ -50,6 +64,7 @@ inline ending show_status(options const& o, credentials const& own) {
         }
         std::vector<table_row> rows{{"at", at}};
         add_rows(rows, "", a.value);
+        add_host_rows(rows, a.value);
         tables.push_back(aligned(rows, [](std::size_t) { return false; }));
         all.emplace_back(at, a.value);
     }

@@ -3,6 +3,7 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 
+#include <cstddef>
 #include <kv_client/access.hpp>
 #include <quorate/service/client/trust.hpp>
 #include <quorate/service/text/odd_characters.hpp>
@@ -10,15 +11,19 @@
 #include <string>
 #include <vector>
 #include "common/arguments.hpp"
+#include "hosts/group_set.hpp"
 #include "token.hpp"
 
 namespace quoratectl {
 
-/// How quoratectl proves who it is, and whom it trusts.
+/// How quoratectl proves who it is, whom it trusts, and which group it addresses.
 struct credentials {
     std::string token{};  ///< empty if there is none
     kv_client::access tls{};
     service::client_trust trust{};
+    /// Addresses that are used as if they were in --at, although a host has named them.
+    std::vector<service::server_address> learned{};
+    group_id group{};  ///< none for a single node, and for a host as a whole
 };
 
 /// The values of QUORATE_AT and QUORATE_TOKEN; empty if they are not set.
@@ -37,11 +42,20 @@ inline std::string read_token(options const& o, environment const& env, std::str
     return parse_token("--token-file " + path, text, token);
 }
 
+/// How many groups are changed at a time; 0 if --parallel is invalid. Each takes a connection, and
+/// an admin port has 64 by default.
+inline std::size_t parallel_of(options const& o) {
+    if (!o.own.contains("--parallel")) return 32;
+    auto const number = service::parse_integer(o.value("--parallel")).value_or(0);
+    return number < 1 || number > 256 ? 0 : static_cast<std::size_t>(number);
+}
+
 /// Reads the arguments, the environment and the files that they name. Returns one line that says
 /// what is wrong, or an empty string.
 inline std::string read_settings(std::vector<std::string> const& words, environment const& env,
                                  options& o, credentials& c) {
-    own_options const own{{"--token-file", "--cacert", "--cert", "--key", "--at-least", "--within"},
+    own_options const own{{"--token-file", "--cacert", "--cert", "--key", "--at-least", "--within",
+                           "--group", "--parallel"},
                           {"--trust-network", "--watch"}};
     auto bad = parse_arguments(words, own, o);
     if (!bad.empty() || o.help || o.version) return bad;
@@ -55,6 +69,12 @@ inline std::string read_settings(std::vector<std::string> const& words, environm
     // An unset variable in `--cacert "$FILE"` must not turn TLS off.
     for (auto const& [name, value] : o.own)
         if (value.empty()) return name + " needs a value";
+    c.group = parse_group(o.value("--group")).value_or(group_id{});
+    if (!c.group && o.own.contains("--group"))
+        return "--group: " + service::in_quotes(o.value("--group")) + " is not a group's number";
+    if (parallel_of(o) == 0)
+        return "--parallel: " + service::in_quotes(o.value("--parallel")) +
+               " is not a number from 1 to 256";
     c.tls.authorities = o.value("--cacert");
     c.tls.certificate = o.value("--cert");
     c.tls.key = o.value("--key");

@@ -43,6 +43,11 @@ inline std::string resume_key_of(std::string const& path) {
     return std::to_string(head.base.at.index.value) + "-" + std::to_string(head.taken_at);
 }
 
+/// The failures of a server, and of what it sends, have other codes than those of a disk.
+inline bool is_of_server(quorate::failure const& f) {
+    return f.code == quorate::errc::not_running || f.code == quorate::errc::store_corrupt;
+}
+
 /// A server's backup as a source for `backups::write`, which is read at a limited rate.
 struct paced_backup {
     offered_backup from{};
@@ -98,10 +103,6 @@ public:
     backup_result result() const { return {text_, last_.why}; }
 
 private:
-    /// The failures of a server, and of what it sends, have other codes than those of a disk.
-    static bool is_of_server(quorate::failure const& f) {
-        return f.code == quorate::errc::not_running || f.code == quorate::errc::store_corrupt;
-    }
     quorate::failure write(paced_backup& from) const {
         quorate::work_progress progress;
         service::progress_line const line{progress};

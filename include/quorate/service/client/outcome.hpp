@@ -24,7 +24,8 @@ inline request_outcome outcome_of(unsigned status, std::string_view outcome) {
     if (status == 200 && outcome == "applied") return request_outcome::applied;
     if (status == 200 && outcome == "planned") return request_outcome::planned;
     if (status == 503 && outcome == "rejected") return request_outcome::try_again;
-    if (400 <= status && status <= 500 && outcome == "rejected") return request_outcome::rejected;
+    bool const is_refusal = (400 <= status && status <= 500) || status == 507;
+    if (is_refusal && outcome == "rejected") return request_outcome::rejected;
     return request_outcome::unknown;
 }
 

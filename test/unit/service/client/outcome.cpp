@@ -19,7 +19,7 @@ BOOST_AUTO_TEST_CASE(status_and_outcome_must_agree) {
     BOOST_TEST((outcome_of(200, "applied") == request_outcome::applied));
     BOOST_TEST((outcome_of(200, "planned") == request_outcome::planned));
     BOOST_TEST((outcome_of(503, "rejected") == request_outcome::try_again));
-    for (unsigned const status : {400U, 401U, 409U, 422U, 500U})
+    for (unsigned const status : {400U, 401U, 409U, 422U, 500U, 507U})
         BOOST_TEST((outcome_of(status, "rejected") == request_outcome::rejected));
     for (unsigned const status : {0U, 200U, 502U, 520U})
         BOOST_TEST((outcome_of(status, "rejected") == request_outcome::unknown));

@@ -1,0 +1,98 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_COMMANDS_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_COMMANDS_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <system_error>
+#include <variant>
+#include <vector>
+#include "../admin_client.hpp"
+#include "../common/arguments.hpp"
+#include "../common/ending.hpp"
+#include "../settings.hpp"
+#include "backup.hpp"
+#include "report.hpp"
+#include "request.hpp"
+#include "rounds.hpp"
+#include "surveyor.hpp"
+#include "tables.hpp"
+
+/// The commands for hosts of many groups (doc/quoratectl.md).
+namespace quoratectl {
+
+/// Whether the first server of --at that answers is a host.
+inline bool is_at_a_host(options const& o, credentials const& own) {
+    for (auto const& at : o.at) {
+        auto const a = admin_client{own, {at}, std::chrono::seconds{2}}.get("/v1/status");
+        if (a.status == 200) return is_host_status(a.value);
+    }
+    return false;
+}
+
+inline ending list_hosts(options const& o, credentials const& own, host_request const& r) {
+    bool const lists_groups = r.verb == host_verb::groups;
+    auto const seen = surveyor{o, own}.look(lists_groups ? r.groups : group_set{});
+    if (seen.hosts.empty()) return fail(exit_code::refused, missing_text(seen));
+    auto e = lists_groups ? groups_table(seen, r.only_trouble) : hosts_table(seen);
+    if (!seen.refusal.empty()) e.code = exit_code::refused;
+    e.error = service::terminal_text(seen.refusal);
+    return e;
+}
+
+/// Returns nothing if the command is for a single node or one group.
+inline std::optional<ending> run_host_command(options const& o, credentials const& own) {
+    std::error_code ignored;
+    if (o.is_command("verify") && o.words.size() == 2 && o.words[1] != "-" &&
+        std::filesystem::is_directory(o.words[1], ignored))
+        return verify_directory(o.words[1]);
+    host_parser parser{o.words};
+    auto const whom = parser.meant_for();
+    if (whom == addressee::host && own.group)
+        return fail(exit_code::wrong_arguments, "this command is for hosts, and takes no --group");
+    if (whom == addressee::node || own.group ||
+        (whom == addressee::either && !is_at_a_host(o, own)))
+        return std::nullopt;
+    auto const parsed = parser.parse();
+    if (auto const* const error = std::get_if<std::string>(&parsed))
+        return fail(exit_code::wrong_arguments, *error);
+    auto const& r = std::get<host_request>(parsed);
+    if (r.verb <= host_verb::groups) return list_hosts(o, own, r);
+    if (r.verb == host_verb::backup && !r.plan) return back_up_hosts(o, own, r, parallel_of(o));
+    auto const send = [&](step_sender& sender, step const& s) {
+        return s.kind == step_kind::backup ? answer{answer::kind::done} : sender.send(s, r.plan);
+    };
+    return report_of(r, rounds{o, own, r, parallel_of(o)}.run(send));
+}
+
+/// For --group: if no host of --at has the group, replaces them by hosts that do. Returns why there
+/// are none, or an empty string.
+inline std::string locate_group(options& o, credentials& own) {
+    auto const lacks_it = [&](std::string const& at) {
+        auto const a = admin_client{own, {at}, std::chrono::seconds{2}}.get("/v1/status");
+        return a.status == 0 || text_in(a.value, "error") == "wrong_group";
+    };
+    if (!std::ranges::all_of(o.at, lacks_it)) return "";
+    auto of_hosts = own;
+    of_hosts.group = {};
+    auto const seen = surveyor{o, of_hosts}.look(group_set::of({own.group.value, own.group.value}));
+    if (seen.hosts.empty()) return missing_text(seen);
+    if (seen.groups.empty())
+        return "no host has group " + std::to_string(own.group.value) +
+               (seen.missing.empty() ? "" : "; " + missing_text(seen));
+    o.at.clear();
+    for (auto const& r : seen.groups.begin()->second.replicas) {
+        auto const& at = seen.hosts.at(r.host).at;
+        o.at.push_back(at.text);
+        if (at.is_learned()) own.learned.push_back(at);
+    }
+    return "";
+}
+
+}  // namespace quoratectl
+
+#endif

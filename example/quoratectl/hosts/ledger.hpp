@@ -1,0 +1,134 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_LEDGER_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_LEDGER_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+#include "../common/link.hpp"
+#include "plan.hpp"
+
+namespace quoratectl {
+
+/// What became of each group that a command had to work on. A command runs in *rounds*: it surveys
+/// the hosts, plans, and sends the steps. Pure.
+class ledger {
+public:
+    enum class stage : std::uint8_t { open, done, failed };
+    struct entry {
+        stage at = stage::open;
+        std::string why{};          ///< it is not done
+        step last{};                ///< has no hosts to ask if there never was a step
+        bool may_have_run = false;  ///< a step has had an unknown outcome
+        bool has_succeeded = false;
+        std::string answer{};  ///< to a dry run
+    };
+
+    /// `trusts_answers`: a group whose step has succeeded is done, whatever later surveys show.
+    explicit ledger(bool trusts_answers) : trusts_answers_{trusts_answers} {}
+
+    /// Returns the steps to send. Precondition: the plan was made from `seen`, and has no refusal.
+    std::vector<step> begin_round(host_plan plan, survey const& seen) {
+        if (rounds_++ == 0) unchanged_ = plan.unchanged;
+        std::set<group_id> listed;
+        for (auto& o : plan.obstacles) {
+            listed.insert(o.group);
+            auto* const e = reopen(o.group);
+            if (!e) continue;
+            e->why = std::move(o.why);
+            if (o.is_final) e->at = stage::failed;
+        }
+        std::vector<step> steps;
+        for (auto& s : plan.steps) {
+            listed.insert(s.group);
+            auto* const e = reopen(s.group);
+            if (!e) continue;
+            if (e->why.empty()) e->why = "it was not tried, because nothing else succeeded";
+            if (!s.to.empty()) placed_[s.group] = s.to;
+            e->last = s;
+            steps.push_back(std::move(s));
+        }
+        for (auto& [group, e] : entries_)
+            if (e.at != stage::done && !listed.contains(group)) settle(group, e, seen);
+        auto const open = count(stage::open);
+        if (open < least_open_) ++advances_;
+        least_open_ = std::min(least_open_, open);
+        return steps;
+    }
+
+    /// Precondition: `begin_round` has returned a step for this group.
+    void record(group_id group, answer a, bool is_dry_run) {
+        auto& e = entries_.at(group);
+        if (a.what == answer::kind::done) {
+            e.at = stage::done;
+            if (is_dry_run) e.answer = std::move(a.text);
+            return succeed(e);
+        }
+        e.why = std::move(a.text);
+        if (a.what == answer::kind::refused) e.at = stage::failed;
+        // A later rejection says nothing about this try (rule: no-outcome-means-unknown).
+        if (a.what == answer::kind::unknown) e.may_have_run = true;
+    }
+
+    std::map<group_id, entry> const& entries() const { return entries_; }
+    placements const& placed() const { return placed_; }
+    std::uint64_t count(stage at) const {
+        return static_cast<std::uint64_t>(
+            std::ranges::count(entries_, at, [](auto const& each) { return each.second.at; }));
+    }
+    std::uint64_t rounds() const { return rounds_; }
+    /// Groups that needed nothing when the command began.
+    std::uint64_t unchanged() const { return unchanged_; }
+    /// Groups that have been done at some time.
+    std::uint64_t successes() const { return successes_; }
+    /// Grows while the command gets on, and not while it merely repeats itself.
+    std::uint64_t advances() const { return advances_; }
+
+private:
+    /// Null if the group needs no more work.
+    entry* reopen(group_id group) {
+        auto& e = entries_[group];
+        if (e.at == stage::failed || (e.at == stage::done && trusts_answers_)) return nullptr;
+        e.at = stage::open;
+        return &e;
+    }
+    /// The plan has nothing for this group, so it is done, unless it is only out of sight.
+    void settle(group_id group, entry& e, survey const& seen) {
+        bool const exists = seen.groups.contains(group);
+        bool const is_hidden = e.last.at.empty()
+                                   ? !exists && !seen.missing.empty()
+                                   : (!exists || e.last.kind == step_kind::drop) &&
+                                         !std::ranges::all_of(e.last.at, [&](node_id id) {
+                                             return seen.hosts.contains(id);
+                                         });
+        if (is_hidden) {
+            if (e.at == stage::open) e.why = "its host does not answer";
+            return;
+        }
+        e.at = stage::done;
+        succeed(e);
+    }
+    void succeed(entry& e) {
+        if (std::exchange(e.has_succeeded, true)) return;
+        ++successes_;
+        ++advances_;
+    }
+
+    bool trusts_answers_;
+    std::map<group_id, entry> entries_;
+    placements placed_;
+    std::uint64_t rounds_ = 0;
+    std::uint64_t unchanged_ = 0;
+    std::uint64_t successes_ = 0;
+    std::uint64_t advances_ = 0;
+    std::uint64_t least_open_ = UINT64_MAX;
+};
+
+}  // namespace quoratectl
+
+#endif

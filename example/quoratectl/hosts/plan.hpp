@@ -1,0 +1,377 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_PLAN_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_PLAN_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <quorate/hosting/preferred_leader.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+#include "request.hpp"
+#include "survey.hpp"
+
+/// Decides what is left to do for a request, from what the hosts report. Pure.
+namespace quoratectl {
+
+enum class step_kind : std::uint8_t { create, destroy, drop, move, upgrade, backup };
+
+/// What is done to one group. Every step may be repeated.
+struct step {
+    step_kind kind = step_kind::create;
+    group_id group{};
+    /// The hosts to ask: each of them for `drop`, one after the other for `backup`, otherwise one.
+    std::vector<node_id> at{};
+    node_id from{};             ///< for `move`
+    std::vector<node_id> to{};  ///< the hosts that get a replica
+    bool force = false;
+    friend bool operator==(step const&, step const&) = default;
+};
+
+/// Why nothing can be done to a group now.
+struct obstacle {
+    group_id group{};
+    std::string why{};
+    bool is_final = false;  ///< waiting does not help
+};
+
+struct host_plan {
+    obstacle refusal{};  ///< of the whole request, if its text is not empty
+    std::vector<step> steps{};
+    std::vector<obstacle> obstacles{};
+    std::uint64_t unchanged = 0;  ///< groups that are as the request wants them
+};
+
+/// The hosts that earlier steps of this run have chosen for a group. The choice must stay, because
+/// such a step may still take effect.
+using placements = std::map<group_id, std::vector<node_id>>;
+
+class planner {
+public:
+    static constexpr std::size_t replicas_default = 3;
+
+    /// The arguments must outlive this object.
+    planner(host_request const& request, survey const& seen, placements const& earlier)
+        : request_{request}, seen_{seen}, earlier_{earlier} {
+        for (auto const& [id, host] : seen.hosts) load_[id] = host.groups;
+    }
+
+    /// Precondition: the request is a change or a backup.
+    host_plan run() && {
+        plan_.refusal = check_hosts();
+        if (plan_.refusal.why.empty()) plan_.refusal = check_request();
+        if (!plan_.refusal.why.empty()) return std::move(plan_);
+        if (is(host_verb::create)) {
+            for (group_id g; (g = request_.groups.next(g));) create(g);
+            return std::move(plan_);
+        }
+        for (auto const& [g, group] : seen_.groups)
+            if (request_.groups.contains(g) && !request_.except.contains(g)) change(g, group);
+        if (is(host_verb::move) || is(host_verb::upgrade)) report_unknown_groups();
+        return std::move(plan_);
+    }
+
+private:
+    bool is(host_verb verb) const { return request_.verb == verb; }
+    void wait(group_id g, std::string why) { plan_.obstacles.push_back({g, std::move(why)}); }
+    void refuse(group_id g, std::string why) {
+        plan_.obstacles.push_back({g, std::move(why), true});
+    }
+    /// An obstacle that a missing host might remove by answering.
+    obstacle unless_missing(group_id g, std::string why) const {
+        return {g, std::move(why), seen_.missing.empty()};
+    }
+
+    // ---- the request as a whole
+
+    obstacle check_hosts() const {
+        if (!seen_.refusal.empty()) return {{}, seen_.refusal, true};
+        if (seen_.hosts.empty()) return {{}, missing_text(seen_)};
+        auto needed = request_.hosts;
+        if (is(host_verb::drain)) needed.push_back(request_.from);
+        for (auto const id : needed) {
+            if (seen_.hosts.contains(id)) continue;
+            auto const known = std::ranges::find(seen_.missing, id, &missing_host::id);
+            if (known != seen_.missing.end())
+                return {{},
+                        missing_text(*known) +
+                            (id == request_.from ? "; if it is lost, use 'replace'" : "")};
+            auto const why = host_name(id) + " was not found: add its address to --at";
+            return unless_missing({},
+                                  seen_.missing.empty() ? why : why + "; " + missing_text(seen_));
+        }
+        return {};
+    }
+    obstacle check_request() const {
+        if (request_.force) return {};
+        auto const lost = seen_.hosts.find(request_.from);
+        if (is(host_verb::replace) && lost != seen_.hosts.end() && lost->second.groups != 0)
+            return {{}, host_name(request_.from) + " runs and has replicas: use 'drain'", true};
+        if ((is(host_verb::create) && !seen_.missing.empty()) ||
+            (is(host_verb::backup) && may_hide_a_group()))
+            return {{},
+                    "cannot tell which groups exist: " + missing_text(seen_) +
+                        "; start what is missing, or append 'force' if no group exists only there"};
+        bool const deletes = is(host_verb::destroy) || is(host_verb::drop);
+        if (!deletes || request_.plan || request_.groups.count() == 1 || seen_.groups.empty())
+            return {};
+        return {{},
+                "this can delete the data of " + count_text(seen_.groups.size()) +
+                    " for ever, so nothing was done; check it with 'plan', then append 'force'",
+                true};
+    }
+    /// Whether enough hosts are missing to hold all replicas of a group like the smallest one seen.
+    bool may_hide_a_group() const {
+        if (seen_.missing.empty()) return false;
+        auto const is_small = [&](auto const& each) {
+            auto const& guide = each.second.guide();
+            return guide.runs() && guide.members.size() <= seen_.missing.size();
+        };
+        return seen_.groups.empty() || std::ranges::any_of(seen_.groups, is_small);
+    }
+    /// A range selects the groups that exist. A single number must exist.
+    void report_unknown_groups() {
+        auto const& ranges = request_.groups.ranges();
+        for (auto const& r : ranges)
+            if (r.first == r.last && !seen_.groups.contains({r.first}))
+                plan_.obstacles.push_back(unless_missing({r.first}, "no host has it"));
+        if (seen_.groups.empty() && plan_.obstacles.empty() && is(host_verb::move))
+            plan_.refusal = unless_missing({}, "no host has any of these groups");
+    }
+
+    // ---- placement
+
+    /// Adds the least loaded of `candidates` to `chosen`, until that has `count` hosts. False if
+    /// too few have room.
+    bool place(std::vector<node_id> candidates, std::size_t count, std::vector<node_id>& chosen) {
+        std::erase_if(candidates, [&](node_id id) {
+            return std::ranges::count(chosen, id) != 0 || !why_unfit(id).empty();
+        });
+        if (chosen.size() + candidates.size() < count) return false;
+        std::ranges::sort(candidates, {}, [&](node_id id) { return std::pair{load_[id], id}; });
+        for (std::size_t i = 0; chosen.size() < count; ++i) {
+            chosen.push_back(candidates[i]);
+            ++load_[candidates[i]];
+        }
+        std::ranges::sort(chosen);
+        return true;
+    }
+    /// Why a host cannot get another replica; empty if it can.
+    std::string why_unfit(node_id id) const {
+        auto const& host = seen_.hosts.at(id);
+        if (host.groups_max <= load_.at(id))
+            return host_name(id) + " is full: raise its groups_max";
+        if (host.is_full) return host_name(id) + " is full: raise its live_bytes_max";
+        if (service::is_dialable(host.address)) return "";
+        return host_name(id) + " has no address to dial: set its transport.advertise";
+    }
+    /// The hosts that the request names, or else all.
+    std::vector<node_id> allowed_hosts() const {
+        auto ids = request_.hosts;
+        if (ids.empty())
+            for (auto const& each : seen_.hosts) ids.push_back(each.first);
+        return ids;
+    }
+    void report_no_room(group_id g, std::vector<node_id> const& candidates, std::string why) {
+        for (auto const id : candidates)
+            if (auto unfit = why_unfit(id); !unfit.empty()) why = std::move(unfit);
+        plan_.obstacles.push_back(unless_missing(g, std::move(why)));
+    }
+    /// Repeats the choice of an earlier step; false if there was none.
+    bool repeat(step s) {
+        auto const found = earlier_.find(s.group);
+        if (found == earlier_.end()) return false;
+        s.to = found->second;
+        auto const gone =
+            std::ranges::find_if(s.to, [&](node_id id) { return !seen_.hosts.contains(id); });
+        if (gone != s.to.end()) wait(s.group, host_name(*gone) + " does not answer");
+        else add_placed(std::move(s));
+        return true;
+    }
+    void add_placed(step s) {
+        if (s.kind == step_kind::create) s.at = {preferred_leader(s.group, s.to)};
+        plan_.steps.push_back(std::move(s));
+    }
+    /// Creating a group there saves a transfer of its leadership.
+    static node_id preferred_leader(group_id g, std::vector<node_id> const& hosts) {
+        struct voters {
+            std::vector<node_id> const& ids;
+            std::vector<node_id> const& members() const { return ids; }
+        };
+        std::vector<service::member_view> all;
+        all.reserve(hosts.size());
+        for (auto const id : hosts) all.push_back({.id = id});
+        quorate::spread_leader(g, all, voters{hosts});
+        return std::ranges::max_element(all, {}, &service::member_view::priority)->id;
+    }
+
+    // ---- one group
+
+    void create(group_id g) {
+        step s{step_kind::create, g};
+        if (auto const found = seen_.groups.find(g); found != seen_.groups.end()) {
+            auto const& group = found->second;
+            if (!std::ranges::all_of(group.replicas, &seen_replica::is_empty))
+                return check_existing(g, group);
+            // Their creator may still be at work. Other members would make a second group.
+            for (auto const& r : group.replicas) s.to.push_back(r.host);
+        }
+        if (repeat(s)) return;
+        auto const& named = request_.hosts;
+        if (!named.empty() && !std::ranges::includes(named, s.to))
+            return refuse(
+                g, "its creation has begun on " + hosts_name(s.to) + ": name them too, or drop it");
+        if (place(allowed_hosts(), named.empty() ? replicas_default : named.size(), s.to))
+            return add_placed(std::move(s));
+        report_no_room(g, allowed_hosts(),
+                       "fewer than three hosts were found: add more to --at, or use 'on'");
+    }
+    void check_existing(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        if (!guide.leads) return wait(g, "it exists already, but " + why_leaderless(group));
+        if (!request_.hosts.empty() && !std::ranges::is_permutation(request_.hosts, guide.members))
+            return refuse(g, "it exists already, on " + hosts_name(guide.members));
+        ++plan_.unchanged;
+    }
+    static std::string why_leaderless(seen_group const& group) {
+        auto const& guide = group.guide();
+        return "it has no leader" + (guide.trouble.empty() ? "" : "; " + trouble_text(guide));
+    }
+
+    void change(group_id g, seen_group const& group) {
+        if (is(host_verb::drop)) return drop(g, group);
+        auto const& guide = group.guide();
+        bool const moves = static_cast<bool>(request_.from);
+        if (moves && !group.on(request_.from) && !guide.has_member(request_.from))
+            return check_moved(g, guide);
+        if (auto const* const rival = group.rival())
+            return refuse(g, hosts_name({guide.host, rival->host}) +
+                                 " lead different groups of this number: drop one of them");
+        if (!guide.runs() || guide.is_abandoned()) return wait(g, why_leaderless(group));
+        // A replica that knows no leader is asked too, because that may start an election.
+        if (moves) return move(g, group);
+        if (is(host_verb::upgrade)) return upgrade(g, group);
+        if (is(host_verb::backup)) return back_up(g, group);
+        plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
+    }
+
+    void drop(group_id g, seen_group const& group) {
+        // Only for one group on named hosts does `force` extend to replicas that work.
+        bool const drops_any =
+            request_.force && !request_.hosts.empty() && request_.groups.count() == 1;
+        step s{.kind = step_kind::drop, .group = g, .force = drops_any};
+        bool keeps_one = false;
+        for (auto const& r : group.replicas) {
+            if (!request_.hosts.empty() && std::ranges::count(request_.hosts, r.host) == 0)
+                continue;
+            if (drops_any || r.is_abandoned() || r.is_empty()) s.at.push_back(r.host);
+            else keeps_one = true;
+        }
+        if (!s.at.empty()) return plan_.steps.push_back(std::move(s));
+        if (keeps_one && request_.groups.count() == 1)
+            return refuse(g, "no replica is an orphan, stopped or empty: use 'destroy' or 'move'");
+        ++plan_.unchanged;
+    }
+
+    /// The old host has no replica, and is no member.
+    void check_moved(group_id g, seen_replica const& guide) {
+        if (request_.hosts.size() != 1 || is(host_verb::drain)) return;
+        if (guide.has_member(request_.hosts.front()) && guide.is_changing)
+            return wait(g, "a membership change is unfinished");
+        if (guide.has_member(request_.hosts.front())) ++plan_.unchanged;
+        else if (request_.groups.count() == 1)
+            refuse(g, host_name(request_.from) + " is not a member of it");
+    }
+    void move(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        if (!guide.has_member(request_.from)) return await_removal(g, group);
+        if (guide.is_changing && guide.leads) return wait(g, "a membership change is unfinished");
+        step s{step_kind::move, g, {guide.host}, request_.from, {}, request_.force};
+        if (repeat(s)) return;
+        auto candidates = allowed_hosts();
+        // An interrupted move may have left its new host as a learner. The leader can tell.
+        auto const left = std::ranges::find_if(guide.learners, [&](node_id id) {
+            return id != request_.from && std::ranges::count(candidates, id) != 0;
+        });
+        std::erase_if(candidates, [&](node_id id) { return guide.has_member(id); });
+        if (candidates.empty() && left != guide.learners.end()) s.to = {*left};
+        if (place(candidates, 1, s.to)) return add_placed(std::move(s));
+        report_no_room(g, candidates,
+                       request_.hosts.empty()
+                           ? "every host has a replica of it: add a new host to --at"
+                           : "it has a replica on " + hosts_name(request_.hosts) + " already");
+    }
+    /// The old host is no member, and still has its replica. It deletes that by itself, unless the
+    /// replica has stopped or cannot learn of its removal.
+    void await_removal(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        auto const& old = *group.on(request_.from);
+        if (!is(host_verb::drain)) return check_moved(g, guide);
+        if (!guide.leads) return wait(g, why_leaderless(group));
+        if (!guide.is_changing && old.cluster != guide.cluster && old.cluster)
+            return refuse(g, host_name(old.host) + " has another group of this number: drop it");
+        if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
+            return plan_.steps.push_back({step_kind::drop, g, {old.host}});
+        wait(g, host_name(old.host) + " has not yet deleted its replica");
+    }
+
+    void upgrade(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        // A leader of the old version would answer that nothing is left to enable.
+        for (auto const& r : group.replicas)
+            if (r.runs() && guide.has_member(r.host) && r.level_known != guide.level_known)
+                return refuse(
+                    g, hosts_name({std::min(guide.host, r.host), std::max(guide.host, r.host)}) +
+                           " run different versions: update all hosts first");
+        if (quorate::levels::covers(guide.level, guide.level_known)) ++plan_.unchanged;
+        else plan_.steps.push_back({step_kind::upgrade, g, {guide.host}, {}, {}, request_.force});
+    }
+
+    /// Followers come first, in an order that spreads the work.
+    void back_up(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        step s{step_kind::backup, g};
+        for (std::size_t i = 0; i < group.replicas.size(); ++i) {
+            auto const& r =
+                group.replicas[(g.value % group.replicas.size() + i) % group.replicas.size()];
+            if (r.runs() && r.leader && r.host != guide.host && r.cluster == guide.cluster &&
+                guide.has_member(r.host) && r.trouble != "stalled")
+                s.at.push_back(r.host);
+        }
+        s.at.push_back(guide.host);
+        plan_.steps.push_back(std::move(s));
+    }
+
+    host_request const& request_;
+    survey const& seen_;
+    placements const& earlier_;
+    std::map<node_id, std::uint64_t> load_;  ///< replicas, including the planned ones
+    host_plan plan_;
+};
+
+inline host_plan plan_of(host_request const& request, survey const& seen,
+                         placements const& earlier = {}) {
+    return planner{request, seen, earlier}.run();
+}
+
+/// What a step does, in words that all groups with a similar step share.
+inline std::string action_text(step const& s) {
+    switch (s.kind) {
+        case step_kind::create: return "create on " + hosts_name(s.to);
+        case step_kind::destroy: return "destroy";
+        case step_kind::drop: return "drop from " + hosts_name(s.at);
+        case step_kind::move: return "move from " + host_name(s.from) + " to " + hosts_name(s.to);
+        case step_kind::upgrade: return "upgrade";
+        case step_kind::backup: break;
+    }
+    return "back up";
+}
+
+}  // namespace quoratectl
+
+#endif

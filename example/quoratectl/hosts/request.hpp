@@ -1,0 +1,178 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_REQUEST_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_REQUEST_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/words.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+#include <variant>
+#include <vector>
+#include "../common/seen_server.hpp"
+#include "group_set.hpp"
+
+/// The commands for hosts of many groups, and their arguments. Pure.
+namespace quoratectl {
+
+enum class host_verb : std::uint8_t {
+    hosts,
+    groups,
+    create,
+    destroy,
+    drop,
+    move,
+    drain,
+    replace,
+    upgrade,
+    backup,
+};
+
+struct host_request {
+    host_verb verb = host_verb::hosts;
+    bool plan = false;  ///< a dry run
+    bool force = false;
+    bool only_trouble = false;  ///< for `groups`
+    group_set groups = group_set::all();
+    group_set except{};            ///< for `backup`
+    node_id from{};                ///< the host that loses its replicas
+    std::vector<node_id> hosts{};  ///< those that get replicas, or drop them; ascending
+    std::string directory{};       ///< for `backup`
+};
+
+struct host_syntax {
+    std::string_view word;
+    std::string_view arguments;
+    std::string_view participle;  ///< what has happened to a group
+};
+
+/// In the order of `host_verb`.
+inline constexpr host_syntax host_words[] = {
+    {"hosts", "", ""},
+    {"groups", " [GROUPS] [trouble]", ""},
+    {"create", " GROUPS [on HOST,...] [force]", "created"},
+    {"destroy", " GROUPS [force]", "destroyed"},
+    {"drop", " GROUPS [on HOST,...] [force]", "dropped"},
+    {"move", " GROUPS FROM TO [force]", "moved"},
+    {"drain", " HOST [to HOST,...] [force]", "moved"},
+    {"replace", " LOST NEW [force]", "moved"},
+    {"upgrade", " [GROUPS] [force]", "upgraded"},
+    {"backup", " DIRECTORY [except GROUPS] [force]", "backed up"},
+};
+inline host_syntax const& syntax_of(host_verb verb) {
+    return host_words[static_cast<std::size_t>(verb)];
+}
+
+/// Whom a command is for, judging by its words.
+enum class addressee : std::uint8_t { node, host, either };
+
+/// Reads one request, word by word. Of several errors it reports the first.
+class host_parser {
+public:
+    explicit host_parser(std::span<std::string const> words) : words_{words} {
+        request_.plan = take("plan");
+        auto const* const found =
+            std::ranges::find_if(host_words, [&](host_syntax const& s) { return take(s.word); });
+        is_known_ = found != std::end(host_words);
+        if (is_known_) request_.verb = static_cast<host_verb>(found - std::begin(host_words));
+    }
+
+    /// Nodes also have `replace`, `upgrade` and `backup`. Precondition: `parse` was not called.
+    addressee meant_for() const {
+        using enum addressee;
+        auto const is_number = [&](std::size_t i) {
+            return i < words_.size() && group_set::parse(words_[i]);
+        };
+        if (!is_known_) return node;
+        if (request_.verb == host_verb::replace) return is_number(at_ + 1) ? host : node;
+        if (request_.verb == host_verb::upgrade) return is_number(at_) ? host : either;
+        return request_.verb == host_verb::backup ? either : host;
+    }
+
+    /// The request, or what is wrong with the words. Precondition: they are not only for a node.
+    std::variant<host_request, std::string> parse() {
+        bool const only_lists = request_.verb <= host_verb::groups;
+        if (request_.plan && only_lists) fail("this changes nothing, so there is nothing to plan");
+        arguments(request_);
+        request_.force = !only_lists && take("force");
+        if (at_ != words_.size()) fail(service::in_quotes(words_[at_]) + " is one word too many");
+        if (std::ranges::count(request_.hosts, request_.from) != 0)
+            fail("replicas cannot move to the host that they leave");
+        if (error_.empty()) return request_;
+        auto const& syntax = syntax_of(request_.verb);
+        return error_.append("; usage: ").append(syntax.word).append(syntax.arguments);
+    }
+
+private:
+    void arguments(host_request& r) {
+        constexpr std::uint64_t created_max = 1'000'000;
+        using enum host_verb;
+        auto const is = [&](auto... verbs) { return ((r.verb == verbs) || ...); };
+        bool const has_more = at_ < words_.size() && !is_next("trouble") && !is_next("force");
+        if (is(create, destroy, drop, move) || (is(groups, upgrade) && has_more))
+            r.groups = read_groups();
+        if (is(create) && r.groups.count() > created_max)
+            fail("create at most " + count_text(created_max) + " at a time");
+        if (is(move, drain, replace)) r.from = read_host(word("a host"));
+        if (is(move, replace)) r.hosts = {read_host(word("the new host"))};
+        if ((is(create, drop) && take("on")) || (is(drain) && take("to"))) r.hosts = read_hosts();
+        if (is(groups)) r.only_trouble = take("trouble");
+        if (!is(backup)) return;
+        r.directory = word("the directory");
+        if (r.directory.empty() || r.directory == "-")
+            fail("the backup of hosts needs a directory; --group ID backs up one group");
+        if (take("except")) r.except = read_groups();
+    }
+    group_set read_groups() {
+        auto const text = word("a list of groups");
+        auto const set = group_set::parse(text);
+        if (!set)
+            fail(service::in_quotes(text) + " is not a list of groups, such as 7 or 1-3000,4000");
+        return set.value_or(group_set{});
+    }
+    node_id read_host(std::string_view text) {
+        auto const id = service::parse_id(text);
+        if (!id) fail(service::in_quotes(text) + " is not a host's ID, which is a number from 1");
+        return id.value_or(node_id{});
+    }
+    std::vector<node_id> read_hosts() {
+        std::vector<node_id> ids;
+        for (auto const part : service::split_list(word("a list of hosts")))
+            ids.push_back(read_host(part));
+        std::ranges::sort(ids);
+        if (std::ranges::adjacent_find(ids) != ids.end()) fail("a host is named twice");
+        return ids;
+    }
+
+    std::string_view word(char const* what) {
+        if (at_ < words_.size()) return words_[at_++];
+        fail(std::string{what} + " is missing");
+        return {};
+    }
+    bool is_next(std::string_view w) const {
+        return at_ < words_.size() && service::same_word(words_[at_], w);
+    }
+    bool take(std::string_view w) {
+        if (!is_next(w)) return false;
+        ++at_;
+        return true;
+    }
+    void fail(std::string const& what) {
+        if (error_.empty()) error_ = what;
+    }
+
+    std::span<std::string const> words_;
+    std::size_t at_ = 0;
+    host_request request_;
+    bool is_known_ = false;
+    std::string error_;
+};
+
+}  // namespace quoratectl
+
+#endif

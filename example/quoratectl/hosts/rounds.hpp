@@ -1,0 +1,134 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_ROUNDS_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_ROUNDS_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <future>
+#include <mutex>
+#include <thread>
+#include <utility>
+#include <vector>
+#include "ledger.hpp"
+#include "plan.hpp"
+#include "progress.hpp"
+#include "report.hpp"
+#include "sender.hpp"
+#include "surveyor.hpp"
+
+namespace quoratectl {
+
+/// Carries out one step. Called from several threads at once.
+using step_runner = std::function<answer(step_sender&, step const&)>;
+
+/// Surveys, plans and sends steps, until nothing is left or nothing has succeeded for --wait. It
+/// keeps no state that a later run would need.
+class rounds {
+public:
+    /// The credentials must outlive this object. `parallel`: how many steps are in flight.
+    rounds(options const& o, credentials const& own, host_request request, std::size_t parallel)
+        : own_{own},
+          request_{std::move(request)},
+          wait_{request_.plan ? std::min(o.wait, search_time) : o.wait},
+          parallel_{parallel},
+          hosts_{o, own},
+          progress_{request_, o.json},
+          result_{ledger{request_.plan || request_.verb != host_verb::drain}} {}
+
+    run_result run(step_runner const& runner) && {
+        using namespace std::chrono_literals;
+        auto& groups = result_.groups;
+        for (;;) {
+            auto const began = steady::now();
+            auto const seen = hosts_.look(request_.groups);
+            // Surveys take at most half of the hosts' time.
+            auto const pause = std::max<steady::duration>(200ms, steady::now() - began);
+            auto plan = plan_of(request_, seen, groups.placed());
+            result_.missing = seen.missing;
+            result_.refusal = plan.refusal.why;
+            if (!result_.refusal.empty()) {
+                if (plan.refusal.is_final || is_tired_of_looking(seen)) break;
+            } else {
+                auto const steps = groups.begin_round(std::move(plan), seen);
+                note_progress();
+                if (request_.verb == host_verb::backup && groups.rounds() == 2) admit_no_more();
+                if (groups.count(ledger::stage::open) == 0 || is_stalled()) break;
+                send(steps, seen, runner);
+                if (result_.is_complete() && !must_confirm()) break;
+                if (!steps.empty() && groups.count(ledger::stage::open) == 0) continue;
+            }
+            std::this_thread::sleep_for(pause);
+        }
+        return std::move(result_);
+    }
+
+private:
+    /// As long as `servers` searches for a leader. No request gets less.
+    static constexpr std::chrono::seconds search_time{10};
+
+    /// Whether only a survey can show that the command has ended: a group may have been created or
+    /// moved while the hosts were listed.
+    bool must_confirm() const {
+        using enum host_verb;
+        auto const verb = request_.verb;
+        return !request_.plan && (verb == drain || verb == replace || verb == backup);
+    }
+    /// A backup must end although groups are created all the time.
+    void admit_no_more() {
+        request_.groups = {};
+        for (auto const& each : result_.groups.entries()) request_.groups.add(each.first);
+    }
+
+    void note_progress() {
+        auto const advances = result_.groups.advances();
+        if (std::exchange(advances_, advances) != advances) advanced_at_ = steady::now();
+        progress_.show(result_.groups);
+    }
+    bool is_stalled() const { return advanced_at_ + wait_ <= steady::now(); }
+    bool is_tired_of_looking(survey const& seen) const {
+        if (result_.groups.rounds() != 0) return is_stalled();
+        // If no host is there at all, a wrong address is more likely than a restart of all.
+        auto const limit = seen.hosts.empty() ? std::chrono::seconds{2} : search_time;
+        return advanced_at_ + std::min(wait_, limit) <= steady::now();
+    }
+
+    void send(std::vector<step> const& steps, survey const& seen, step_runner const& runner) {
+        round_context round{own_, seen, std::max(wait_, search_time)};
+        std::mutex guard;
+        std::size_t next = 0;
+        auto const work = [&] {
+            step_sender sender{round};
+            std::unique_lock lock{guard};
+            while (next < steps.size() && !is_stalled()) {
+                auto const& s = steps[next++];
+                lock.unlock();
+                auto a = runner(sender, s);
+                lock.lock();
+                result_.groups.record(s.group, std::move(a), request_.plan);
+                note_progress();
+            }
+        };
+        std::vector<std::future<void>> workers(std::min(parallel_, steps.size()));
+        // If the system grants no thread, they work one after the other.
+        for (auto& w : workers) w = std::async(std::launch::async | std::launch::deferred, work);
+        for (auto& w : workers) w.get();
+    }
+
+    credentials const& own_;
+    host_request request_;
+    std::chrono::seconds wait_;
+    std::size_t parallel_;
+    surveyor hosts_;
+    group_progress progress_;
+    run_result result_;
+    std::uint64_t advances_ = 0;
+    steady::time_point advanced_at_ = steady::now();
+};
+
+}  // namespace quoratectl
+
+#endif

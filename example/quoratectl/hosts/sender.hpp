@@ -1,0 +1,106 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_SENDER_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_SENDER_HPP
+
+#include <chrono>
+#include <map>
+#include <mutex>
+#include <string>
+#include <thread>
+#include <utility>
+#include "../admin_client.hpp"
+#include "../http_link.hpp"
+#include "host_json.hpp"
+#include "plan.hpp"
+
+namespace quoratectl {
+
+/// What the threads of one round share.
+class round_context {
+public:
+    round_context(credentials const& c, survey const& all, steady::duration wait)
+        : own{c}, seen{all}, patience{wait} {}
+
+    credentials const& own;
+    survey const& seen;
+    steady::duration const patience;  ///< for one request
+
+    /// A host that fails to answer gets no more requests in this round, since each would wait.
+    void note_silence(node_id host, std::string const& why) {
+        std::lock_guard const lock{guard_};
+        silent_.emplace(host, why);
+    }
+    /// Empty if the host may be asked.
+    std::string why_silent(node_id host) {
+        std::lock_guard const lock{guard_};
+        auto const at = silent_.find(host);
+        return at == silent_.end() ? "" : at->second;
+    }
+
+private:
+    std::mutex guard_;
+    std::map<node_id, std::string> silent_;
+};
+
+/// Sends the steps of one thread, over one connection for each host.
+class step_sender {
+public:
+    explicit step_sender(round_context& round) : round_{round} {}
+
+    round_context& round() const { return round_; }
+
+    /// Precondition: the survey has this host.
+    admin_client& client_for(node_id host, group_id group) {
+        auto const& at = round_.seen.hosts.at(host).at;
+        auto& client = clients_.try_emplace(host, round_.own, at, round_.patience).first->second;
+        client.set_group(group);
+        client.set_patience(round_.patience);
+        return client;
+    }
+
+    /// Precondition: the step is not a backup.
+    answer send(step const& s, bool is_dry_run) {
+        answer worst{answer::kind::done};
+        for (auto const host : s.at) {
+            auto a = send_to(host, s, is_dry_run);
+            if (worst.what <= a.what) worst = std::move(a);
+        }
+        return worst;
+    }
+
+private:
+    /// Follows a redirection, and waits a little for a busy host. Whatever else may pass is left to
+    /// the next round, which knows more.
+    answer send_to(node_id host, step const& s, bool is_dry_run) {
+        constexpr int tries_max = 4;
+        auto const body = body_of(s, round_.seen, is_dry_run);
+        for (int tries = 1;; ++tries) {
+            if (auto why = round_.why_silent(host); !why.empty())
+                return {answer::kind::try_again, std::move(why)};
+            auto& client = client_for(host, s.group);
+            auto const a = client.post(path_of(s.kind), body);
+            if (a.status == 0) round_.note_silence(host, client.complaint(a));
+            auto const code = text_in(a.value, "error");
+            auto what = answer_of(client, a, is_dry_run).what;
+            // Another change came first, or the replica has gone since the survey.
+            if (what == answer::kind::refused && (a.status == 409 || code == "wrong_group"))
+                return {answer::kind::try_again, client.reason(a)};
+            if (what == answer::kind::done) return {what, text_in(a.value, "text")};
+            node_id const leader{number_in(a.value, "leader").value_or(0)};
+            bool const is_redirected = code == "not_leader" && round_.seen.hosts.contains(leader);
+            if (what != answer::kind::try_again || tries == tries_max ||
+                !(is_redirected || code == "queue_full"))
+                return {what, client.reason(a)};
+            if (is_redirected) host = leader;
+            else std::this_thread::sleep_for(std::chrono::milliseconds{25 << tries});
+        }
+    }
+
+    round_context& round_;
+    std::map<node_id, admin_client> clients_;
+};
+
+}  // namespace quoratectl
+
+#endif

@@ -1,0 +1,134 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_SURVEY_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_SURVEY_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <quorate/service/client/address_book.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <tuple>
+#include <vector>
+#include "../common/seen_server.hpp"
+#include "group_set.hpp"
+
+/// What hosts report about themselves and their replicas. Their texts are not escaped.
+namespace quoratectl {
+
+struct seen_link {
+    node_id id{};
+    bool is_up = false;
+    std::string admin_address{};
+};
+
+struct seen_host {
+    node_id id{};
+    service::server_address at{};  ///< where it was asked
+    std::string name{};
+    std::string address{};  ///< where other hosts reach it
+    std::string state{};
+    std::string version{};
+    std::uint64_t groups = 0;
+    std::uint64_t groups_max = 0;
+    bool is_full = false;  ///< its states have reached their limit
+    std::uint64_t leading = 0;
+    std::uint64_t resting = 0;
+    std::uint64_t in_trouble = 0;
+    std::vector<seen_link> links{};
+};
+
+struct seen_replica {
+    node_id host{};
+    quorate::cluster_id cluster{};
+    std::string state{};  ///< empty if it has no node
+    bool leads = false;
+    std::uint64_t term = 0;
+    node_id leader{};
+    bool is_resting = false;
+    bool is_changing = false;  ///< a membership change is unfinished
+    std::uint64_t commit = 0;
+    std::uint32_t level = 0;
+    std::uint32_t level_known = 0;
+    std::vector<node_id> members{};
+    std::vector<node_id> learners{};  ///< the members that do not vote
+    std::string trouble{};            ///< the name of a `quorate::trouble`, or empty
+    std::string text{};               ///< about the trouble
+
+    bool runs() const { return state == "running"; }
+    /// It waits for its group to be created, or to admit it.
+    bool is_empty() const { return state == "waiting"; }
+    bool is_abandoned() const { return trouble == "orphan" || trouble == "stopped"; }
+    bool has_member(node_id id) const { return std::ranges::count(members, id) != 0; }
+};
+
+/// The replicas of one group, ascending by host.
+struct seen_group {
+    std::vector<seen_replica> replicas{};
+
+    seen_replica const* on(node_id host) const {
+        auto const at = std::ranges::find(replicas, host, &seen_replica::host);
+        return at == replicas.end() ? nullptr : &*at;
+    }
+    /// The replica that knows most: the leader, unless it was deposed. Precondition: there is one.
+    seen_replica const& guide() const {
+        // Terms of different clusters cannot be compared. An orphan may be of an earlier one.
+        auto const led = std::ranges::find_if(replicas, &seen_replica::leads);
+        return *std::ranges::max_element(replicas, {}, [&](seen_replica const& r) {
+            bool const is_current = led == replicas.end() || led->cluster == r.cluster;
+            return std::tuple{is_current, r.runs(), r.term, r.leads, r.commit};
+        });
+    }
+    /// A leader of another cluster than the guide's; null unless the group was created twice.
+    seen_replica const* rival() const {
+        auto const cluster = guide().cluster;
+        auto const at = std::ranges::find_if(
+            replicas, [&](seen_replica const& r) { return r.leads && r.cluster != cluster; });
+        return at == replicas.end() ? nullptr : &*at;
+    }
+};
+
+/// A host that is known from --at or from a link, and whose replicas are unknown.
+struct missing_host {
+    node_id id{};  ///< none if only its address is known
+    std::string why{};
+};
+
+struct survey {
+    std::map<node_id, seen_host> hosts{};  ///< those that run, and have listed their replicas
+    std::vector<missing_host> missing{};
+    std::map<group_id, seen_group> groups{};  ///< only those that were asked for
+    /// Why this survey must not be used, and another one would be no better; usually empty.
+    std::string refusal{};
+};
+
+inline std::string host_name(node_id id) { return "host " + std::to_string(id.value); }
+
+inline std::string ids_text(std::vector<node_id> const& ids) {
+    std::string out;
+    for (auto const id : ids) out += (out.empty() ? "" : ",") + std::to_string(id.value);
+    return out;
+}
+inline std::string hosts_name(std::vector<node_id> const& ids) {
+    return (ids.size() == 1 ? "host " : "hosts ") + ids_text(ids);
+}
+
+inline std::string missing_text(missing_host const& m) {
+    return (m.id ? host_name(m.id) + ": " : "") + m.why;
+}
+inline std::string missing_text(survey const& seen) {
+    std::vector<std::string> parts;
+    parts.reserve(seen.missing.size());
+    for (auto const& m : seen.missing) parts.push_back(missing_text(m));
+    return joined(parts, "; ");
+}
+
+/// Precondition: it has one.
+inline std::string trouble_text(seen_replica const& r) {
+    return r.trouble + " on " + host_name(r.host) + ": " + r.text;
+}
+
+}  // namespace quoratectl
+
+#endif

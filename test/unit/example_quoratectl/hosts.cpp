@@ -1,0 +1,301 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <quoratectl/hosts/ledger.hpp>
+#include <quoratectl/hosts/plan.hpp>
+#include <quoratectl/hosts/report.hpp>
+#include <quoratectl/hosts/tables.hpp>
+#include <sstream>
+#include <string>
+#include <variant>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(example_quoratectl_hosts)
+
+namespace ctl = quoratectl;
+using ids = std::vector<quorate::node_id>;
+using kind = ctl::answer::kind;
+
+namespace {
+
+std::vector<std::string> split(std::string const& line) {
+    std::vector<std::string> words;
+    std::istringstream in{line};
+    for (std::string word; in >> word;) words.push_back(word);
+    return words;
+}
+std::variant<ctl::host_request, std::string> parse(std::string const& line) {
+    auto const words = split(line);
+    return ctl::host_parser{words}.parse();
+}
+ctl::host_request request(std::string const& line) { return std::get<0>(parse(line)); }
+bool has(std::string const& text, char const* part) { return text.find(part) != text.npos; }
+
+/// Four hosts without groups.
+struct four_hosts {
+    ctl::survey seen;
+
+    four_hosts() {
+        for (std::uint64_t id = 1; id <= 4; ++id)
+            seen.hosts[{id}] = {.id = {id}, .address = "h:" + std::to_string(id), .groups_max = 9};
+    }
+    /// The first member leads.
+    void add(std::uint64_t group, std::vector<std::uint64_t> const& members) {
+        for (auto const host : members) {
+            auto& r = add_replica(group, host, "running");
+            r.cluster = {group, 1};
+            r.leader = {members.front()};
+            r.leads = r.leader == r.host;
+            for (auto const id : members) r.members.push_back({id});
+        }
+    }
+    ctl::seen_replica& add_replica(std::uint64_t group, std::uint64_t host, char const* state) {
+        ++seen.hosts.at({host}).groups;
+        auto& all = seen.groups[{group}].replicas;
+        all.push_back({.host = {host}, .state = state});
+        return all.back();
+    }
+    ctl::seen_replica& replica(std::uint64_t group, std::size_t index) {
+        return seen.groups.at({group}).replicas.at(index);
+    }
+    void lose(std::uint64_t host) {
+        seen.hosts.erase({host});
+        seen.missing.push_back({{host}, "down"});
+        for (auto& each : seen.groups)
+            std::erase_if(each.second.replicas,
+                          [&](auto const& r) { return r.host.value == host; });
+        std::erase_if(seen.groups, [](auto const& each) { return each.second.replicas.empty(); });
+    }
+    /// One word for each obstacle, and the action of each step.
+    std::string plan(std::string const& line, ctl::placements const& earlier = {}) const {
+        auto const p = ctl::plan_of(request(line), seen, earlier);
+        if (!p.refusal.why.empty()) return p.refusal.why;
+        std::vector<std::string> parts;
+        parts.reserve(p.steps.size() + p.obstacles.size() + 1);
+        for (auto const& s : p.steps)
+            parts.push_back(std::to_string(s.group.value) + " " + ctl::action_text(s) +
+                            (s.force ? " by force" : ""));
+        for (auto const& o : p.obstacles)
+            parts.push_back(std::to_string(o.group.value) + (o.is_final ? " fails" : " waits"));
+        if (p.unchanged != 0) parts.push_back(std::to_string(p.unchanged) + " unchanged");
+        return ctl::joined(parts, "; ");
+    }
+    ids asked(std::string const& line) const {
+        return ctl::plan_of(request(line), seen).steps.at(0).at;
+    }
+    std::size_t begin(ctl::ledger& l, std::string const& line) const {
+        return l.begin_round(ctl::plan_of(request(line), seen, l.placed()), seen).size();
+    }
+};
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(lists_of_groups_are_merged_and_checked) {
+    auto const set = *ctl::group_set::parse("9, 1-3,2-4,5,18446744073709551614");
+    BOOST_TEST(set.text() == "1-5,9,18446744073709551614");
+    BOOST_TEST((set.count() == 7 && set.contains({5}) && !set.contains({6}) && !set.contains({})));
+    BOOST_TEST((set.next({5}).value == 9 && !set.next({ctl::group_number_max})));
+    for (auto const* const bad :
+         {"", "0", "1,", "3-2", "1-", "-1", "1-2-3", "01", "+1", "1x", "18446744073709551615"})
+        BOOST_TEST(!ctl::group_set::parse(bad), bad);
+    ctl::group_set odd;
+    for (std::uint64_t g = 1; g < 1000; g += 2) odd.add(quorate::group_id{g});
+    BOOST_TEST((odd.name().starts_with("500 groups (1,3,") && odd.name().size() < 80));
+}
+
+BOOST_AUTO_TEST_CASE(commands_of_nodes_keep_their_meaning) {
+    using enum ctl::addressee;
+    auto const whom = [](std::string const& line) {
+        auto const words = split(line);
+        return ctl::host_parser{words}.meant_for();
+    };
+    for (auto const* const line : {"members", "plan", "replace 3 h:1", "replace 3", "plan add 4"})
+        BOOST_TEST((whom(line) == node), line);
+    for (auto const* const line : {"upgrade", "plan upgrade force", "backup x"})
+        BOOST_TEST((whom(line) == either), line);
+    for (auto const* const line : {"replace 3 4", "upgrade 1-9", "plan drain", "HOSTS"})
+        BOOST_TEST((whom(line) == host), line);
+}
+
+BOOST_AUTO_TEST_CASE(wrong_words_are_refused_with_the_usage) {
+    for (auto const* const line :
+         {"hosts force", "plan groups", "groups 0", "create", "create 1 on", "create 1 on 2,2",
+          "create 1-1000001", "move 1 2 2", "move 1 2", "drain 1 to 1,2", "drain h:1",
+          "destroy 1 2", "backup -", "backup d except"})
+        BOOST_TEST(has(std::get<std::string>(parse(line)), "; usage: "), line);
+    auto const r = request("plan drain 1 to 4,2 force");
+    BOOST_TEST((r.plan && r.force && r.from.value == 1 && r.hosts == ids{{2}, {4}}));
+}
+
+BOOST_FIXTURE_TEST_CASE(new_groups_go_to_the_least_loaded_hosts, four_hosts) {
+    add(9, {1});
+    BOOST_TEST(plan("create 1-3") ==
+               "1 create on hosts 2,3,4; 2 create on hosts 1,2,3; 3 create on hosts 1,2,4");
+    BOOST_TEST(plan("create 1 on 1") == "1 create on host 1");
+    BOOST_TEST(has(plan("create 1 on 5"), "host 5 was not found"));
+    seen.hosts[{2}].is_full = true;
+    seen.hosts[{3}].groups_max = 1;
+    BOOST_TEST(plan("create 1-2") == "1 create on hosts 1,3,4; 2 fails");
+    seen.hosts[{4}].address = "0.0.0.0:1";
+    BOOST_TEST(plan("create 1 on 4") == "1 fails");
+}
+
+BOOST_FIXTURE_TEST_CASE(no_group_is_created_twice, four_hosts) {
+    add(1, {1});
+    add_replica(2, 1, "stopped");
+    add_replica(3, 1, "waiting");
+    BOOST_TEST(plan("create 1-3") == "3 create on hosts 1,2,3; 2 waits; 1 unchanged");
+    BOOST_TEST(plan("create 1,3 on 2,3,4") == "1 fails; 3 fails");
+    BOOST_TEST(plan("create 4", {{{4}, {{1}, {2}, {4}}}}) == "4 create on hosts 1,2,4");
+    lose(1);
+    BOOST_TEST(plan("create 1").starts_with("cannot tell which groups exist: host 1: down"));
+    BOOST_TEST(plan("create 1 force") == "1 create on hosts 2,3,4");
+    BOOST_TEST(plan("create 4 force", {{{4}, {{1}, {2}, {4}}}}) == "4 waits");
+}
+
+BOOST_FIXTURE_TEST_CASE(deleting_several_groups_needs_force, four_hosts) {
+    add(1, {2, 1});
+    add(2, {1, 2});
+    replica(2, 1).trouble = "stopped";
+    add_replica(3, 3, "running").trouble = "orphan";
+    BOOST_TEST(has(plan("destroy 1-9"), "the data of 3 groups"));
+    BOOST_TEST(has(plan("drop 1-9"), "append 'force'"));
+    BOOST_TEST(plan("plan destroy 1-9") == "1 destroy; 2 destroy; 3 waits");
+    BOOST_TEST((asked("destroy 1") == ids{{2}}));
+    BOOST_TEST(plan("destroy 4") == "");
+    BOOST_TEST(plan("drop 1-9 force") == "2 drop from host 2; 3 drop from host 3; 1 unchanged");
+    BOOST_TEST(plan("drop 1-9 on 1 force") == "3 unchanged");
+    BOOST_TEST((plan("drop 1 force") == "1 fails" && plan("drop 1 on 1") == "1 fails"));
+    BOOST_TEST(plan("drop 1 on 1 force") == "1 drop from host 1 by force");
+}
+
+BOOST_FIXTURE_TEST_CASE(moves_continue_from_what_the_hosts_report, four_hosts) {
+    add(1, {1, 2, 3});
+    add(2, {2, 3, 4});
+    add(3, {1, 2, 3});
+    add(4, {2, 3});
+    add(5, {1, 4});
+    replica(3, 0).is_changing = true;
+    BOOST_TEST(plan("move 1-9,11 1 4") ==
+               "1 move from host 1 to host 4; 3 waits; 5 fails; 11 fails; 1 unchanged");
+    BOOST_TEST(plan("move 4 1 4") == "4 fails");
+    replica(5, 0).learners = {{4}};
+    BOOST_TEST(plan("move 5 1 4") == "5 move from host 1 to host 4");
+    BOOST_TEST(plan("drain 1") ==
+               "1 move from host 1 to host 4; 5 move from host 1 to host 2; 3 waits");
+    BOOST_TEST(has(plan("drain 1", {{{5}, {{3}}}}), "5 move from host 1 to host 3"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_drain_lasts_until_the_replicas_are_gone, four_hosts) {
+    add(1, {2, 3, 4});
+    auto& old = add_replica(1, 1, "running");
+    BOOST_TEST(plan("drain 1") == "1 waits");
+    old.trouble = "stopped";
+    BOOST_TEST(plan("drain 1") == "1 drop from host 1");
+    replica(1, 0).is_changing = true;
+    BOOST_TEST(plan("drain 1") == "1 waits");
+    seen.groups.clear();
+    add_replica(2, 1, "running").trouble = "orphan";  // it may be the last copy
+    BOOST_TEST(plan("drain 1") == "2 waits");
+}
+
+BOOST_FIXTURE_TEST_CASE(only_a_lost_host_is_replaced, four_hosts) {
+    add(1, {1, 2, 3});
+    BOOST_TEST(has(plan("replace 3 4"), "use 'drain'"));
+    lose(3);
+    BOOST_TEST(has(plan("drain 3"), "use 'replace'"));
+    BOOST_TEST(plan("replace 3 4") == "1 move from host 3 to host 4");
+    replica(1, 1).term = 1;  // so the leader was deposed
+    BOOST_TEST((asked("replace 3 4") == ids{{2}}));
+}
+
+BOOST_FIXTURE_TEST_CASE(levels_rise_only_when_all_hosts_are_updated, four_hosts) {
+    for (std::uint64_t g = 1; g <= 3; ++g) add(g, {1, 2});
+    replica(2, 0).level_known = replica(2, 1).level_known = replica(3, 1).level_known = 1;
+    BOOST_TEST(plan("upgrade") == "2 upgrade; 3 fails; 1 unchanged");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_backup_misses_no_group_silently, four_hosts) {
+    add(1, {1, 2, 3});
+    add(2, {2, 3, 4});
+    BOOST_TEST((asked("backup d") == ids{{2}, {3}, {1}}));
+    auto& second = add_replica(1, 4, "running");
+    second.leads = true;
+    BOOST_TEST(plan("backup d") == "2 back up; 1 fails");
+    lose(4);
+    BOOST_TEST(plan("backup d except 1") == "2 back up");
+    add(3, {1});
+    BOOST_TEST(plan("backup d").starts_with("cannot tell"));
+}
+
+BOOST_FIXTURE_TEST_CASE(an_unknown_outcome_stays_until_a_survey_decides_it, four_hosts) {
+    add(1, {1});
+    add(2, {2});
+    add(3, {2});
+    std::string const line = "destroy 1-3 force";
+    ctl::run_result run{ctl::ledger{true}};
+    auto& l = run.groups;
+    BOOST_TEST(begin(l, line) == 3);
+    l.record({1}, {kind::unknown, "silence"}, false);
+    l.record({2}, {kind::refused, "no\x1b"}, false);
+    l.record({3}, {kind::done}, false);
+    BOOST_TEST(begin(l, line) == 1);
+    l.record({1}, {kind::try_again, "busy"}, false);
+    auto e = ctl::report_of(request(line), run);
+    BOOST_TEST((e.code == ctl::exit_code::unknown && e.text == "destroyed 1 group"));
+    BOOST_TEST((has(e.error, "group 1: busy") && has(e.error, "group 2: no\\x1b")), e.error);
+    auto const before = seen;
+    lose(1);
+    begin(l, line);
+    BOOST_TEST(l.count(ctl::ledger::stage::open) == 1);
+    seen = before;
+    seen.groups.erase({1});
+    begin(l, line);
+    e = ctl::report_of(request(line), run);
+    BOOST_TEST((e.code == ctl::exit_code::refused && has(ctl::json_of(e), R"("partial")")));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_drain_believes_only_surveys_and_does_not_run_for_ever, four_hosts) {
+    add(1, {1, 2, 3});
+    ctl::run_result run{ctl::ledger{false}};
+    auto& l = run.groups;
+    auto const says_stop = [&] {
+        return has(ctl::report_of(request("drain 1"), run).text, "stop");
+    };
+    begin(l, "drain 1");
+    l.record({1}, {kind::done}, false);
+    auto const advances = l.advances();
+    BOOST_TEST((begin(l, "drain 1") == 1 && !says_stop()));
+    l.record({1}, {kind::done}, false);
+    BOOST_TEST(l.advances() == advances);
+    seen.groups.clear();
+    BOOST_TEST((begin(l, "drain 1") == 0 && says_stop()));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_dry_run_joins_equal_steps_and_keeps_warnings, four_hosts) {
+    for (std::uint64_t g = 1; g <= 3; ++g) add(g, {1, 2, 3});
+    ctl::run_result run{ctl::ledger{true}};
+    begin(run.groups, "plan drain 1");
+    for (std::uint64_t g = 1; g <= 3; ++g)
+        run.groups.record({g}, {kind::done, g == 2 ? "step\nWARNING: risk\n" : "step\n"}, true);
+    BOOST_TEST(ctl::report_of(request("plan drain 1"), run).text ==
+               "dry run: 3 groups would be moved\n  groups 1-3: move from host 1 to host 4\n"
+               "  group 2: WARNING: risk");
+}
+
+BOOST_FIXTURE_TEST_CASE(the_list_of_troubles_has_groups_with_a_missing_host, four_hosts) {
+    add(1, {1, 2});
+    add(2, {1, 3});
+    add(3, {1, 2});
+    replica(3, 1).trouble = "stalled";
+    replica(3, 1).text = "disk";
+    lose(3);
+    BOOST_TEST(ctl::groups_table(seen, true).text ==
+               "group  leader  members  term  commit  state\n"
+               "    2       1  1,3         0       0  host 3 is missing\n"
+               "    3       1  1,2         0       0  stalled on host 2: disk\n"
+               "2 groups in trouble\nwarning: replicas were not seen: host 3: down");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
