@@ -61,9 +61,10 @@ endif()
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
     ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
 if(NOT WIN32)  # a script of POSIX makes the certificates
-    quorate_suite(hosts 600 host CALLS_ONLY LINK quorate_hosted ${tls}
+    quorate_suite(hosts 600 host CALLS_ONLY LINK quorate_hosted quorate::service ${tls}
         ASAN host/errors.cpp host/groups.cpp host/backups.cpp host/lost_groups.cpp
-        TSAN host/errors.cpp host/groups.cpp host/backups.cpp)
+             host/admin_server.cpp
+        TSAN host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp)
 endif()
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 cores OPTIMIZED)

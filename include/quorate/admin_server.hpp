@@ -9,6 +9,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/node.hpp>
 #include <quorate/service/admin/make_handle.hpp>
+#include <quorate/service/admin/make_host_handle.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -53,6 +54,17 @@ public:
     admin_server(node<Machine, Policies>& n, admin_options options, failure& why_not) {
         why_not = open(n, std::move(options));
     }
+    /// The same two for a host and all its groups (doc/admin_http.md). What is said above of the
+    /// node then holds for the host: construct the server before `async_open`.
+    template <class Machine, class Policies>
+    explicit admin_server(host<Machine, Policies>& h, admin_options options = {}) {
+        if (auto const bad = open(h, std::move(options)))
+            boost::throw_exception(boost::system::system_error{bad.code, bad.text});
+    }
+    template <class Machine, class Policies>
+    admin_server(host<Machine, Policies>& h, admin_options options, failure& why_not) {
+        why_not = open(h, std::move(options));
+    }
     admin_server(admin_server const&) = delete;
     admin_server& operator=(admin_server const&) = delete;
     ~admin_server() { close(); }
@@ -71,16 +83,19 @@ public:
     }
 
 private:
-    template <class Node>
-    failure open(Node& n, admin_options options) {
+    template <class Owner>
+    failure open(Owner& owner, admin_options options) {
         auto announced = options.advertise;
         if (!announced.empty() && !service::is_dialable(announced))
             return {errc::address_invalid,
                     "the advertised admin address: " + service::refuse_member_address(announced)};
-        auto handle = service::handle_of(n, options.hints);
-        if (auto bad = service::open_admin_port(std::move(handle), std::move(options), port_))
-            return bad;
-        auto bad = n.announce_admin_address(announced.empty() ? port_.address : announced);
+        auto const handle = service::handle_of(owner, options.hints);
+        if (auto bad = service::open_admin_port(handle, std::move(options), port_)) return bad;
+        if (announced.empty()) announced = port_.address;
+        failure bad;
+        if constexpr (requires { handle.announce; })
+            bad = handle.announce(&announced_addresses::admin, announced);
+        else bad = owner.announce_admin_address(announced);
         if (bad) close();
         return bad;
     }

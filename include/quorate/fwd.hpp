@@ -19,6 +19,8 @@ template <class Machine, class Policies = default_policies>
 class node;
 template <class Policies = default_policies>
 struct node_options;
+template <class Machine, class Policies = default_policies>
+class host;
 struct node_status;
 struct first_member;
 struct start_report;

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/fwd.hpp>
 #include <quorate/hosting/host_engine.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
@@ -29,7 +30,7 @@ namespace quorate::inline v1 {
 ///
 /// Every `async_` function takes a completion token, and has the signature void(error_code). For an
 /// error, `message_of` says what is wrong. Handlers are called as those of `node` are.
-template <class Machine, class Policies = default_policies>
+template <class Machine, class Policies>
 class host {
     using engine_type = hosting::host_engine<Machine, Policies>;
     using operation = typename engine_type::operation;
@@ -166,8 +167,9 @@ public:
     /// cause, such as a failed sync of the shared log. Cancellation: none.
     template <class Token = default_token>
     auto async_wait_stopped(Token&& token = default_token()) {
-        return call<Token>(token,
-                           [](engine_type& e, operation op) { e.wait_stopped(std::move(op)); });
+        return call<Token>(token, [](engine_type& e, operation op) {
+            e.wait_stopped(std::move(op), e.next_id());
+        });
     }
 
     /// The node of this host's replica; null if there is none, or if it is still starting. The

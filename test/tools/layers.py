@@ -110,7 +110,8 @@ SYSTEM_HEADER = "driver/sync_signal.hpp"
 def layer_of(name):
     """name: a path below include/quorate."""
     parts = pathlib.PurePath(name).parts
-    if name in ("node/status.hpp", "hosting/status.hpp", "hosting/log_figures.hpp"):
+    if name in ("node/status.hpp", "hosting/status.hpp", "hosting/log_figures.hpp",
+                "hosting/preferred_leader.hpp"):
         return "status"
     if name.removesuffix(".hpp") in NODE_VALUES:
         return "node values"

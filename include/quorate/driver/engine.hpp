@@ -57,6 +57,11 @@ public:
     node_status status() const { return replica_.status(); }
     log_position seen() const { return replica_.seen(); }
     auto disk() const { return options_.disk; }
+    group_id group() const {
+        if constexpr (requires { group_id{options_.transport.group}; })
+            return group_id{options_.transport.group};
+        else return {1};
+    }
     void submit(bytes_view command, pending_write write);
     void submit(pending_read read);
     void cancel(cancellation c);
@@ -297,6 +302,10 @@ template <class Policies>
 QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> engine<Policies>::disk()
     const {
     return static_cast<running_engine<Policies> const*>(this)->disk();
+}
+template <class Policies>
+QUORATE_OF_ENGINE group_id engine<Policies>::group() const {
+    return static_cast<running_engine<Policies> const*>(this)->group();
 }
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::submit(bytes_view command, write_operation op,

@@ -4,11 +4,13 @@
 #define QUORATE_HOSTING_HOST_BOARD_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <quorate/hosting/status.hpp>
+#include <quorate/peer_identity.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
@@ -55,31 +57,52 @@ public:
         std::lock_guard const lock{guard_};
         return host_.address;
     }
-    /// Takes the lock for one group at a time, so that the strand never waits long.
-    host_status status() const {
-        std::unique_lock lock{guard_};
-        auto all = host_;
-        for (auto at = entries_.begin(); at != entries_.end();) {
-            auto const group = at->first;
-            auto const e = at->second;
+    /// The status without what is counted of groups.
+    host_status summary() const {
+        std::lock_guard const lock{guard_};
+        return host_;
+    }
+    /// What that host, or this one, has announced; empty if unknown.
+    announced_addresses announced_by(node_id id) const {
+        std::lock_guard const lock{guard_};
+        if (id == host_.id) return announced_;
+        auto const l = std::ranges::lower_bound(host_.links, id, {}, &link_status::id);
+        if (l == host_.links.end() || l->id != id) return {};
+        return {l->client_address, l->admin_address};
+    }
+    /// The first `limit` replicas above `after`. Takes the lock for one group at a time, so that
+    /// the strand never waits long.
+    std::vector<replica_status> replicas(group_id after, std::size_t limit) const {
+        std::vector<replica_status> found;
+        while (found.size() < limit) {
+            std::unique_lock lock{guard_};
+            auto const at = entries_.upper_bound(after);
+            if (at == entries_.end()) break;
+            after = at->first;
+            auto e = at->second;
             lock.unlock();
-            ++all.groups;
-            if (e.node) count_node(all, group, e.node->status(), e.absent);
-            else if (!e.why_not.empty())
-                count_trouble(all, group, trouble::stopped, [&] { return e.why_not; });
-            lock.lock();
-            at = entries_.upper_bound(group);
+            found.push_back({after, e.node ? std::optional{e.node->status()} : std::nullopt,
+                             std::move(e.why_not), std::move(e.absent)});
         }
-        return all;
+        return found;
+    }
+    /// Adds all replicas to the counts of a `summary`.
+    void count(host_status& all) const {
+        for (auto some = replicas({}, 16); !some.empty(); some = replicas(some.back().group, 16))
+            for (auto const& r : some) count_replica(all, r);
     }
 
     // ---- on the strand
 
-    /// Calls `change(host_status&)`. The counts of groups are filled in by `status`.
+    /// Calls `change(host_status&)`. The counts of groups are filled in by `count`.
     template <class F>
     void update(F change) {
         std::lock_guard const lock{guard_};
         change(host_);
+    }
+    void announce(announced_addresses own) {
+        std::lock_guard const lock{guard_};
+        announced_ = std::move(own);
     }
     void put(group_id group, std::shared_ptr<Node> node = {}, std::string why_not = {}) {
         std::lock_guard const lock{guard_};
@@ -108,6 +131,7 @@ public:
 private:
     mutable std::mutex guard_;  ///< protects the other members
     host_status host_;
+    announced_addresses announced_;
     std::map<group_id, entry> entries_;
 };
 

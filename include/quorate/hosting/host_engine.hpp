@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <atomic>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -15,6 +16,7 @@
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/replica_set.hpp>
+#include <quorate/node/announced_address.hpp>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -89,8 +91,16 @@ public:
     host_board<node_type> const& board() const { return board_; }
     typename links<Policies>::pointer const& over() const { return links_; }
     std::uint64_t next_id() { return ++last_id_; }
+    host_options<Policies> const& options() const { return options_; }
+    cluster_id cluster() const { return cluster_of_name(options_.name); }
     host_status status() const {
-        auto all = board_.status();
+        auto all = summary();
+        board_.count(all);
+        return all;
+    }
+    /// The status without what is counted of groups.
+    host_status summary() const {
+        auto all = board_.summary();
         std::lock_guard const lock{log_guard_};
         if (log_) all.log = log_->figures();
         return all;
@@ -124,8 +134,7 @@ public:
         }
         auto const self = this->shared_from_this();
         log_->async_open(
-            options_.id, {options_.entropy(), options_.entropy() | 1U},
-            cluster_of_name(options_.name),
+            options_.id, {options_.entropy(), options_.entropy() | 1U}, cluster(),
             [self](failure bad) { self->on_log_open(std::move(bad)); },
             [weak = this->weak_from_this()](failure bad) {
                 if (auto const host = weak.lock()) host->fail(std::move(bad));
@@ -156,9 +165,19 @@ public:
         replicas_->hand_over();
         on_progress();
     }
-    void wait_stopped(operation op) {
+    /// `id` is from `next_id`.
+    void wait_stopped(operation op, std::uint64_t id) {
         if (state_ == run_state::stopped) end_call(op, failure_);
-        else waiters_.push_back(std::move(op));
+        else waiters_.emplace(id, std::move(op));
+    }
+    void cancel_wait(std::uint64_t id) {
+        if (auto found = waiters_.extract(id)) end_call(found.mapped(), {errc::cancelled, {}});
+    }
+    /// Other hosts learn the address in the next handshake, and not once for each group.
+    void announce(std::string announced_addresses::*which, std::string address) {
+        announced_.*which = std::move(address);
+        board_.announce(for_clients(announced_));
+        if (replicas_) links_->introduce(identity());
     }
     /// The handle is gone.
     void abandon() {
@@ -180,6 +199,17 @@ private:
                 options_.awake_groups_max,
                 options_.snapshot_transfers_max,
                 options_.pending_writes_max};
+    }
+    local_identity identity() const {
+        return {.self = {options_.id, log_->store()},
+                .start = log_->start(),
+                .cluster = cluster(),
+                .announced = announced_};
+    }
+    /// As for a node, clients are sent to the admin address if there is no other.
+    static announced_addresses for_clients(announced_addresses a) {
+        if (a.client.empty()) a.client = a.admin;
+        return a;
     }
     failure why_not() const {
         if (failure_) return {errc::not_running, "the host has stopped: " + failure_.text};
@@ -203,11 +233,7 @@ private:
 
     void on_log_open(failure bad) {
         if (state_ != run_state::starting) return;
-        if (!bad)
-            bad = links_->open({.self = {options_.id, log_->store()},
-                                .start = log_->start(),
-                                .cluster = cluster_of_name(options_.name)},
-                               listener());
+        if (!bad) bad = links_->open(identity(), listener());
         if (bad) return fail(std::move(bad));
         notice(log_->note());
         board_.update([&](host_status& s) { s.address = links_->local_address(); });
@@ -248,8 +274,12 @@ private:
     }
     void show_links() {
         std::vector<link_status> all;
-        for (auto const& [id, l] : links_->table().all())
-            all.push_back({id, l.dialled_at, l.is_up(), l.why});
+        for (auto const& [id, l] : links_->table().all()) {
+            auto const a = for_clients(l.announced);
+            all.push_back({id, l.dialled_at, l.is_up(), l.why,
+                           announcements::complete(a.client, l.dialled_at),
+                           announcements::complete(a.admin, l.dialled_at)});
+        }
         board_.update([&](host_status& s) { s.links.swap(all); });
     }
     void report_down(node_id id, link const& l) {
@@ -299,7 +329,7 @@ private:
         if (replicas_) std::exchange(replicas_, {})->end(why_not());
         if (opener_) end_call(opener_, failure_ ? failure_ : why_not());
         for (auto& op : std::exchange(stoppers_, {})) end_call(op, failure_);
-        for (auto& op : std::exchange(waiters_, {})) end_call(op, failure_);
+        for (auto& each : std::exchange(waiters_, {})) end_call(each.second, failure_);
         if (is_abandoned_) release();
     }
     void release() {
@@ -331,7 +361,8 @@ private:
 
     operation opener_;
     std::vector<operation> stoppers_;
-    std::vector<operation> waiters_;
+    std::map<std::uint64_t, operation> waiters_;
+    announced_addresses announced_;
     run_state state_ = run_state::idle;
     failure failure_;
     bool is_full_ = false;  ///< as the status shows

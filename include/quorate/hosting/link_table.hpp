@@ -32,6 +32,7 @@ struct link {
     std::string verified;                ///< where the other host last answered a question
     member_id who;                       ///< from the last handshake
     start_number start;                  ///< likewise
+    announced_addresses announced;       ///< likewise
     duration heard{};                    ///< when a frame last arrived, or the dial succeeded
     duration down_since{};
     failure why;                ///< of the last refused or failed dial
@@ -104,6 +105,7 @@ public:
         }
         l.who = peer.who;
         l.start = peer.start;
+        l.announced = peer.announced;
         if (peer.answered_at.empty()) return true;
         l.is_dialled = true;
         l.heard = now_;

@@ -150,6 +150,10 @@ public:
         for (auto const& hello : kept_.take(group, table_))
             say(hello.sender.self.id, {group, introduction::absent{}});
     }
+    /// Later handshakes say this of the host.
+    void introduce(local_identity const& self) {
+        if (endpoint_) endpoint_->introduce(self);
+    }
     link_table const& table() const { return table_; }
     std::string const& local_address() const { return address_; }
 

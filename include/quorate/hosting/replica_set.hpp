@@ -96,6 +96,10 @@ public:
         else if (r.at == stage::running) follow_plan(group, r);
         else if (r.at == stage::stopping) r.intent.must_restart = true;
     }
+    /// Completes with the error that `create` would give at once, and creates nothing.
+    void check_creation(group_id group, std::vector<first_member> members, quorum q, operation op) {
+        end_call(op, check_creation(group, plan_type{std::move(members), std::move(q)}));
+    }
     void cancel_creation(group_id group, std::uint64_t id) {
         auto* const r = find(group);
         if (!r) return;

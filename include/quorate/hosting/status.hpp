@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/certificate_status.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
@@ -25,6 +26,10 @@ struct link_status {
     std::string address;  ///< where it is dialled; several addresses are separated by commas
     bool is_up = false;
     failure why;  ///< why the last dial failed or was refused; none while the link is up
+    /// Where that host serves clients and operators, as it announced in its last handshake. They
+    /// have the form of `member_report::client_address`, and are empty if unknown.
+    std::string client_address{};
+    std::string admin_address{};
 };
 
 /// What is wrong with a replica, the worst first.
@@ -84,6 +89,14 @@ struct host_status {
 
 namespace quorate::inline v1::hosting {
 
+/// What a host knows of one replica.
+struct replica_status {
+    group_id group;
+    std::optional<node_status> node{};  ///< none while it starts, or if it cannot
+    std::string why_not{};              ///< why it cannot start; empty otherwise
+    std::vector<node_id> absent{};      ///< the hosts that have said that they lack the group
+};
+
 /// Counts a replica in trouble, and lists it if it is among the worst. `text()` says why.
 template <class Text>
 void count_trouble(host_status& all, group_id group, trouble what, Text text) {
@@ -96,13 +109,12 @@ void count_trouble(host_status& all, group_id group, trouble what, Text text) {
     if (all.troubles.size() > host_status::troubles_max) all.troubles.pop_back();
 }
 
-/// Counts the node of a replica. `absent`: the hosts that have said that they lack its group.
-/// Precondition: `all.links` is filled in.
-inline void count_node(host_status& all, group_id group, node_status const& s,
-                       std::span<node_id const> absent) {
-    auto const add = [&](trouble what, auto text) { count_trouble(all, group, what, text); };
-    if (s.is_leader()) ++all.leading;
-    if (s.resting && s.state == run_state::running) ++all.resting;
+/// Calls `add(trouble, text)` if the replica is in trouble. `text()` says why.
+template <class Add>
+void diagnose(replica_status const& r, std::span<link_status const> links, Add add) {
+    if (!r.why_not.empty()) return add(trouble::stopped, [&] { return r.why_not; });
+    if (!r.node) return;
+    auto const& s = *r.node;
     if (run_state::running < s.state)
         return add(trouble::stopped, [&] { return s.failure ? s.failure.text : "it was stopped"; });
     if (s.stalled.disk || s.stalled.machine)
@@ -112,9 +124,9 @@ inline void count_node(host_status& all, group_id group, node_status const& s,
     node_id lacking;
     node_id unreachable;
     for (auto const& m : s.members) {
-        auto const l = std::ranges::find(all.links, m.who.id, &link_status::id);
-        if (l != all.links.end() && !l->is_up) unreachable = m.who.id;
-        else if (std::ranges::find(absent, m.who.id) != absent.end()) lacking = m.who.id;
+        auto const l = std::ranges::find(links, m.who.id, &link_status::id);
+        if (l != links.end() && !l->is_up) unreachable = m.who.id;
+        else if (std::ranges::find(r.absent, m.who.id) != r.absent.end()) lacking = m.who.id;
     }
     auto const lacks = [&](char const* advice) {
         return codecs::concat({"host ", lacking.value, " runs no replica of it; ", advice});
@@ -130,18 +142,35 @@ inline void count_node(host_status& all, group_id group, node_status const& s,
     if (lacking && !unreachable)
         return add(trouble::orphan, [&] {
             return lacks(
-                "call async_drop only if the group was destroyed or has moved, because "
+                "drop it only if the group was destroyed or has moved, because "
                 "that host may instead have lost its disk");
         });
     add(trouble::leaderless, [&]() -> std::string {
         if (s.state != run_state::running)
             return "its creation or move is not finished; check the links, and repeat the call or "
-                   "call async_drop";
+                   "drop it";
         if (!unreachable) return "it knows no leader";
         auto text =
             codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});
         return lacking ? text + "; " + lacks("it may be an orphan") : text;
     });
+}
+
+/// Nothing if the replica is well, or starting.
+inline std::optional<group_trouble> trouble_of(replica_status const& r,
+                                               std::span<link_status const> links) {
+    std::optional<group_trouble> found;
+    diagnose(r, links, [&](trouble what, auto text) { found = {r.group, what, text()}; });
+    return found;
+}
+
+/// Adds a replica to the counts. Precondition: `all.links` is filled in.
+inline void count_replica(host_status& all, replica_status const& r) {
+    ++all.groups;
+    if (r.node && r.node->is_leader()) ++all.leading;
+    if (r.node && r.node->resting && r.node->state == run_state::running) ++all.resting;
+    diagnose(r, all.links,
+             [&](trouble what, auto text) { count_trouble(all, r.group, what, text); });
 }
 
 }  // namespace quorate::inline v1::hosting

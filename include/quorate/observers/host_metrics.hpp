@@ -11,11 +11,8 @@
 
 namespace quorate::inline v1::observers {
 
-/// All metrics of a host in the text format of Prometheus, version 0.0.4. The counters are those of
-/// a node, summed over all groups; no series has a group as a label. From any thread:
-/// `to_prometheus(numbers, host.status())`, where the host's observer is `metrics{numbers}`.
-inline std::string to_prometheus(metrics::numbers const& n, host_status const& now) {
-    exposition out;
+/// What a host's status tells.
+inline void put_host(exposition& out, host_status const& now) {
     out.begin("gauge", "quorate_host_info", "Who the host is; always 1.");
     out.sample(1, {{"id", std::to_string(now.id.value)},
                    {"address", now.address},
@@ -41,6 +38,14 @@ inline std::string to_prometheus(metrics::numbers const& n, host_status const& n
     out.counter("quorate_host_log_moved_bytes_total", "Written again to clean the shared log.",
                 now.log.moved_bytes);
     out.counter("quorate_host_log_syncs_total", "Syncs of the shared log.", now.log.syncs);
+}
+
+/// All metrics of a host in the text format of Prometheus, version 0.0.4. The counters are those of
+/// a node, summed over all groups; no series has a group as a label. From any thread:
+/// `to_prometheus(numbers, host.status())`, where the host's observer is `metrics{numbers}`.
+inline std::string to_prometheus(metrics::numbers const& n, host_status const& now) {
+    exposition out;
+    put_host(out, now);
     put_cluster_counts(out, n);
     put_work_counts(out, n);
     return out.take();

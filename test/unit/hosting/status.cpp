@@ -19,10 +19,10 @@ node_status member_of_two() {
 BOOST_AUTO_TEST_CASE(an_orphan_has_no_leader_and_an_absent_member) {
     host_status all;
     auto s = member_of_two();
-    hosting::count_node(all, {1}, s, std::vector<node_id>{{3}});
-    hosting::count_node(all, {2}, s, std::vector<node_id>{{2}});
+    hosting::count_replica(all, {{1}, s, {}, {{3}}});
+    hosting::count_replica(all, {{2}, s, {}, {{2}}});
     s.leader = {1};
-    hosting::count_node(all, {3}, s, std::vector<node_id>{{2}});
+    hosting::count_replica(all, {{3}, s, {}, {{2}}});
     BOOST_TEST(all.leaderless == 1U);
     BOOST_TEST(all.orphans == 1U);
     BOOST_TEST(all.degraded == 1U);
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
     all.links = {{{2}, "b", true, {}}, {{3}, "c", false, {}}};
     auto s = member_of_two();
     s.members.push_back({{{3}, {3, 3}}, "c"});
-    hosting::count_node(all, {1}, s, std::vector<node_id>{{2}});
+    hosting::count_replica(all, {{1}, s, {}, {{2}}});
     BOOST_TEST(all.orphans == 0U);
     BOOST_TEST(all.troubles.at(0).text ==
                "it knows no leader, and host 3 is unreachable; host 2 runs no replica of it; it "
@@ -46,12 +46,13 @@ BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
 BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
     host_status all;
     auto s = member_of_two();
-    for (std::uint64_t group = 1; group <= 50; ++group) hosting::count_node(all, {group}, s, {});
+    for (std::uint64_t group = 1; group <= 50; ++group)
+        hosting::count_replica(all, {{group}, s, {}, {}});
     s.stalled.disk = true;
-    hosting::count_node(all, {51}, s, {});
+    hosting::count_replica(all, {{51}, s, {}, {}});
     s.state = run_state::stopped;
     s.failure = {errc::store_full, "too long"};
-    hosting::count_node(all, {52}, s, {});
+    hosting::count_replica(all, {{52}, s, {}, {}});
     BOOST_TEST(all.leaderless == 50U);
     BOOST_TEST(all.stalled == 1U);
     BOOST_TEST(all.stopped == 1U);

@@ -45,6 +45,8 @@ public:
     QUORATE_OF_ENGINE log_position seen() const;
     /// `node_options::disk`, for blocking work that is done on behalf of this node.
     QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> disk() const;
+    /// The `group` option of its transport; 1 if the transport has no such number.
+    QUORATE_OF_ENGINE group_id group() const;
 
     /// Takes a write. Its encoded command is copied.
     QUORATE_OF_ENGINE void submit(bytes_view command, write_operation op, std::uint64_t id);

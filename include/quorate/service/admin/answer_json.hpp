@@ -37,8 +37,8 @@ inline void write_snapshots(json_writer& out, snapshot_status const& s) {
     out.text_or_null("error", s.failure.text).end_object();
 }
 
-/// GET /v1/status
-inline void write_status(json_writer& out, node_status const& s) {
+/// GET /v1/status. `of_group`: it was asked for below /v1/groups/ID/.
+inline void write_status(json_writer& out, node_status const& s, bool of_group = false) {
     auto const why_not = why_not_ready(s);
     out.begin_object().field("id", s.id.value).field("version", QUORATE_VERSION_STRING);
     out.field("store", uuid_or_null(s.store)).field("cluster", uuid_or_null(s.cluster));
@@ -52,6 +52,7 @@ inline void write_status(json_writer& out, node_status const& s) {
     out.field("opened_bytes", s.opened_bytes).field("opening_bytes", s.opening_bytes);
     out.field("removed", s.removed).field("repairs", s.repairs).field("behind", s.behind);
     out.text_or_null("stalled", s.stalled.disk ? "disk" : s.stalled.machine ? "machine" : "");
+    if (of_group) out.field("resting", s.resting);
     write_snapshots(out, s.snapshots);
     out.text_or_null("certificate_warning", s.certificate.warning);
     out.text_or_null("failure", s.failure.text).text_or_null("note", s.text).end_object();
@@ -121,14 +122,21 @@ inline http_response answer_response(cluster_answer const& a) {
                                 leader->admin_address
                           : a.text);
     if (a.index) out.key("result").begin_object().field("index", a.index.value).end_object();
-    if (a.kind == answer_kind::planned) out.field("based_on", configuration_id_text(a.view->at));
+    if (a.kind == answer_kind::planned && a.view)
+        out.field("based_on", configuration_id_text(a.view->at));
     if (redirects)
         out.field("leader", leader->id.value).text_or_null("leader_address", leader->admin_address);
     return json_response(http_status_of(a), out.end_object());
 }
 
+/// The response for a failure of `host_handle::why_missing`.
+inline http_response missing_group_response(failure const& why) {
+    return rejection(why.code == errc::wrong_group ? 404 : 503, why);
+}
+
 /// The response to a snapshot or a backup that failed.
 inline http_response storage_rejection(failure const& why) {
+    if (why.code == errc::wrong_group) return missing_group_response(why);
     bool const is_broken = why.code == errc::store_corrupt || why.code == errc::store_io ||
                            why.code == errc::store_full || why.code == errc::machine_failed;
     return rejection(is_broken ? 500 : 503, why);

@@ -10,12 +10,15 @@
 #include <cstdint>
 #include <ctime>
 #include <deque>
+#include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/held_backups.hpp>
+#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <string>
 #include <string_view>
@@ -30,16 +33,36 @@ struct backup_chunk {
     std::string bytes;
 };
 
+/// Where backups come from: a node, or the replicas of a host.
+struct backup_source {
+    // NOLINTNEXTLINE(google-explicit-constructor): a node is a source
+    backup_source(node_handle const& node)
+        : take{[take = node.take_backup](group_id, auto done) { take(std::move(done)); }},
+          run_blocking{node.run_blocking} {}
+    explicit backup_source(host_handle const& host)
+        : take{[find = host.find, why = host.why_missing](group_id group, auto done) {
+              if (auto const node = find(group)) return node->take_backup(std::move(done));
+              done(why(group).code, {});
+          }},
+          run_blocking{host.run_blocking},
+          is_host{true} {}
+
+    std::function<void(group_id, callback<error_code, open_backup>)> take;
+    std::function<void(callback<>)> run_blocking;
+    bool is_host = false;
+};
+
 /// Takes the backups that clients fetch, and reads their chunks where blocking is allowed. The
-/// client asks for each chunk, so it sets the pace, and it can resume after a broken connection.
+/// client asks for each chunk, so it sets the pace, and it can resume after a broken connection. On
+/// a host, each function also gets the group, and the limits are those of all groups together.
 ///
 /// All functions are called on the executor that the constructor gets, which must be a strand or
 /// have one thread. Callbacks run there, and may run inside the call. Pending callbacks are
 /// destroyed with this object, which must be destroyed before the execution context.
 class backup_desk {
 public:
-    backup_desk(node_handle node, boost::asio::any_io_executor const& executor)
-        : node_{std::move(node)}, timer_{executor} {
+    backup_desk(backup_source source, boost::asio::any_io_executor const& executor)
+        : source_{std::move(source)}, timer_{executor} {
         inbox_->desk = this;
     }
     backup_desk(backup_desk const&) = delete;
@@ -49,13 +72,20 @@ public:
     /// Returns the backup with this `resume_key` if it is still held, and otherwise takes a new
     /// one, which has every write that was acknowledged before this call. Errors: queue_full (other
     /// clients are fetching too many), and those of `backups::async_take`.
-    void open(std::string_view resume_key, callback<failure, backup_pointer> done) {
-        if (auto const held = held_.resume(resume_key, now())) return done({}, held);
-        waiting_.push_back(std::move(done));
-        take_next();
+    void open(std::string_view resume_key, callback<failure, backup_pointer> done,
+              group_id group = {}) {
+        if (auto const held = held_.resume(resume_key, now(), group)) return done({}, held);
+        takers_[group].waiting.push_back(std::move(done));
+        take_next(group);
     }
     /// Null if no backup of this name is held.
-    backup_pointer find(std::string_view name) const { return held_.find(name); }
+    backup_pointer find(std::string_view name, group_id group = {}) const {
+        return held_.find(name, group);
+    }
+    /// A download begins. A backup without chunks counts as fetched from then on.
+    void note_download(held_backup const& b) {
+        if (b.from.id.digest.chunks == 0) held_.note_read(b, 0, now());
+    }
     /// Errors: store_*. Precondition: the backup has a chunk with this number.
     void read(backup_pointer const& b, std::uint32_t number, callback<failure, backup_chunk> done) {
         held_.note_read(*b, number, now());
@@ -67,8 +97,7 @@ public:
         detach();
         timer_.cancel();
         held_ = {};
-        waiting_.clear();
-        taking_.clear();
+        takers_.clear();
         reads_.clear();
     }
 
@@ -77,6 +106,10 @@ private:
         backup_pointer backup;
         std::uint32_t number;
         callback<failure, backup_chunk> done;
+    };
+    struct takers {
+        std::vector<callback<failure, backup_pointer>> waiting;  ///< for the next backup
+        std::vector<callback<failure, backup_pointer>> taking;   ///< for the one in flight
     };
     /// The way back from other threads. It is cut before the desk or its executor is gone.
     struct inbox {
@@ -103,24 +136,30 @@ private:
 
     /// Takes one backup for all callers that wait. A caller that arrives meanwhile waits for the
     /// next one, because this one may lack writes that were acknowledged to that caller.
-    void take_next() {
-        if (!taking_.empty() || waiting_.empty()) return;
-        taking_.swap(waiting_);
-        if (!held_.make_room(now()))
-            return answer({errc::queue_full, "others fetch backups from this server"}, nullptr);
-        node_.take_backup([to = inbox_](error_code ec, open_backup from) {
-            deliver(to, [ec, from = std::move(from)](backup_desk& desk) { desk.taken(ec, from); });
+    void take_next(group_id group) {
+        auto const at = takers_.find(group);
+        if (at == takers_.end() || !at->second.taking.empty()) return;
+        if (at->second.waiting.empty()) return void(takers_.erase(at));
+        at->second.taking.swap(at->second.waiting);
+        if (!held_.make_room(now(), group, takers_.size() - 1))
+            return answer(group, {errc::queue_full, "others fetch backups from this server"},
+                          nullptr);
+        source_.take(group, [to = inbox_, group](error_code ec, open_backup from) {
+            deliver(to, [group, ec, from = std::move(from)](backup_desk& desk) {
+                desk.taken(group, ec, from);
+            });
         });
     }
-    void taken(error_code const& ec, open_backup const& from) {
-        if (ec) return answer({code_of(ec), "no backup now: " + message_of(ec)}, nullptr);
-        auto const b = held_.add(from, static_cast<std::uint64_t>(std::time(nullptr)), now());
+    void taken(group_id group, error_code const& ec, open_backup const& from) {
+        if (ec) return answer(group, {code_of(ec), "no backup now: " + message_of(ec)}, nullptr);
+        auto const b =
+            held_.add(from, static_cast<std::uint64_t>(std::time(nullptr)), now(), group);
         close_idle_later();
-        answer({}, b);
+        answer(group, {}, b);
     }
-    void answer(failure const& why, backup_pointer const& b) {
-        for (auto const& done : std::exchange(taking_, {})) done(why, b);
-        take_next();
+    void answer(group_id group, failure const& why, backup_pointer const& b) {
+        for (auto const& done : std::exchange(takers_.at(group).taking, {})) done(why, b);
+        take_next(group);
     }
     void close_idle_later() {
         timer_.expires_after(held_backups::idle_max / 10);
@@ -133,7 +172,7 @@ private:
 
     /// One chunk is read at a time, so backups occupy at most one thread of the disk.
     void read_next() {
-        node_.run_blocking([to = inbox_, b = reads_.front().backup, n = reads_.front().number] {
+        source_.run_blocking([to = inbox_, b = reads_.front().backup, n = reads_.front().number] {
             snapshot_chunk c;
             auto why = b->from.read(n, c);
             backup_chunk copy{c.checksum, {}};
@@ -151,17 +190,16 @@ private:
         // The file was intact when it was opened. Taking a backup reads the node's snapshot again,
         // so the node finds the damage and makes a new snapshot before the next client asks.
         if (why && why.code != errc::store_shortage && held_.remove(read.backup))
-            node_.take_backup([](error_code, open_backup const&) {});
+            source_.take(read.backup->group, [](error_code, open_backup const&) {});
         read.done(why, std::move(chunk));
     }
 
-    node_handle node_;
+    backup_source source_;
     boost::asio::steady_timer timer_;
     inbox_pointer inbox_ = std::make_shared<inbox>();
     held_backups held_;
-    std::vector<callback<failure, backup_pointer>> waiting_;  ///< for the next backup
-    std::vector<callback<failure, backup_pointer>> taking_;   ///< for the one in flight
-    std::deque<pending_read> reads_;                          ///< the first is in flight
+    std::map<group_id, takers> takers_;  ///< each has a backup in flight
+    std::deque<pending_read> reads_;     ///< the first is in flight
 };
 
 }  // namespace quorate::inline v1::service

@@ -98,11 +98,11 @@ private:
     std::uint64_t foot_at_ = 0;
 };
 
-/// The response to POST /v1/backups.
-inline http_response backup_response(held_backup const& b) {
+/// The response to POST /v1/backups. See `route_prefix`.
+inline http_response backup_response(held_backup const& b, std::string const& prefix) {
     json_writer out;
     out.begin_object().field("outcome", "applied").key("result").begin_object();
-    out.field("name", b.name).field("path", "/v1/backups/" + b.name);
+    out.field("name", b.name).field("path", prefix + "backups/" + b.name);
     out.field("bytes", backup_image{b.from}.size()).field("index", b.from.id.at.index.value);
     out.field("cluster", to_text(b.from.head.cluster)).field("taken_at", b.from.head.taken_at);
     out.field("resume", b.resume_key());

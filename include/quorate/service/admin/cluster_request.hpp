@@ -31,7 +31,8 @@ enum class cluster_verb : std::uint8_t {
     address,
     priority,
     upgrade,
-    transfer
+    transfer,
+    move  ///< only below /v1/groups/ID/
 };
 
 /// The verb as a route and `quoratectl` have it.
@@ -48,6 +49,7 @@ inline char const* to_string(cluster_verb verb) {
         case cluster_verb::priority: return "priority";
         case cluster_verb::upgrade: return "upgrade";
         case cluster_verb::transfer: return "transfer";
+        case cluster_verb::move: return "move";
     }
     return "members";
 }
@@ -81,6 +83,9 @@ struct cluster_request {
     bool force = false;    ///< make the change even if it looks like a mistake
     /// The change is refused unless this is the newest configuration. None: any will do.
     log_id based_on{};
+    node_id to{};  ///< for `move`: the node at `address` that takes the place of `id`
+    /// Set by the table of a host's replica, so that `move` can apply `spread_leader`.
+    group_id hosted_group{};
     friend bool operator==(cluster_request const&, cluster_request const&) = default;
 };
 
@@ -101,6 +106,7 @@ inline std::string to_text(cluster_request const& r) {
     std::string out = r.plan ? "plan " : "";
     out += to_string(r.verb);
     if (r.id) out += " " + std::to_string(r.id.value);
+    if (r.to) out += " " + std::to_string(r.to.value);
     if (!r.address.empty()) out += " " + r.address;
     if (!r.system.empty()) out += " " + r.system;
     if (r.store) out += " store " + quorate::to_text(r.store);

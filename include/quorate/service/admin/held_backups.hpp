@@ -12,6 +12,7 @@
 #include <quorate/snapshot_stores/file_format.hpp>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -21,6 +22,7 @@ namespace quorate::inline v1::service {
 struct held_backup {
     std::string name;  ///< made from the snapshot's id; it is never used as a path
     open_backup from;  ///< its head has the time at which the backup was taken
+    group_id group{};  ///< on a host; none on a single node
 
     /// "INDEX-TIME". A client finds both in the head of a partial file, and resumes by this key.
     std::string resume_key() const {
@@ -35,7 +37,8 @@ class held_backups {
 public:
     using time_point = std::chrono::steady_clock::time_point;
 
-    static constexpr std::size_t count_max = 4;
+    static constexpr std::size_t count_max = 4;        ///< of one node, or one group of a host
+    static constexpr std::size_t host_count_max = 64;  ///< of all groups together
     /// A backup that nobody reads is closed after this time.
     static constexpr std::chrono::minutes idle_max{10};
     /// A backup that was read within this time is not closed to make room.
@@ -43,46 +46,56 @@ public:
 
     bool empty() const { return all_.empty(); }
 
-    /// Null if no backup has this name.
-    backup_pointer find(std::string_view name) const {
-        auto const at = std::ranges::find(all_, name, name_of);
+    /// Null if no backup of the group has this name.
+    backup_pointer find(std::string_view name, group_id group = {}) const {
+        auto const at = std::ranges::find_if(all_, [&](entry const& e) {
+            return e.backup->group == group && e.backup->name == name;
+        });
         return at == all_.end() ? nullptr : at->backup;
     }
     /// The backup with this `resume_key`, which now counts as in use; null if there is none.
-    backup_pointer resume(std::string_view key, time_point now) {
-        auto const at =
-            std::ranges::find(all_, key, [](entry const& e) { return e.backup->resume_key(); });
+    backup_pointer resume(std::string_view key, time_point now, group_id group = {}) {
+        auto const at = std::ranges::find_if(all_, [&](entry const& e) {
+            return e.backup->group == group && e.backup->resume_key() == key;
+        });
         if (at == all_.end()) return nullptr;
         *at = {at->backup, now, false};
         return at->backup;
     }
     /// Records that a chunk is being read.
     void note_read(held_backup const& b, std::uint32_t chunk, time_point now) {
-        auto const at = std::ranges::find(all_, b.name, name_of);
+        auto const at = std::ranges::find(all_, find(b.name, b.group), &entry::backup);
         auto const chunks = b.from.id.digest.chunks;
         if (at != all_.end()) *at = {at->backup, now, chunks == 0 || chunk + 1 == chunks};
     }
-    /// Closes a backup if there is no room for another one. False if all are in use.
-    bool make_room(time_point now) {
-        if (all_.size() < count_max) return true;
-        auto const oldest = std::ranges::min_element(all_, {}, [](entry const& e) {
-            return std::pair{!e.is_fetched, e.used};
+    /// Closes a backup if there is no room for another one of this group. False if all are in use.
+    /// `being_taken`: the backups of other groups for which room was made, and that are not added
+    /// yet.
+    bool make_room(time_point now, group_id group = {}, std::size_t being_taken = 0) {
+        auto const is_own = [group](entry const& e) { return e.backup->group == group; };
+        bool const is_group_full =
+            std::cmp_less_equal(count_max, std::ranges::count_if(all_, is_own));
+        if (!is_group_full && all_.size() + being_taken < host_count_max) return true;
+        auto const oldest = std::ranges::min_element(all_, {}, [&](entry const& e) {
+            return std::tuple{is_group_full && !is_own(e), !e.is_fetched, e.used};
         });
-        if (!oldest->is_fetched && now < oldest->used + in_use) return false;
+        if (oldest == all_.end() || (!oldest->is_fetched && now < oldest->used + in_use))
+            return false;
         all_.erase(oldest);
         return true;
     }
     /// Keeps a backup that was taken at `unix_seconds`.
-    backup_pointer add(open_backup from, std::uint64_t unix_seconds, time_point now) {
+    backup_pointer add(open_backup from, std::uint64_t unix_seconds, time_point now,
+                       group_id group = {}) {
         auto name = snapshot_stores::to_file_name(from.id);
         // If nothing was written since an earlier backup, a client may resume that one. The new
         // file is used, because the older one may be damaged.
-        auto const earlier = find(name);
+        auto const earlier = find(name, group);
         from.head.taken_at = earlier ? earlier->from.head.taken_at : unix_seconds;
         remove(earlier);
         all_.push_back(
-            {std::make_shared<held_backup>(held_backup{std::move(name), std::move(from)}), now,
-             false});
+            {std::make_shared<held_backup>(held_backup{std::move(name), std::move(from), group}),
+             now, false});
         return all_.back().backup;
     }
     /// False if it was not held.
@@ -99,7 +112,6 @@ private:
         time_point used;
         bool is_fetched;  ///< its last chunk was read, and nothing since
     };
-    static std::string const& name_of(entry const& e) { return e.backup->name; }
 
     std::vector<entry> all_;
 };

@@ -10,6 +10,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/driver/calls/backup_steps.hpp>
@@ -149,6 +150,16 @@ void take_backup(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
         engine->executor());
 }
 
+/// Runs jobs on `disk`, or on `executor` if there is none.
+template <class Disk>
+std::function<void(callback<>)> blocking_runner(boost::asio::any_io_executor executor,
+                                                std::optional<Disk> disk) {
+    return [executor = std::move(executor), disk = std::move(disk)](callback<> job) {
+        if (disk) boost::asio::post(*disk, std::move(job));
+        else boost::asio::post(executor, std::move(job));
+    };
+}
+
 template <class Policies>
 node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                         admin_hints const& hints) {
@@ -157,6 +168,7 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
         "admin_server: the node's executor must be one on which Asio's sockets can run");
     node_handle h;
     h.executor = engine->executor();
+    h.group = engine->group();
     h.status = [engine] { return engine->status(); };
     h.run = [engine, hints](cluster_request r, callback<cluster_answer> done) {
         std::make_shared<cluster_call<Policies>>(engine, hints, std::move(r), std::move(done))
@@ -182,10 +194,7 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
         engine->ask(std::move(request));
         return [engine, id] { engine->cancel_request({id, false}); };
     };
-    h.run_blocking = [executor = h.executor, disk = engine->disk()](callback<> job) {
-        if (disk) boost::asio::post(*disk, std::move(job));
-        else boost::asio::post(executor, std::move(job));
-    };
+    h.run_blocking = service::blocking_runner(h.executor, engine->disk());
     return h;
 }
 

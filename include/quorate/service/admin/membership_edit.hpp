@@ -8,6 +8,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/report.hpp>
@@ -69,7 +70,8 @@ private:
             case cluster_verb::promote: return promote(r);
             case cluster_verb::demote: return demote(r);
             case cluster_verb::system: return change_system(r);
-            case cluster_verb::address: return move(r);
+            case cluster_verb::address: return change_address(r);
+            case cluster_verb::move: return move(r);
             case cluster_verb::priority: return rank(r);
             case cluster_verb::upgrade: return upgrade();
             case cluster_verb::members:
@@ -189,7 +191,41 @@ private:
             note_ += (note_.empty() ? "the new system is " : "; the new system is ") + text;
         return "";
     }
+    /// An interrupted move stands in the log, so the next leader completes it or gives it up. It
+    /// never leaves both nodes as members.
     std::string move(cluster_request const& r) {
+        bool const has_from = find(r.id) || votes(r.id);
+        if (r.id == r.to) return name(r.id) + " cannot take its own place";
+        if (!has_from && !find(r.to)) return unknown(r.id);
+        if (!has_from) {
+            missed_ = !now_.committed;
+            if (missed_) return "the move is not committed yet";
+            note_ = name(r.to) + " is a member, and " + name(r.id) + " is not: nothing was done";
+            is_done_ = true;
+            return "";
+        }
+        if (find(r.to) || votes(r.to))
+            return name(r.to) + " is a member already; choose another, or REMOVE " + name(r.id);
+        bool const is_spread = r.hosted_group && has_spread_priorities(r.hosted_group);
+        if (votes(r.id)) {
+            auto moved = with_seat_moved(wanted_.quorum, r.id, r.to);
+            if (!moved) return needs_system(r.id);
+            wanted_.quorum = std::move(*moved);
+        }
+        auto* m = find(r.id);
+        if (!m) m = &wanted_.members.emplace_back();
+        *m = {r.to, r.address, {}, m->priority};
+        if (is_spread) spread_leader(r.hosted_group, wanted_.members, wanted_.quorum);
+        newcomer_ = name(r.to);
+        return taken(cluster_request{.id = r.to, .address = r.address});
+    }
+    bool has_spread_priorities(group_id group) const {
+        auto spread = wanted_.members;
+        spread_leader(group, spread, wanted_.quorum);
+        return std::ranges::equal(spread, wanted_.members, {}, &wanted_member::priority,
+                                  &wanted_member::priority);
+    }
+    std::string change_address(cluster_request const& r) {
         auto* m = find(r.id);
         if (!m) return unknown(r.id);
         m->address = r.address;

@@ -35,6 +35,7 @@ struct open_backup {
 /// with not_running. It must be destroyed before the node's execution context.
 struct node_handle {
     boost::asio::any_io_executor executor;
+    group_id group;  ///< the node answers below /v1/groups/ID/ for it
     std::function<node_status()> status;
     std::function<void(cluster_request, callback<cluster_answer>)> run;
     std::function<void(callback<error_code, snapshot_report>)> take_snapshot;

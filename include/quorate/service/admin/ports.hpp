@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <functional>
 #include <quorate/failure.hpp>
+#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <string>
@@ -27,6 +28,8 @@ struct opened_port {
 /// See `admin_server`. Defined in admin_service.hpp.
 template <class = void>
 failure open_admin_port(node_handle node, admin_options options, opened_port& out);
+template <class = void>
+failure open_admin_port(host_handle host, admin_options options, opened_port& out);
 
 /// Called on a strand of the port's executor, until the port is closed.
 struct monitor_answers {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_READINESS_HPP
 #define QUORATE_SERVICE_ADMIN_READINESS_HPP
 
+#include <quorate/hosting/status.hpp>
 #include <quorate/node/status.hpp>
 #include <string>
 
@@ -34,6 +35,14 @@ inline std::string why_not_ready(node_status const& status) {
     if (status.stalled.machine) return "its machine stands still";
     if (!status.leader) return "no leader is known";
     return status.behind ? "it is far behind in applying the log" : "";
+}
+
+/// The same for a host, which is ready while it runs, whatever becomes of single groups.
+inline std::string why_not_ready(host_status const& status) {
+    if (status.failure) return "this host has stopped: " + status.failure.text;
+    if (status.state == run_state::running) return "";
+    return status.state < run_state::running ? "this host is starting"
+                                             : "this host is shutting down";
 }
 
 }  // namespace quorate::inline v1::service

@@ -53,6 +53,23 @@ public:
         return error_;
     }
 
+    /// Reads an object inside the present field, as `read_all` does.
+    template <class Read>
+    void object(std::vector<std::string_view> const& known, std::size_t required, Read read) {
+        auto const outer = field_;
+        expect(begin_object, "must have objects");
+        read_all(known, required, read);
+        field_ = outer;
+        expect(end_object, "must have objects");
+    }
+    /// Calls `read()` for each item of an array that is not empty; it must consume the item.
+    template <class Read>
+    void list(char const* form, Read read) {
+        expect(begin_array, form);
+        if (!error_ && tokens_[at_].is == end_array) fail(form);
+        while (!error_ && tokens_[at_].is != end_array) read();
+        expect(end_array, form);
+    }
     std::string text() { return expect(string, "must be a string"); }
     bool flag() { return expect(boolean, "must be true or false") == "true"; }
     /// The digits may be in a string, because JavaScript would round a large number.
@@ -74,14 +91,11 @@ public:
             named_zone z{next().text, {}};
             if (z.name.empty() || std::ranges::count(all, z.name, &named_zone::name) != 0)
                 fail("each zone needs a name of its own");
-            expect(begin_array, form);
-            while (!error_ && tokens_[at_].is != end_array) {
+            list(form, [&] {
                 z.nodes.push_back(id());
                 if (std::ranges::count(z.nodes, z.nodes.back()) > 1)
                     fail("zone " + in_quotes(z.name) + " has a node twice");
-            }
-            if (z.nodes.empty()) fail(form);
-            expect(end_array, form);
+            });
             all.push_back(std::move(z));
         }
         expect(end_object, form);
@@ -95,9 +109,9 @@ public:
 
 private:
     static std::string unknown_field(std::vector<std::string_view> const& known) {
-        std::string list;
-        for (auto const name : known) list.append(list.empty() ? "" : ", ").append(name);
-        return "is unknown; this route takes " + (list.empty() ? "no fields" : list);
+        std::string names;
+        for (auto const name : known) names.append(names.empty() ? "" : ", ").append(name);
+        return "is unknown; this route takes " + (names.empty() ? "no fields" : names);
     }
     // The tokens are balanced, and nothing is consumed after an error, so `at_` stays in range.
     bool has_key() const { return !error_ && tokens_[at_].is == key; }
@@ -121,6 +135,7 @@ inline std::pair<std::vector<std::string_view>, std::size_t> fields_of(cluster_v
         case cluster_verb::add: return {{"id", "address", "learner", "priority"}, 2};
         case cluster_verb::replace: return {{"id", "address", "store"}, 2};
         case cluster_verb::address: return {{"id", "address"}, 2};
+        case cluster_verb::move: return {{"id", "to", "address"}, 3};
         case cluster_verb::priority: return {{"id", "priority"}, 2};
         case cluster_verb::remove:
         case cluster_verb::promote:
@@ -135,6 +150,7 @@ inline std::pair<std::vector<std::string_view>, std::size_t> fields_of(cluster_v
 
 inline void read_field(field_reader& in, std::string const& name, cluster_request& r) {
     if (name == "id") r.id = in.id();
+    if (name == "to") r.to = in.id();
     if (name == "learner") r.learner = in.flag();
     if (name == "plan") r.plan = in.flag();
     if (name == "force") r.force = in.flag();

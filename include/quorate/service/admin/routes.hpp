@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <quorate/errc.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/admin/monitor_routes.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/message.hpp>
@@ -28,19 +29,27 @@ struct admin_route {
         snapshot,
         take_backup,
         fetch_backup,
+        bad_group,  ///< the path has no number after /v1/groups/
+        // Only on a host.
+        groups,
+        create_group,
+        destroy_group,
+        drop_replica,
     };
     kind is = kind::unknown;
     right needs = right::read;
     bool is_post = false;  ///< otherwise it takes GET and HEAD, and changes nothing
     cluster_verb verb = cluster_verb::members;  ///< of a cluster request
     std::string backup{};                       ///< the name of the backup to fetch
+    group_id group{};                           ///< none unless the path is below /v1/groups/ID/
 };
 
-inline admin_route route_of(http_head const& head) {
+/// Whose port it is.
+enum class port_owner : std::uint8_t { node, host };
+
+inline admin_route node_route_of(std::string const& path) {
     using enum admin_route::kind;
     constexpr std::string_view backups = "/v1/backups/";
-    auto const& path = head.path;
-    if (is_readiness_probe(head) || path == "/ready") return {ready, right::none};
     if (path == "/") return {page};
     if (path == "/metrics") return {metrics};
     if (path == "/v1/status") return {status};
@@ -56,11 +65,42 @@ inline admin_route route_of(http_head const& head) {
     return {};
 }
 
+inline admin_route group_route_of(group_path const& path, port_owner owner) {
+    using enum admin_route::kind;
+    if (!path.group) return {bad_group};
+    if (path.rest == "members/move")
+        return {cluster_request, right::admin, true, cluster_verb::move};
+    if (owner == port_owner::host) {
+        if (path.rest == "create") return {create_group, right::admin, true};
+        if (path.rest == "destroy") return {destroy_group, right::admin, true};
+        if (path.rest == "drop") return {drop_replica, right::admin, true};
+    }
+    return node_route_of(path.node_path());
+}
+
+inline admin_route route_of(http_head const& head, port_owner owner = port_owner::node) {
+    using enum admin_route::kind;
+    if (is_readiness_probe(head) || head.path == "/ready") return {ready, right::none};
+    if (auto const path = split_group_path(head.path)) {
+        auto route = group_route_of(*path, owner);
+        route.group = path->group;
+        return route;
+    }
+    auto route = node_route_of(head.path);
+    if (owner == port_owner::node) return route;
+    if (head.path == "/v1/groups") return {groups};
+    return route.is == page || route.is == metrics || route.is == status ? route : admin_route{};
+}
+
 /// `others` lists the routes that the port has in addition, each followed by ", ".
-inline http_response no_such_route(http_head const& head, std::string_view others = {}) {
-    auto known = std::string{others} +
-                 "/, /ready, /metrics, /v1/status, /v1/members, /v1/leader, /v1/snapshots, "
-                 "/v1/backups, and below /v1/members/:";
+inline http_response no_such_route(http_head const& head, std::string_view others = {},
+                                   port_owner owner = port_owner::node) {
+    auto known = std::string{others} + "/, /ready, /metrics, /v1/status, ";
+    known +=
+        owner == port_owner::node
+            ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, and below /v1/members/:"
+            : "/v1/groups, below /v1/groups/ID/: create, destroy, drop, status, members, leader, "
+              "snapshots, backups, and below /v1/groups/ID/members/: move";
     for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));
     return rejection(404, {errc::request_invalid,
                            in_quotes(head.path) + " is no route; the routes are " + known});
@@ -68,12 +108,15 @@ inline http_response no_such_route(http_head const& head, std::string_view other
 
 /// The verdict on a request to an admin port.
 inline http_verdict judge_admin_request(http_head const& head, http_client const& client,
-                                        http_policy const& policy, std::string_view others = {}) {
-    auto const route = route_of(head);
+                                        http_policy const& policy, std::string_view others = {},
+                                        port_owner owner = port_owner::node) {
+    auto const route = route_of(head, owner);
     auto verdict = check_request(head, route.needs, client, policy);
     if (verdict.answer) return verdict;
     if (route.is == admin_route::kind::unknown) {
-        verdict.answer = no_such_route(head, others);
+        verdict.answer = no_such_route(head, others, owner);
+    } else if (route.is == admin_route::kind::bad_group) {
+        verdict.answer = rejection(400, bad_group_id(head.path));
     } else if (route.is_post ? head.method != "POST"
                              : !head.is_get() && !is_readiness_probe(head)) {
         // A GET must change nothing, since any web page can cause one (rule: browsers-only-read).

@@ -34,32 +34,59 @@ inline std::string page_policy() {
            "Referrer-Policy: no-referrer\r\n";
 }
 
-inline html page_header(node_status const& status) {
-    auto const why = status.state == run_state::waiting ? "this node belongs to no cluster"
-                                                        : why_not_ready(status);
-    return html{"<header><h1>Node {} <span class='muted'>quorate</span></h1><p>{}</p></header>\n",
-                status.id.value,
-                why.empty() ? state_label(severity::good, "Ready")
-                            : state_label(severity::warning, "Not ready: " + why)};
+/// `why_not_ready` is empty if the node or host is ready.
+inline html page_header(html const& name, std::string const& why_not_ready) {
+    return html{"<header><h1>{} <span class='muted'>quorate</span></h1><p>{}</p></header>\n", name,
+                why_not_ready.empty()
+                    ? state_label(severity::good, "Ready")
+                    : state_label(severity::warning, "Not ready: " + why_not_ready)};
 }
 
-inline html verdict_section(page_verdict const& verdict, node_status const& status,
-                            std::optional<cluster_view> const& view, bool has_tls) {
-    html more;
-    if (view && !is_removed(status))
-        more = html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
-    if (auto const* const leader = view ? view->find(followed_leader(status, *view)) : nullptr) {
-        auto const link = page_link(leader->admin_address, has_tls, "Open the leader's page");
-        more += link.empty() ? html{"<p>The leader has announced no admin address that you can "
-                                    "reach from here.</p>"}
-                             : html{"<p>{}</p>", link};
-    }
+inline html verdict_section(page_verdict const& verdict, html const& more) {
     return html{"<section id='verdict' class='{}'><h2>{}</h2><p>{}</p>{}</section>\n",
                 class_of(verdict.severity), verdict.headline, verdict.detail, more};
 }
 
+/// An item of a list of facts. `style` is "", "half" or "whole".
+inline html fact(char const* style, char const* name, html const& value) {
+    return html{"<div class='{}'><dt>{}</dt><dd>{}</dd></div>", style, name, value};
+}
+
+inline http_response page_response(std::string const& title, html const& header,
+                                   html const& sections) {
+    // The empty icon keeps browsers from requesting /favicon.ico.
+    html const page{
+        "<!DOCTYPE html>\n<html lang='en'><head><meta charset='utf-8'>"
+        "<meta name='viewport' content='width=device-width, initial-scale=1'>"
+        "<meta http-equiv='refresh' content='{}'><link rel='icon' href='data:,'>"
+        "<title>{}</title><style>{}</style></head>\n<body>{}<main>{}</main>"
+        "<footer>This page reloads every {} seconds.</footer></body></html>\n",
+        page_refresh_seconds,
+        title,
+        html{page_style},
+        header,
+        sections,
+        page_refresh_seconds};
+    return {200, "text/html; charset=utf-8", page.markup(), page_policy()};
+}
+
+/// What follows the verdict on a node.
+inline html verdict_notes(node_status const& status, std::optional<cluster_view> const& view,
+                          page_place place) {
+    html more;
+    if (view && !is_removed(status))
+        more = html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
+    if (auto const* const leader = view ? view->find(followed_leader(status, *view)) : nullptr) {
+        auto const link = page_link(leader->admin_address, place, "Open the leader's page");
+        more += link.empty() ? html{"<p>The leader has announced no admin address that you can "
+                                    "reach from here.</p>"}
+                             : html{"<p>{}</p>", link};
+    }
+    return more;
+}
+
 /// A change in progress and a possible upgrade; empty if there is neither.
-inline html notice_sections(cluster_view const& view) {
+inline html notice_sections(cluster_view const& view, group_id group) {
     html out;
     if (!view.change.empty() || !view.committed)
         out += html{
@@ -73,9 +100,10 @@ inline html notice_sections(cluster_view const& view) {
         levels::covers(view.level_possible, view.level_known))
         out += html{
             "<section><h2>An upgrade is possible</h2><p>The cluster uses level {}, and all "
-            "members support level {}. <code>quoratectl upgrade</code> raises the level, "
+            "members support level {}. <code>quoratectl upgrade{}</code> raises the level, "
             "which cannot be undone.</p></section>\n",
-            levels::text(view.level), levels::text(view.level_known)};
+            levels::text(view.level), levels::text(view.level_known),
+            group ? " " + std::to_string(group.value) : ""};
     return out;
 }
 
@@ -98,7 +126,7 @@ inline html quorum_section(node_status const& status, cluster_view const& view) 
 inline html node_section(node_status const& status, std::optional<cluster_view> const& view) {
     html facts;
     auto const add = [&](char const* style, char const* name, html const& value) {
-        facts += html{"<div class='{}'><dt>{}</dt><dd>{}</dd></div>", style, name, value};
+        facts += fact(style, name, value);
     };
     auto const code = [](std::string const& text) { return html{"<code>{}</code>", text}; };
     auto const& snapshots = status.snapshots;
@@ -112,6 +140,7 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
     if (!view && !status.address.empty()) add("half", "Peer address", code(status.address));
     if (view && view->lease != duration{})
         add("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
+    if (status.resting) add("half", "Activity", html{"The group rests until it is called."});
     if (snapshots.from)
         add("half", "Receiving a snapshot",
             html{"From node {}: {}%", snapshots.from.value,
@@ -122,34 +151,27 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
     return html{"<section><h2>This node</h2><dl>{}</dl></section>\n", facts};
 }
 
-/// GET /. `view` is empty if the node knows no membership. `has_tls` selects the scheme of links.
+/// GET /. `view` is empty if the node knows no membership.
 inline http_response status_page(node_status const& status, std::optional<cluster_view> const& view,
-                                 bool has_tls) {
+                                 page_place place) {
     auto const verdict = verdict_of(status, view);
-    auto sections = verdict_section(verdict, status, view, has_tls);
+    auto sections = verdict_section(verdict, verdict_notes(status, view, place));
     if (view) {
-        sections += notice_sections(*view);
+        sections += notice_sections(*view, place.group);
         sections += html{"<section><h2>Members{}</h2>{}</section>\n",
                          is_removed(status) ? ", as this node last knew them" : "",
-                         member_table(status, *view, has_tls)};
+                         member_table(status, *view, place)};
         sections += quorum_section(status, *view);
     }
     sections += node_section(status, view);
-    // The empty icon keeps browsers from requesting /favicon.ico.
-    html const page{
-        "<!DOCTYPE html>\n<html lang='en'><head><meta charset='utf-8'>"
-        "<meta name='viewport' content='width=device-width, initial-scale=1'>"
-        "<meta http-equiv='refresh' content='{}'><link rel='icon' href='data:,'>"
-        "<title>Node {}: {}</title><style>{}</style></head>\n<body>{}<main>{}</main>"
-        "<footer>This page reloads every {} seconds.</footer></body></html>\n",
-        page_refresh_seconds,
-        status.id.value,
-        verdict.headline,
-        html{page_style},
-        page_header(status),
-        sections,
-        page_refresh_seconds};
-    return {200, "text/html; charset=utf-8", page.markup(), page_policy()};
+    auto const id = std::to_string(status.id.value);
+    auto const group = "Group " + std::to_string(place.group.value) + " on ";
+    auto const title = place.group ? group + "host " + id : "Node " + id;
+    auto const name =
+        place.group ? html{"{}<a href='/'>host {}</a>", group, id} : html{"{}", title};
+    auto const why = status.state == run_state::waiting ? "this node belongs to no cluster"
+                                                        : why_not_ready(status);
+    return page_response(title + ": " + verdict.headline, page_header(name, why), sections);
 }
 
 }  // namespace quorate::inline v1::service

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_SYSTEM_TEXT_HPP
 #define QUORATE_SERVICE_ADMIN_SYSTEM_TEXT_HPP
 
+#include <algorithm>
 #include <concepts>
 #include <cstddef>
 #include <optional>
@@ -17,6 +18,7 @@
 #include <quorate/quorums/weighted.hpp>
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -143,18 +145,21 @@ std::optional<Quorum> majority_of(std::vector<node_id> const& voters, Quorum con
     return tree ? service::from_tree(*tree, now) : std::nullopt;
 }
 
+/// The text form of these gates, whose slots are indexes into `ids`.
+inline std::string gates_text(system_gates const& g, std::span<node_id const> ids) {
+    auto const text = [&](gate_tree const& rule) {
+        return quorate::to_text(rule, ids, letter_names{});
+    };
+    return g.commit == g.elect ? text(g.commit)
+                               : "commit " + text(g.commit) + " elect " + text(g.elect);
+}
+
 /// The system in the text form, without its lease. A type without gates is shown as
 /// "its_kind of (1,2,3)".
 template <class Quorum>
 std::string system_text(Quorum const& q) {
     bool const is_plain = is_majority(q);
-    if (auto const g = gates_of_system(q); g && !is_plain) {
-        auto const text = [&](gate_tree const& rule) {
-            return quorate::to_text(rule, g->members.ids(), letter_names{});
-        };
-        return g->commit == g->elect ? text(g->commit)
-                                     : "commit " + text(g->commit) + " elect " + text(g->elect);
-    }
+    if (auto const g = gates_of_system(q); g && !is_plain) return gates_text(*g, g->members.ids());
     std::string ids;
     for (auto id : q.members()) ids += (ids.empty() ? "" : ",") + std::to_string(id.value);
     return (is_plain ? "majority" : kind_of(q)) + " of (" + ids + ")";
@@ -172,6 +177,18 @@ std::string read_system(std::string_view text, Quorum& system, admin_hints const
                "', which cannot say that; which systems a server knows is " + hints.quorum_choice;
     system = std::move(*q);
     return "";
+}
+
+/// The system in which `to` has the seat of `from`. Nothing if the type does not describe itself by
+/// gates. Precondition: `from` votes in it, and `to` does not.
+template <class Quorum>
+std::optional<Quorum> with_seat_moved(Quorum system, node_id from, node_id to) {
+    auto const gates = gates_of_system(system);
+    if (!gates) return std::nullopt;
+    std::vector<node_id> ids{gates->members.ids().begin(), gates->members.ids().end()};
+    std::ranges::replace(ids, from, to);
+    if (!read_system(gates_text(*gates, ids), system).empty()) return std::nullopt;
+    return system;
 }
 
 }  // namespace quorate::inline v1::service

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_VISIBLE_ADDRESSES_HPP
 #define QUORATE_SERVICE_ADMIN_VISIBLE_ADDRESSES_HPP
 
+#include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -10,19 +11,26 @@
 
 namespace quorate::inline v1::service {
 
-/// Removes the announced addresses that would lead this client astray: those that are malformed,
-/// and loopback addresses unless both the client and that member are on this server's host.
-inline void hide_unreachable_addresses(cluster_view& view, bool is_local_client) {
-    auto const host_of = [](member_view const* m) {
-        return m ? m->address.substr(0, m->address.rfind(':')) : std::string{};
+/// Removes the announced addresses of a peer that would lead this client astray: those that are
+/// malformed, and loopback addresses unless both the client and that peer are on this server's
+/// machine. `own_address` is this server's peer address.
+template <class Peer>
+void hide_unreachable_addresses(Peer& peer, std::string const& own_address, bool is_local_client) {
+    auto const host_of = [](std::string const& address) {
+        return address.substr(0, address.rfind(':'));
     };
-    auto const own_host = host_of(view.find(view.asked));
-    for (auto& m : view.members) {
-        bool const is_here = is_loopback(m.address) || host_of(&m) == own_host;
-        for (auto* const address : {&m.client_address, &m.admin_address})
-            if (!is_dialable(*address) || (is_loopback(*address) && !(is_local_client && is_here)))
-                address->clear();
-    }
+    bool const is_here = is_loopback(peer.address) || host_of(peer.address) == host_of(own_address);
+    for (auto* const address : {&peer.client_address, &peer.admin_address})
+        if (!is_dialable(*address) || (is_loopback(*address) && !(is_local_client && is_here)))
+            address->clear();
+}
+inline void hide_unreachable_addresses(cluster_view& view, bool is_local_client) {
+    auto const* const own = view.find(view.asked);
+    for (auto& m : view.members)
+        hide_unreachable_addresses(m, own ? own->address : "", is_local_client);
+}
+inline void hide_unreachable_addresses(host_status& status, bool is_local_client) {
+    for (auto& l : status.links) hide_unreachable_addresses(l, status.address, is_local_client);
 }
 
 }  // namespace quorate::inline v1::service

@@ -6,6 +6,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/page/html.hpp>
 #include <quorate/service/page/verdict.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -14,15 +15,25 @@
 /// The members on the status page, and the links to their pages. Pure.
 namespace quorate::inline v1::service {
 
-/// A link to the status page at `address`, which a peer announced. The URL is built from the parsed
-/// host and port alone (rule: text-stays-text). Empty if a browser could not open that address.
-inline html page_link(std::string const& address, bool has_tls, std::string const& text) {
+/// What a page's links to other servers have in common.
+struct page_place {
+    bool has_tls = false;
+    group_id group{};  ///< of a replica's page on a host; none for a single node and a host
+};
+
+/// A link to the same status page at `address`, which a peer announced. The URL is built from the
+/// parsed host and port alone (rule: text-stays-text). Empty if a browser could not open it.
+inline html page_link(std::string const& address, page_place place, std::string const& text) {
     auto const parts = parse_strict_address(address);
     // Browsers do not accept the zone of an IPv6 address.
     if (!parts || !is_dialable(address) || parts->host.find('%') != std::string::npos) return {};
     std::string const host{parts->host};
-    return html{"<a href='{}://{}:{}/'>{}</a>", has_tls ? "https" : "http",
-                is_ipv6(host) ? "[" + host + "]" : host, parts->port, text};
+    return html{"<a href='{}://{}:{}{}'>{}</a>",
+                place.has_tls ? "https" : "http",
+                is_ipv6(host) ? "[" + host + "]" : host,
+                parts->port,
+                place.group ? route_prefix(place.group) : "/",
+                text};
 }
 
 inline html state_label(severity s, std::string const& text) {
@@ -58,12 +69,12 @@ inline html member_state(member_view const& m, node_status const& status, bool i
 }
 
 inline html member_row(member_view const& m, node_status const& status, cluster_view const& view,
-                       bool has_tls) {
+                       page_place place) {
     bool const is_known = knows_health(status, view);
     bool const is_self = m.id == status.id;
     bool const leads = m.id == (is_known ? status.id : followed_leader(status, view));
     auto const name = "Node " + std::to_string(m.id.value);
-    auto const link = is_self ? html{} : page_link(m.admin_address, has_tls, name);
+    auto const link = is_self ? html{} : page_link(m.admin_address, place, name);
     auto const lag = is_known && m.lag ? html{"{}", counted(*m.lag, "entry", "entries")}
                                        : html{"<span class='muted'>unknown</span>"};
     return html{
@@ -80,9 +91,9 @@ inline html member_row(member_view const& m, node_status const& status, cluster_
         m.address};
 }
 
-inline html member_table(node_status const& status, cluster_view const& view, bool has_tls) {
+inline html member_table(node_status const& status, cluster_view const& view, page_place place) {
     html rows;
-    for (auto const& m : view.members) rows += member_row(m, status, view, has_tls);
+    for (auto const& m : view.members) rows += member_row(m, status, view, place);
     return html{
         "<table><thead><tr><th scope='col'>Member</th><th scope='col'>State</th>"
         "<th scope='col'>Role</th><th scope='col' class='number'>Lag</th>"

@@ -17,7 +17,7 @@ namespace {
 
 std::string page(std::optional<cluster_view> const& v,
                  quorate::node_status const& status = sample_members::status()) {
-    return service::status_page(status, v, false).body;
+    return service::status_page(status, v, {}).body;
 }
 bool has(std::string const& text, std::string_view part) {
     return text.find(part) != std::string::npos;
@@ -27,7 +27,7 @@ bool has(std::string const& text, std::string_view part) {
 std::string link_to(std::string const& address, bool has_tls = false) {
     auto v = as_follower(view(majority_text(2)));
     member(v, 2).admin_address = address;
-    auto const body = service::status_page(sample_members::status(), v, has_tls).body;
+    auto const body = service::status_page(sample_members::status(), v, {has_tls}).body;
     auto const at = body.find("<a href='");
     return at == std::string::npos ? "" : body.substr(at + 9, body.find('\'', at + 9) - at - 9);
 }
@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(links_lead_only_to_a_parsed_host_and_port) {
 }
 
 BOOST_AUTO_TEST_CASE(the_policy_allows_no_script_and_no_request) {
-    auto const response = service::status_page({}, {}, false);
+    auto const response = service::status_page({}, {}, {});
     BOOST_TEST(response.content_type == "text/html; charset=utf-8");
     BOOST_TEST(
         has(response.fields, "Content-Security-Policy: default-src 'none'; style-src 'sha256-" +

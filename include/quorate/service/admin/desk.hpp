@@ -1,0 +1,63 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_DESK_HPP
+#define QUORATE_SERVICE_ADMIN_DESK_HPP
+
+#include <boost/asio/post.hpp>
+#include <memory>
+#include <quorate/service/admin/answer_json.hpp>
+#include <quorate/service/admin/cluster_answer.hpp>
+#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/admin/program_hooks.hpp>
+#include <quorate/service/admin/routes.hpp>
+#include <quorate/service/http/port.hpp>
+#include <string>
+#include <utility>
+
+/// What the objects that execute the operator's routes share.
+namespace quorate::inline v1::service {
+
+/// A callback for any thread, which calls `f(self, values...)` on `self.strand()`, unless `self` is
+/// gone by then.
+template <class... Values, class Self, class F>
+callback<Values...> on_strand(Self& self, F f) {
+    return [weak = self.weak_from_this(), f = std::move(f)](Values... values) {
+        auto const alive = weak.lock();
+        if (!alive) return;
+        boost::asio::post(alive->strand(), [alive, f, ... values = std::move(values)]() mutable {
+            f(*alive, values...);
+        });
+    };
+}
+
+/// A request that was admitted. The references are valid only during the call that gets it.
+struct admin_call {
+    admin_route const& route;
+    http_request const& request;
+    http_client const& client;
+    http_responder const& respond;
+
+    /// For the log: who asks for this, and of which group.
+    std::string subject(std::string const& what) const {
+        return caller_text(request, client) + (route.group ? group_name(route.group) + ": " : "") +
+               what;
+    }
+};
+
+/// Logs the request for a change, unless it is a plan. Returns the function that logs the outcome
+/// and responds.
+inline callback<cluster_answer const&> begin_change(std::shared_ptr<program_hooks> const& hooks,
+                                                    admin_call const& call, bool is_plan,
+                                                    std::string const& what) {
+    auto subject = is_plan ? "" : call.subject(what);
+    if (!is_plan) hooks->log(subject);
+    return [hooks, subject = std::move(subject), respond = call.respond](cluster_answer const& a) {
+        if (!subject.empty()) hooks->log(subject + ": " + outcome_name(a.kind) + ": " + a.text);
+        respond(answer_response(a));
+    };
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,123 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_DOWNLOAD_DESK_HPP
+#define QUORATE_SERVICE_ADMIN_DOWNLOAD_DESK_HPP
+
+#include <boost/asio/steady_timer.hpp>
+#include <memory>
+#include <optional>
+#include <quorate/errc.hpp>
+#include <quorate/service/admin/backup_desk.hpp>
+#include <quorate/service/admin/backup_download.hpp>
+#include <quorate/service/admin/desk.hpp>
+#include <quorate/service/admin/log_digest.hpp>
+#include <quorate/service/admin/request_json.hpp>
+#include <string>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// Executes the routes of backups, for a single node or for all replicas of a host. It runs on the
+/// port's strand.
+class download_desk : public std::enable_shared_from_this<download_desk> {
+public:
+    download_desk(port_executor const& strand, std::shared_ptr<program_hooks> hooks,
+                  backup_source source)
+        : hooks_{std::move(hooks)},
+          is_host_{source.is_host},
+          backups_{std::move(source), strand},
+          timer_{strand} {}
+
+    void take(admin_call const& call) {
+        std::string key;
+        if (auto bad = read_backup_request(call.request.body, key))
+            return call.respond(rejection(400, bad));
+        // `backups_` is a member, and drops its callbacks when the port closes.
+        auto opened = [this, caller = caller_text(call.request, call.client),
+                       subject = call.subject("backup "), prefix = route_prefix(call.route.group),
+                       respond = call.respond](failure const& bad, backup_pointer const& b) {
+            if (!bad) log(caller, subject + b->name);
+            respond(bad ? storage_rejection(bad) : backup_response(*b, prefix));
+        };
+        backups_.open(key, std::move(opened), group_of(call));
+    }
+
+    void send(admin_call const& call) {
+        auto const& name = call.route.backup;
+        auto const b = backups_.find(name, group_of(call));
+        if (!b)
+            return call.respond(rejection(
+                404, {errc::store_not_found, "this server holds no backup " + in_quotes(name) +
+                                                 ": POST " + route_prefix(call.route.group) +
+                                                 "backups takes a new one"}));
+        auto const d = std::make_shared<download>(name, b->group, backup_image{b->from});
+        auto response = download_response(call.request.head, *b, d->image.size(), d->left);
+        if (response.source_size == 0) return call.respond(std::move(response));
+        log(caller_text(call.request, call.client),
+            call.subject("download " + name + " from byte " + std::to_string(d->left.begin)));
+        backups_.note_download(*b);
+        // The connection drops its source when the port closes.
+        response.source = [this, d](auto const& take) { read(d, take); };
+        call.respond(std::move(response));
+    }
+
+    /// No function may be called afterwards.
+    void close() {
+        backups_.close();
+        timer_.cancel();
+        end_period();
+    }
+
+private:
+    struct download {
+        download(std::string n, group_id g, backup_image i)
+            : name{std::move(n)}, group{g}, image{std::move(i)} {}
+
+        std::string name;  ///< another request may replace the backup by an equal one
+        group_id group;
+        backup_image image;
+        byte_range left;
+    };
+
+    /// A single node has the same backups with and without the prefix.
+    group_id group_of(admin_call const& call) const {
+        return is_host_ ? call.route.group : group_id{};
+    }
+
+    void read(std::shared_ptr<download> const& d,
+              callback<std::optional<std::string>> const& take) {
+        auto const give = [d, take](failure const& bad, backup_chunk const& c) {
+            if (bad) return take(std::nullopt);
+            auto piece = d->image.first_piece(d->left, c.checksum, c.bytes);
+            d->left.begin += piece.size();
+            take(std::move(piece));
+        };
+        auto const number = d->image.chunk_at(d->left.begin);
+        if (!number) return give({}, {});
+        if (auto const held = backups_.find(d->name, d->group)) backups_.read(held, *number, give);
+        else take(std::nullopt);
+    }
+
+    void log(std::string const& caller, std::string const& line) {
+        if (is_host_ && digest_.empty()) {
+            timer_.expires_after(log_digest::period);
+            timer_.async_wait([weak = weak_from_this()](error_code ec) {
+                if (auto const self = weak.lock(); self && !ec) self->end_period();
+            });
+        }
+        if (!is_host_ || digest_.admit(caller)) hooks_->log(line);
+    }
+    void end_period() {
+        for (auto const& line : digest_.take()) hooks_->log(line);
+    }
+
+    std::shared_ptr<program_hooks> hooks_;
+    bool is_host_;
+    backup_desk backups_;
+    log_digest digest_;
+    boost::asio::steady_timer timer_;  ///< runs while `digest_` is not empty
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

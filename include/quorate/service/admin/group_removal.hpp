@@ -1,0 +1,94 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_GROUP_REMOVAL_HPP
+#define QUORATE_SERVICE_ADMIN_GROUP_REMOVAL_HPP
+
+#include <optional>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/status.hpp>
+#include <quorate/service/admin/cluster_answer.hpp>
+#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/group_requests.hpp>
+#include <span>
+#include <string>
+#include <utility>
+
+/// Decides whether a group is destroyed or a replica dropped, and words the result. Pure.
+namespace quorate::inline v1::service {
+
+/// The answer to a request to destroy a group, or nothing if the host is to do it. `members` is the
+/// node's answer to a request for its members.
+inline std::optional<cluster_answer> decide_destruction(group_id group, removal_request r,
+                                                        cluster_answer members,
+                                                        node_status const& status) {
+    if (!members.view) return members;
+    auto const& view = *members.view;
+    cluster_answer answer;
+    if (r.plan) {
+        std::string hosts;
+        for (auto const& m : view.members)
+            hosts += (hosts.empty() ? "" : ", ") + std::to_string(m.id.value);
+        answer = {answer_kind::planned, errc::ok,
+                  "delete " + group_name(group) + " and its data from the hosts " + hosts + "\n"};
+        for (auto const& m : view.members)
+            if (m.answers == reachability::no)
+                answer.text += "WARNING: host " + std::to_string(m.id.value) +
+                               " does not answer, and would keep an orphan\n";
+    } else if (view.leads) {
+        return std::nullopt;
+    } else {
+        answer = not_leader(status, {});
+    }
+    answer.view = std::move(members.view);
+    return answer;
+}
+
+/// The answer for a result of `host::async_destroy`.
+inline cluster_answer destruction_answer(group_id group, error_code const& ec,
+                                         node_status const& status) {
+    if (!ec) return {answer_kind::done, errc::ok, group_name(group) + " was destroyed"};
+    switch (auto const code = code_of(ec)) {
+        // The other members may be gone already (rule: unknown-is-not-503).
+        case errc::not_running:
+        case errc::outcome_unknown:
+        case errc::store_io:
+        case errc::store_full:
+            return {answer_kind::unknown, code, message_of(ec) + "; repeat the request"};
+        default: return change_error(ec, {}, status, {});
+    }
+}
+
+/// The answer to a request to drop a replica, or nothing if the host is to do it. A member's
+/// replica holds votes and writes that its group counts on.
+inline std::optional<cluster_answer> decide_drop(removal_request r,
+                                                 hosting::replica_status const& replica,
+                                                 std::span<link_status const> links) {
+    auto const name = "the replica of " + group_name(replica.group);
+    auto const found = hosting::trouble_of(replica, links);
+    bool const is_unused =
+        (found && (found->what == trouble::stopped || found->what == trouble::orphan)) ||
+        (replica.node && replica.node->state == run_state::waiting);
+    if (!is_unused && !r.force && !replica.node)
+        return cluster_answer{answer_kind::try_again, errc::not_running, name + " is starting"};
+    std::string const risk = name + " may be a member, and dropping it is the loss of a disk";
+    if (!is_unused && !r.force)
+        return cluster_answer{answer_kind::refused, errc::configuration_invalid,
+                              risk + "; move it, destroy the group, or use force"};
+    if (!r.plan) return std::nullopt;
+    return cluster_answer{
+        answer_kind::planned, errc::ok,
+        "delete " + name + " from this host\n" + (is_unused ? "" : "WARNING: " + risk + "\n")};
+}
+
+/// The answer for a result of `host::async_drop`.
+inline cluster_answer drop_answer(group_id group, error_code const& ec) {
+    if (!ec || ec == errc::wrong_group)
+        return {answer_kind::done, errc::ok,
+                "the replica of " + group_name(group) + " was dropped"};
+    return {answer_kind::unknown, code_of(ec), message_of(ec) + "; repeat the request"};
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

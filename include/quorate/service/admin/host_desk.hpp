@@ -1,0 +1,160 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_HOST_DESK_HPP
+#define QUORATE_SERVICE_ADMIN_HOST_DESK_HPP
+
+#include <boost/asio/steady_timer.hpp>
+#include <memory>
+#include <quorate/observers/host_metrics.hpp>
+#include <quorate/service/admin/desk.hpp>
+#include <quorate/service/admin/group_removal.hpp>
+#include <quorate/service/admin/group_requests.hpp>
+#include <quorate/service/admin/host_handle.hpp>
+#include <quorate/service/admin/host_json.hpp>
+#include <quorate/service/admin/host_page.hpp>
+#include <quorate/service/admin/host_survey.hpp>
+#include <quorate/service/admin/node_desk.hpp>
+#include <quorate/service/admin/visible_addresses.hpp>
+#include <set>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// Executes the routes that only a host has: its status, and the list, creation and deletion of
+/// groups. It runs on the port's strand.
+class host_desk : public std::enable_shared_from_this<host_desk> {
+public:
+    host_desk(host_handle host, std::shared_ptr<node_desk> nodes,
+              std::shared_ptr<program_hooks> hooks, bool has_tls)
+        : host_{std::move(host)},
+          nodes_{std::move(nodes)},
+          hooks_{std::move(hooks)},
+          survey_{std::make_shared<host_survey>(strand(), host_)},
+          has_tls_{has_tls} {}
+
+    port_executor const& strand() const { return nodes_->strand(); }
+    host_handle const& host() const { return host_; }
+
+    /// False if the route is one of a group's node.
+    bool run(admin_call const& call) {
+        using enum admin_route::kind;
+        if (call.route.is == create_group) create(call);
+        else if (call.route.is == destroy_group) destroy(call);
+        else if (call.route.is == drop_replica) drop(call);
+        else if (call.route.group) return false;
+        else if (call.route.is == groups) list(call);
+        else if (call.route.is == ready)
+            call.respond(readiness_response(why_not_ready(host_.status())));
+        else show(call);
+        return true;
+    }
+    /// Ends the waits for new groups, with an unknown outcome.
+    void finish() {
+        for (auto const& timer : creations_) timer->cancel();
+    }
+    /// No function may be called afterwards.
+    void close() {
+        finish();
+        survey_->close();
+    }
+
+private:
+    void show(admin_call const& call) {
+        // The survey drops its callbacks when the port closes.
+        survey_->count([this, is = call.route.is, is_local = is_loopback(call.client.from),
+                        respond = call.respond](host_status status) {
+            hide_unreachable_addresses(status, is_local);
+            respond(response_for(is, status));
+        });
+    }
+    http_response response_for(admin_route::kind is, host_status const& status) const {
+        if (is == admin_route::kind::page)
+            return host_page(status, host_.name, host_.groups_max, has_tls_);
+        if (is == admin_route::kind::metrics) {
+            observers::exposition out;
+            observers::put_host(out, status);
+            return text_response(200, hooks_->metrics_text(std::move(out)));
+        }
+        json_writer out;
+        write_host_status(out, status, host_.name, host_.groups_max);
+        return json_response(200, out);
+    }
+    void list(admin_call const& call) {
+        group_paging paging;
+        if (auto bad = read_group_paging(call.request.head.query, paging))
+            return call.respond(rejection(400, bad));
+        // A tool would take a list that is still filling for complete.
+        if (host_.status().state < run_state::running)
+            return call.respond(rejection(503, {errc::not_running, "this host is starting"}));
+        survey_->list(paging, call.respond);
+    }
+
+    void create(admin_call const& call) {
+        creation_request r;
+        if (auto bad = read_creation_request(call.request.body, r))
+            return call.respond(rejection(400, bad));
+        auto const timer =
+            std::make_shared<boost::asio::steady_timer>(strand(), host_.creation_wait);
+        creations_.insert(timer);
+        auto ended = [timer = std::weak_ptr{timer},
+                      done = begin_change(hooks_, call, r.plan, to_text(r))](
+                         host_desk& self, cluster_answer const& a) {
+            self.creations_.erase(timer.lock());
+            done(a);
+        };
+        auto give_up = host_.create(call.route.group, std::move(r),
+                                    on_strand<cluster_answer>(*this, std::move(ended)));
+        // After the answer, giving up changes nothing.
+        timer->async_wait([give_up = std::move(give_up)](error_code) { give_up(); });
+    }
+
+    void destroy(admin_call const& call) {
+        auto const group = call.route.group;
+        removal_request r;
+        if (auto bad = read_removal_request(call.request.body, false, r))
+            return call.respond(rejection(400, bad));
+        auto const node = host_.find(group);
+        if (!node) return call.respond(missing_group_response(host_.why_missing(group)));
+        nodes_->ask(*node, {}, call,
+                    [self = shared_from_this(), group, r, status = node->status,
+                     done = begin_change(hooks_, call, r.plan, "destroy")](auto const& members) {
+                        if (auto const a = decide_destruction(group, r, members, status()))
+                            return done(*a);
+                        auto ended = [=, view = members.view](host_desk&, error_code const& ec) {
+                            auto a = destruction_answer(group, ec, status());
+                            a.view = view;
+                            a.view->leader = status().leader;
+                            done(a);
+                        };
+                        self->host_.destroy(group, on_strand<error_code>(*self, std::move(ended)));
+                    });
+    }
+
+    void drop(admin_call const& call) {
+        auto const group = call.route.group;
+        removal_request r;
+        if (auto bad = read_removal_request(call.request.body, true, r))
+            return call.respond(rejection(400, bad));
+        auto const status = host_.status();
+        if (status.state != run_state::running)
+            return call.respond(rejection(503, {errc::not_running, why_not_ready(status)}));
+        auto const replica = host_.replica(group);
+        if (!replica) return call.respond(missing_group_response(host_.why_missing(group)));
+        auto const done = begin_change(hooks_, call, r.plan, r.force ? "drop force" : "drop");
+        if (auto const a = decide_drop(r, *replica, status.links)) return done(*a);
+        host_.drop(group, on_strand<error_code>(*this, [=](host_desk&, error_code const& ec) {
+                       done(drop_answer(group, ec));
+                   }));
+    }
+
+    host_handle host_;
+    std::shared_ptr<node_desk> nodes_;
+    std::shared_ptr<program_hooks> hooks_;
+    std::shared_ptr<host_survey> survey_;
+    std::set<std::shared_ptr<boost::asio::steady_timer>> creations_;  ///< bound their waits
+    bool has_tls_;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

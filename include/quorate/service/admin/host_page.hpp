@@ -1,0 +1,154 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_HOST_PAGE_HPP
+#define QUORATE_SERVICE_ADMIN_HOST_PAGE_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/hosting/status.hpp>
+#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/admin/status_page.hpp>
+#include <quorate/service/page/html.hpp>
+#include <quorate/service/page/member_table.hpp>
+#include <quorate/service/page/verdict.hpp>
+#include <string>
+
+/// The status page of a host (doc/status_page.md). Pure.
+namespace quorate::inline v1::service {
+
+inline std::size_t groups_in_trouble(host_status const& s) {
+    return s.stopped + s.orphans + s.stalled + s.leaderless + s.degraded;
+}
+
+/// An orphan and a degraded replica keep no client waiting.
+inline severity severity_of(trouble t) {
+    return t == trouble::orphan || t == trouble::degraded ? severity::warning : severity::bad;
+}
+
+inline page_verdict verdict_of(host_status const& s) {
+    if (s.failure) return {severity::bad, "This host has stopped", s.failure.text};
+    if (s.state < run_state::running)
+        return {severity::neutral, "This host is starting",
+                "It reads its log and starts replicas."};
+    if (run_state::running < s.state)
+        return {severity::neutral, "This host is shutting down", "It serves no requests."};
+    if (s.is_full)
+        return {severity::bad, "This host is full",
+                "Its groups reject writes. Move or destroy some, or raise live_bytes_max."};
+    auto const down =
+        static_cast<std::size_t>(std::ranges::count(s.links, false, &link_status::is_up));
+    if (auto const troubled = groups_in_trouble(s); troubled != 0)
+        return {s.stopped + s.stalled + s.leaderless == 0 ? severity::warning : severity::bad,
+                counted(troubled, "group needs", "groups need") + " attention",
+                down == 0 ? "All links to other hosts are up."
+                          : counted(down, "host is", "hosts are") + " unreachable from here."};
+    if (s.groups == 0)
+        return {severity::neutral, "This host has no groups",
+                "Create groups or move replicas here with quoratectl."};
+    if (down != 0)
+        return {severity::warning, counted(down, "host is", "hosts are") + " unreachable",
+                "Each group here knows a leader, but those with a replica there tolerate fewer "
+                "failures."};
+    return {severity::good, "All groups on this host work",
+            "Each knows its leader, and all links to other hosts are up."};
+}
+
+inline html trouble_section(host_status const& s) {
+    if (s.troubles.empty()) return {};
+    html rows;
+    for (auto const& t : s.troubles) {
+        std::string name = to_string(t.what);
+        name.front() = static_cast<char>(name.front() - 'a' + 'A');
+        rows += html{
+            "<tr><th scope='row' class='brief'><a href='{}'>Group {}</a></th>"
+            "<td class='health brief'>{}</td><td class='why'>{}</td></tr>\n",
+            route_prefix(t.group), t.group.value, state_label(severity_of(t.what), name), t.text};
+    }
+    html more;
+    if (s.troubles.size() < groups_in_trouble(s))
+        more = html{
+            "<p class='muted'>These are the worst {} of {}. <code>quoratectl groups "
+            "trouble</code> lists all.</p>",
+            s.troubles.size(), groups_in_trouble(s)};
+    return html{
+        "<section><h2>Groups in trouble</h2>{}<table><thead><tr><th scope='col'>Group</th>"
+        "<th scope='col'>State</th><th scope='col'>Cause</th></tr></thead>\n<tbody>{}</tbody>"
+        "</table></section>\n",
+        more, rows};
+}
+
+inline html host_row(html const& name, html const& state, std::string const& address) {
+    return html{
+        "<tr><th scope='row'>{}</th><td class='health'>{}</td>"
+        "<td class='address'><code>{}</code></td></tr>\n",
+        name, state, address};
+}
+
+inline html hosts_section(host_status const& s, bool has_tls) {
+    auto const own =
+        host_row(html{"Host {} <span class='tag'>this host</span>", s.id.value},
+                 s.state == run_state::running ? state_label(severity::good, "Up")
+                                               : html{"<span class='muted'>None</span>"},
+                 s.address);
+    html before;
+    html after;
+    for (auto const& l : s.links) {
+        auto const name = "Host " + std::to_string(l.id.value);
+        auto const link = page_link(l.admin_address, {has_tls}, name);
+        auto state =
+            l.is_up ? state_label(severity::good, "Up") : state_label(severity::bad, "Down");
+        if (l.why) state += html{"<small>{}</small>", l.why.text};
+        (l.id < s.id ? before : after) +=
+            host_row(link.empty() ? html{"{}", name} : link, state, l.address);
+    }
+    return html{
+        "<section><h2>Hosts</h2><table><thead><tr><th scope='col'>Host</th>"
+        "<th scope='col'>Link</th><th scope='col'>Peer address</th></tr></thead>\n"
+        "<tbody>{}{}{}</tbody></table></section>\n",
+        before, own, after};
+}
+
+/// Rounds up to whole KiB, or to whole MiB from 10 MiB.
+inline std::string size_text(std::uint64_t bytes) {
+    auto const kib = (bytes + 1023) / 1024;
+    return kib < 10240 ? std::to_string(kib) + " KiB"
+                       : std::to_string((kib + 1023) / 1024) + " MiB";
+}
+
+inline html own_host_section(host_status const& s, std::string const& name,
+                             std::size_t groups_max) {
+    html facts;
+    auto const add = [&](char const* style, char const* title, html const& value) {
+        facts += fact(style, title, value);
+    };
+    add("", "Replicas", html{"{} <span class='muted'>of at most {}</span>", s.groups, groups_max});
+    add("", "Leading", html{"{}", s.leading});
+    add("", "Resting", html{"{}", s.resting});
+    add("", "In trouble", html{"{}", groups_in_trouble(s)});
+    add("half", "Name of the hosts", html{"<code>{}</code>", name});
+    add("half", "Shared log",
+        html{"{} <span class='muted'>with {} in use</span>", size_text(s.log.bytes),
+             size_text(s.log.live_bytes)});
+    if (!s.certificate.warning.empty())
+        add("whole", "Certificate", html{"{}", s.certificate.warning});
+    return html{"<section><h2>This host</h2><dl>{}</dl></section>\n", facts};
+}
+
+/// GET /. `has_tls` selects the scheme of links.
+inline http_response host_page(host_status const& s, std::string const& name,
+                               std::size_t groups_max, bool has_tls) {
+    auto const verdict = verdict_of(s);
+    auto const title = "Host " + std::to_string(s.id.value);
+    auto sections = verdict_section(verdict, {});
+    sections += trouble_section(s);
+    sections += hosts_section(s, has_tls);
+    sections += own_host_section(s, name, groups_max);
+    return page_response(title + ": " + verdict.headline,
+                         page_header(html{"{}", title}, why_not_ready(s)), sections);
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

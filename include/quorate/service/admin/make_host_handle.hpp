@@ -1,0 +1,183 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_MAKE_HOST_HANDLE_HPP
+#define QUORATE_SERVICE_ADMIN_MAKE_HOST_HANDLE_HPP
+
+#include <algorithm>
+#include <boost/asio/post.hpp>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/fwd.hpp>
+#include <quorate/node/announced_address.hpp>
+#include <quorate/service/admin/group_creation.hpp>
+#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/host_addresses.hpp>
+#include <quorate/service/admin/host_handle.hpp>
+#include <quorate/service/admin/make_handle.hpp>
+#include <string>
+#include <utility>
+
+/// Fills a `host_handle`. `Engine` is a `hosting::host_engine`, which this header does not include:
+/// a program that has a host has included it.
+namespace quorate::inline v1::service {
+
+/// Calls `f(engine, operation)` on the host's strand, and `done` when the operation completes. A
+/// stopped engine whose host was destroyed would drop the call, so it is refused here.
+template <class Engine, class F>
+void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, F f) {
+    if (engine->board().state() == run_state::stopped) {
+        boost::asio::post(engine->executor(), [done = std::move(done)] {
+            done(driver::as_error_code(errc::not_running, "the host has stopped"));
+        });
+        return;
+    }
+    auto op = driver::make_operation<error_code>(std::move(done), engine->executor());
+    engine->post([op = std::move(op), f = std::move(f)](Engine& e) mutable { f(e, op); });
+}
+
+template <class Engine>
+std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engine, group_id group,
+                                             admin_hints hints) {
+    auto const node = engine->board().find(group);
+    if (!node) return std::nullopt;
+    auto const tool = "quoratectl --group " + std::to_string(group.value);
+    hints.members = tool + " members";
+    hints.status = tool + " status";
+    auto h = service::make_handle(driver::engine_access::of(*node), hints);
+    auto const announced = [engine](node_id id) { return engine->board().announced_by(id); };
+    h.group = group;
+    h.status = [announced, status = std::move(h.status)] {
+        auto s = status();
+        service::add_host_addresses(s, announced);
+        return s;
+    };
+    h.run = [announced, group, run = std::move(h.run)](cluster_request r,
+                                                       callback<cluster_answer> done) {
+        r.hosted_group = group;
+        run(std::move(r), [announced, done = std::move(done)](cluster_answer a) {
+            if (a.view) service::add_host_addresses(*a.view, announced);
+            done(std::move(a));
+        });
+    };
+    return h;
+}
+
+template <class Engine>
+failure why_replica_is_missing(Engine const& engine, group_id group) {
+    // The state is read first: a host that runs has put all its replicas on the board.
+    bool const is_opening = engine.board().state() < run_state::running;
+    auto const entry = engine.board().entry_of(group);
+    auto const name = group_name(group);
+    if (entry && !entry->why_not.empty())
+        return {errc::not_running, "the replica of " + name + " cannot start: " + entry->why_not};
+    if (entry) return {errc::not_running, "the replica of " + name + " is starting; try again"};
+    if (is_opening) return {errc::not_running, "this host is starting; try again"};
+    return {errc::wrong_group, "host " + std::to_string(engine.id().value) + " has no replica of " +
+                                   name + "; ask a host that has one"};
+}
+
+template <class Engine>
+callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const& hints,
+                        group_id group, creation_request r, callback<cluster_answer> done) {
+    typename Engine::node_type::quorum system{};
+    auto const refuse = [&](cluster_answer a) {
+        boost::asio::post(engine->executor(), [done, a = std::move(a)] { done(a); });
+        return [] {};
+    };
+    if (auto const bad = service::read_first_system(r, hints, system))
+        return refuse({answer_kind::refused, bad.code, bad.text});
+    if (engine->board().state() != run_state::running)
+        return refuse({answer_kind::try_again, errc::not_running, "this host does not run"});
+    auto const node = engine->board().find(group);
+    bool const existed = node && node->status().cluster;
+    auto plan = r.plan && !existed ? service::creation_plan(group, r.members, system) : "";
+    auto ended = [group, existed, plan = std::move(plan), done = std::move(done)](error_code ec) {
+        if (!ec && !plan.empty()) return done({answer_kind::planned, errc::ok, plan});
+        done(creation_answer(group, {code_of(ec), ec ? message_of(ec) : ""}, existed));
+    };
+    auto const id = engine->next_id();
+    service::ask_host(engine, std::move(ended), [=](Engine& e, auto& op) {
+        e.with_replicas(op, [&](auto& all) {
+            if (r.plan) all.check_creation(group, r.members, system, std::move(op));
+            else all.create(group, r.members, system, std::move(op), id);
+        });
+    });
+    return [=] { engine->post([=](Engine& e) { e.cancel_creation(group, id); }); };
+}
+
+template <class Engine>
+void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
+                   callback<error_code> done) {
+    auto alone = service::majority_of<typename Engine::node_type::quorum>({engine->id()});
+    service::ask_host(engine, std::move(done), [=](Engine& e, auto& op) {
+        if (alone)
+            e.with_replicas(op, [&](auto& all) { all.destroy(group, *alone, std::move(op)); });
+        else
+            driver::complete(op, driver::as_error_code(errc::configuration_invalid,
+                                                       "this host's quorum type has no majority, "
+                                                       "so the program must call async_destroy"));
+    });
+}
+
+template <class Engine>
+host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints hints) {
+    if (hints.join == admin_hints{}.join) hints.join = "the same name as this host";
+    auto const& options = engine->options();
+    host_handle h;
+    h.executor = engine->executor();
+    h.name = options.name;
+    h.cluster = engine->cluster();
+    h.groups_max = options.groups_max;
+    // The host takes `forward_timeout` to find that a group exists elsewhere.
+    h.creation_wait = 2 * std::min<duration>(options.node.forward_timeout, std::chrono::hours{1});
+    h.status = [engine] { return engine->summary(); };
+    h.groups = [engine](group_id after, std::size_t limit) {
+        return engine->board().replicas(after, limit);
+    };
+    h.find = [engine, hints](group_id g) { return service::handle_of_replica(engine, g, hints); };
+    h.why_missing = [engine](group_id g) { return service::why_replica_is_missing(*engine, g); };
+    h.create = [engine, hints](group_id g, creation_request r, callback<cluster_answer> done) {
+        return service::create_group(engine, hints, g, std::move(r), std::move(done));
+    };
+    h.destroy = [engine](group_id g, callback<error_code> done) {
+        service::destroy_group(engine, g, std::move(done));
+    };
+    h.drop = [engine](group_id g, callback<error_code> done) {
+        service::ask_host(engine, std::move(done), [g](Engine& e, auto& op) {
+            e.with_replicas(op, [&](auto& all) { all.drop(g, std::move(op)); });
+        });
+    };
+    h.announce = [engine](std::string announced_addresses::*which, std::string address) {
+        bool const is_admin = which == &announced_addresses::admin;
+        auto bad = announcements::validate(is_admin ? "admin_address" : "client_address", address);
+        if (!bad) engine->post([=](Engine& e) { e.announce(which, address); });
+        return bad;
+    };
+    h.when_stopped = [engine](callback<> done) -> callback<> {
+        auto const id = engine->next_id();
+        auto ended = [done = std::move(done)](error_code ec) {
+            if (ec != errc::cancelled) done();
+        };
+        service::ask_host(engine, std::move(ended),
+                          [id](Engine& e, auto& op) { e.wait_stopped(std::move(op), id); });
+        return [engine, id] { engine->post([id](Engine& e) { e.cancel_wait(id); }); };
+    };
+    h.run_blocking = service::blocking_runner(h.executor, engine->disk());
+    return h;
+}
+
+/// The table of functions for this host. Answers use the names in `hints`.
+template <class Machine, class Policies>
+host_handle handle_of(host<Machine, Policies> const& h, admin_hints const& hints = {}) {
+    return service::make_host_handle(driver::engine_access::of(h), hints);
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

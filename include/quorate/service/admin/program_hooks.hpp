@@ -1,0 +1,70 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_PROGRAM_HOOKS_HPP
+#define QUORATE_SERVICE_ADMIN_PROGRAM_HOOKS_HPP
+
+#include <functional>
+#include <mutex>
+#include <quorate/observers/exposition.hpp>
+#include <quorate/observers/hints.hpp>
+#include <quorate/observers/metrics.hpp>
+#include <quorate/service/admin/options.hpp>
+#include <quorate/service/http/guard.hpp>
+#include <quorate/service/http/message.hpp>
+#include <quorate/service/text/escape.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// The log and the metrics that a program has lent to a port. Every function may be called from
+/// any thread.
+class program_hooks {
+public:
+    /// `owner` begins each line of the log, as in "node 1".
+    program_hooks(std::string owner, admin_options const& options)
+        : owner_{std::move(owner)},
+          log_{options.log},
+          more_metrics_{options.more_metrics},
+          numbers_{options.metrics} {}
+
+    /// The program's functions and numbers are not used after this returns.
+    void revoke() {
+        std::lock_guard const lock{guard_};
+        is_revoked_ = true;
+    }
+    void log(std::string const& text) {
+        auto const line = owner_ + ": " + terminal_text(text);
+        std::lock_guard const lock{guard_};
+        if (!log_) observers::to_stderr{}(line);
+        else if (!is_revoked_) log_(line);
+    }
+    /// The body of /metrics: `own` and then the counters and the metrics of the program.
+    std::string metrics_text(observers::exposition own) {
+        std::lock_guard const lock{guard_};
+        if (is_revoked_) return own.take();
+        if (numbers_) {
+            observers::put_cluster_counts(own, *numbers_);
+            observers::put_work_counts(own, *numbers_);
+        }
+        return own.take() + (more_metrics_ ? more_metrics_() : "");
+    }
+
+private:
+    std::string owner_;
+    std::function<void(std::string_view)> log_;
+    std::function<std::string()> more_metrics_;
+    observers::metrics::numbers const* numbers_;
+    std::mutex guard_;  ///< held while the program's functions run
+    bool is_revoked_ = false;
+};
+
+/// The start of a line of the log about this request: "admin: NAME at ADDRESS: ".
+inline std::string caller_text(http_request const& r, http_client const& client) {
+    return "admin: " + (r.caller.empty() ? "" : r.caller + " at ") + client.from.to_string() + ": ";
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif
