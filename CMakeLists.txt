@@ -252,7 +252,7 @@ function(quorate_program name)
         RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 endfunction()
 
-set(quorate_servers kv kv_client kv_ctl quoratectl stock stock_client)
+set(quorate_servers kv kv_client kv_ctl quoratectl shard_server stock stock_client)
 find_library(QUORATE_ROCKSDB rocksdb)  # optional
 if(QUORATE_ROCKSDB)
     add_library(quorate_rocksdb INTERFACE)

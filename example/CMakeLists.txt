@@ -38,6 +38,7 @@ endif()
 foreach(name IN LISTS names)
     file(GLOB sources CONFIGURE_DEPENDS ${name}/*.cpp)
     list(TRANSFORM sources REPLACE ".*/kv/engine\\.cpp$" "$<TARGET_OBJECTS:kv_engine>")
+    list(FILTER sources EXCLUDE REGEX "/shards/server\\.cpp$")
     quorate_program(${name} ${sources})
 endforeach()
 
@@ -50,6 +51,12 @@ endforeach()
 
 if(TARGET shards)
     quorate_calls_only(shards quorate_hosted)
+endif()
+
+if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM
+        AND NOT "shard_server" IN_LIST QUORATE_WITHOUT)
+    quorate_program(shard_server shards/server.cpp)
+    quorate_calls_only(shard_server quorate_hosted quorate::service)
 endif()
 
 # This folder has a server and its clients.
@@ -117,7 +124,7 @@ endif()
 
 # Optimized in full these would take half as long again to compile, and nobody waits for them.
 set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.cpp
-    quoratectl/common/commands.cpp stock/client.cpp PROPERTIES
+    quoratectl/common/commands.cpp shards/server.cpp stock/client.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # What the tests of whole processes start.

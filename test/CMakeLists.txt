@@ -63,8 +63,8 @@ quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
 if(NOT WIN32)  # a script of POSIX makes the certificates
     quorate_suite(hosts 600 host CALLS_ONLY LINK quorate_hosted quorate::service ${tls}
         ASAN host/errors.cpp host/groups.cpp host/backups.cpp host/lost_groups.cpp
-             host/admin_server.cpp
-        TSAN host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp)
+             host/admin_server.cpp host/server.cpp
+        TSAN host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp host/server.cpp)
 endif()
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 cores OPTIMIZED)

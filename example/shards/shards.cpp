@@ -28,6 +28,7 @@
 #include <string>
 #include <thread>
 #include <vector>
+#include "shard.hpp"
 
 namespace {
 
@@ -36,20 +37,6 @@ using namespace std::chrono_literals;
 using quorate::group_id;
 using quorate::node_id;
 
-/// The state machine of one group: some of the rows of one table.
-struct shard {
-    struct command {
-        std::string key;
-        std::string value;
-    };
-    using result = void;
-
-    void apply(command const& put) { rows[put.key] = put.value; }
-    void save(quorate::writer& out) const { out(rows); }
-    void load(quorate::reader& in) { in(rows); }
-
-    std::map<std::string, std::string> rows;
-};
 using shard_host = quorate::host<shard>;
 
 /// A host, and the threads that run it.
@@ -133,15 +120,13 @@ public:
     }
 
     /// Any replica accepts writes and linearizable reads.
-    void put(shard_host& host, std::string const& table, shard::command const& row) const {
+    void put(shard_host& host, std::string const& table, shard::put const& row) const {
         auto const node = replica(host, table, row.key);
         retry([&] { return node->async_propose(row, asio::use_future); });
     }
     std::string get(shard_host& host, std::string const& table, std::string const& key) const {
         auto const node = replica(host, table, key);
-        auto const query = [&](shard const& s) {
-            return s.rows.contains(key) ? s.rows.at(key) : "";
-        };
+        auto const query = [&](shard const& s) { return s.answer(shard::get{key}).value_or(""); };
         return retry([&] { return node->async_read(query, asio::use_future); });
     }
 
@@ -221,7 +206,7 @@ void run(std::filesystem::path const& data) {
     show(servers, "created the table");
 
     // After each step: writes more rows through one host, and reads all of them through another.
-    std::vector<shard::command> rows;
+    std::vector<shard::put> rows;
     auto const check = [&](std::string const& step, node_id writer, node_id reader) {
         for (int i = 0; i < 25; ++i) {
             rows.push_back({"user " + std::to_string(rows.size()), step});

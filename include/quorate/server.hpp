@@ -7,12 +7,15 @@
 #include <boost/asio/async_result.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
+#include <concepts>
 #include <memory>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
 #include <quorate/right.hpp>
+#include <quorate/service/machine/open_host_server.hpp>
 #include <quorate/service/machine/open_server.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table_of.hpp>
@@ -63,6 +66,32 @@ public:
         : executor_{n.get_executor()} {
         why_not = open(n, std::move(options));
     }
+
+    /// The same two for a host and all its groups, whose routes are below /v1/groups/ID/. What is
+    /// said above of the node then holds for the host: construct the server before `async_open`.
+    /// Rights and limits are those of the port, and an idle group costs the server nothing.
+    template <class Machine, class Policies>
+    explicit server(host<Machine, Policies>& h, server_options options = {})
+        : server{h, all_groups_of(h), std::move(options)} {}
+    template <class Machine, class Policies>
+    server(host<Machine, Policies>& h, server_options options, failure& why_not)
+        : server{h, all_groups_of(h), std::move(options), why_not} {}
+
+    /// The same two for some of the groups. `find(group)` returns `h.find(group)`, or null to give
+    /// clients wrong_group. It does not end requests that have begun, or restrict the operator's
+    /// routes. It is called for each request, under the rules for the functions in the options.
+    template <class Machine, class Policies, std::invocable<group_id> Find>
+    server(host<Machine, Policies>& h, Find find, server_options options = {})
+        : executor_{h.get_executor()} {
+        if (auto const bad = open(h, std::move(find), std::move(options)))
+            boost::throw_exception(boost::system::system_error{bad.code, bad.text});
+    }
+    template <class Machine, class Policies, std::invocable<group_id> Find>
+    server(host<Machine, Policies>& h, Find find, server_options options, failure& why_not)
+        : executor_{h.get_executor()} {
+        why_not = open(h, std::move(find), std::move(options));
+    }
+
     server(server const&) = delete;
     server& operator=(server const&) = delete;
     ~server() { close(); }
@@ -102,6 +131,17 @@ private:
     failure open(node<Machine, Policies>& n, server_options options) {
         return service::open_server(driver::engine_access::of(n), service::table_of<Machine>(),
                                     std::move(options), port_);
+    }
+    template <class Machine, class Policies, class Find>
+    failure open(host<Machine, Policies>& h, Find find, server_options options) {
+        return service::open_host_server(driver::engine_access::of(h), std::move(find),
+                                         service::table_of<Machine>(), std::move(options), port_);
+    }
+    /// It shares the engine, because the host may be destroyed first.
+    template <class Host>
+    static auto all_groups_of(Host const& h) {
+        return
+            [engine = driver::engine_access::of(h)](group_id g) { return engine->board().find(g); };
     }
 
     boost::asio::any_io_executor executor_;

@@ -4,7 +4,8 @@
 // (rule: each-frame-is-checked)
 // What anybody may send on a stream: the same requests are admitted however the bytes are cut, a
 // reader never writes, only commands of the machine that the caller may send become entries, and
-// the server's output is well-formed. A client parses the same bytes as views and replies.
+// each reply is well-formed and names a request and its group. A client parses the same bytes as
+// views and replies.
 //
 // Input: a byte that seeds the cuts, and whose lowest bit gives the right to write; then frames.
 
@@ -14,10 +15,12 @@
 #include <fuzz/require.hpp>
 #include <quorate/service/machine/table_of.hpp>
 #include <quorate/service/stream/conversation.hpp>
+#include <set>
 #include <stdexcept>
 #include <string>
 #include <string_view>
 #include <support/served_machine.hpp>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -65,19 +68,31 @@ std::size_t for_each_frame(std::string_view bytes, F f) {
     return in.buffered();
 }
 
+/// The number and the group of each frame whose head is complete.
+std::set<std::pair<std::uint64_t, std::uint64_t>> requests_in(std::string_view bytes) {
+    std::set<std::pair<std::uint64_t, std::uint64_t>> all;
+    frame_reader in;
+    in.receive(bytes);
+    for (auto head = in.head(); head; in.pop(*head), head = in.head())
+        all.emplace(head->request, head->group);
+    return all;
+}
+
 /// The admitted requests, and then the output. `next_size(left)` cuts the stream.
 template <class NextSize>
 std::string serve_stream(std::string_view stream, right may, NextSize next_size) {
     stream_conversation c{may, interface_of<tally>, limits};
     std::string admitted;
     std::string output;
+    auto const sent = requests_in(stream);
     while (!c.has_ended()) {
         if (auto const r = c.next([](std::size_t) { return true; })) {
-            std::visit([&](auto const& m) { admitted += frame(r->number, m); }, r->what);
+            std::visit(
+                [&](auto const& m) { admitted += frame(r->label.number, m, r->label.group.value); },
+                r->what);
             if (auto const* const w = std::get_if<write_message>(&r->what)) check_write(*w, may);
             if (!std::holds_alternative<cancel_message>(r->what))
-                c.answer(r->number, reply_message{},
-                         std::holds_alternative<watch_message>(r->what));
+                c.answer(r->label, reply_message{}, std::holds_alternative<watch_message>(r->what));
             continue;
         }
         auto const before = output.size();
@@ -90,7 +105,8 @@ std::string serve_stream(std::string_view stream, right may, NextSize next_size)
         stream.remove_prefix(size);
     }
     c.take(output, SIZE_MAX);
-    auto const left = for_each_frame(output, [](frame_head const&, quorate::bytes_view body) {
+    auto const left = for_each_frame(output, [&](frame_head const& head, quorate::bytes_view body) {
+        require(sent.contains({head.request, head.group}), "a reply names no request of its group");
         require(parse_message<reply_message>(body).has_value(), "a reply is malformed");
     });
     require(left == 0, "the output ends inside a frame");

@@ -20,6 +20,7 @@
 #include <string>
 #include <support/temporary_directory.hpp>
 #include <thread>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -75,9 +76,9 @@ error_code completed(Begin begin) {
 
 /// Hosts with real sockets and directories, on a context with two threads. The test's own thread
 /// calls them.
-template <class Policies = default_policies>
+template <class Policies = default_policies, class Machine = numbers>
 struct fleet {
-    using host_type = host<numbers, Policies>;
+    using host_type = host<Machine, Policies>;
 
     fleet() {
         for (auto& t : threads) t = std::thread{[this] { context.run(); }};
@@ -105,9 +106,10 @@ struct fleet {
         for (auto const& [other, h] : hosts)
             if (h.status().state == run_state::running) o.addresses[{other}] = h.local_address();
         configure(o);
-        auto const machine = [id, declines = declines](group_id group) -> std::optional<numbers> {
+        auto const machine = [id, declines = declines](group_id group) -> std::optional<Machine> {
             if (declines(id, group)) return std::nullopt;
-            return numbers{group};
+            if constexpr (std::is_same_v<Machine, numbers>) return numbers{group};
+            else return Machine{};
         };
         return hosts.try_emplace(id, context.get_executor(), std::move(o), machine).first->second;
     }

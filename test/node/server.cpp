@@ -16,6 +16,7 @@
 #include <support/http_caller.hpp>
 #include <support/lone_node.hpp>
 #include <support/served_machine.hpp>
+#include <support/stream_caller.hpp>
 #include "three_nodes.hpp"
 
 BOOST_AUTO_TEST_SUITE(node_server)
@@ -76,66 +77,6 @@ std::string token_line(char name, std::string const& right) {
 }
 std::string as(char name) { return "Authorization: Bearer " + std::string(32, name) + "\r\n"; }
 
-struct stream_caller {
-    struct answer {
-        std::uint64_t request = 0;
-        errc error = errc::frame_corrupt;  ///< if the connection has ended
-        quorate::session_outcome outcome{};
-        quorate::session_id session{};
-        quorate::log_position position{};
-        std::string value{};
-    };
-
-    explicit stream_caller(std::string const& address, std::string const& fields = "",
-                           std::string const& frames = "")
-        : socket{address} {
-        socket.send(http_test::request("GET", "/v1/stream", "", fields + "Upgrade: quorate/1\r\n") +
-                    hello_frame() + frames);
-        std::string head;
-        while (head.find("\r\n\r\n") == std::string::npos) head += more();
-        BOOST_REQUIRE(head.starts_with("HTTP/1.1 101 "));
-        input.receive(head.substr(head.find("\r\n\r\n") + 4));
-        BOOST_REQUIRE(next().error == errc::ok);
-    }
-    std::string more() {
-        auto bytes = socket.read_some();
-        BOOST_REQUIRE((!bytes.empty() && bytes != "timeout"));
-        return bytes;
-    }
-    answer next() {
-        for (;;) {
-            auto const head = input.head();
-            if (auto const body = head ? input.body(*head) : std::nullopt) {
-                input.pop(*head);
-                if (head->kind == frame_kind::view) {
-                    view = parse_message<view_message>(*body).value();
-                    return {head->request, errc::ok};
-                }
-                auto const r = parse_message<reply_message>(*body).value();
-                return {head->request, r.error,    r.outcome,
-                        r.session,     r.position, std::string{chars_of(r.value)}};
-            }
-            auto const bytes = socket.read_some();
-            BOOST_REQUIRE(bytes != "timeout");
-            if (bytes.empty()) return {};
-            input.receive(bytes);
-        }
-    }
-    answer call(std::string const& frames) {
-        socket.send(frames);
-        return next();
-    }
-    /// When this returns, the server has taken these frames.
-    void submit(std::string const& frames) {
-        BOOST_REQUIRE(call(frames + frame(999, ping_message{})).request == 999);
-    }
-    bool is_closed() { return next().error == errc::frame_corrupt; }
-
-    http_test::caller socket;
-    frame_reader input;
-    view_message view;
-};
-
 std::string total_of(std::int64_t sum) { return encoded(sum); }
 
 }  // namespace
@@ -186,6 +127,17 @@ BOOST_AUTO_TEST_CASE(what_is_refused_or_throws_does_not_reach_the_log) {
     BOOST_TEST((c.call(frame(1, read_message{{}, bytes_of("?")})).error == errc::request_invalid));
     BOOST_TEST(s.post("queries/total", "", "Quorate-Integers: text\r\n").has(R"({"result":"2",)"));
     BOOST_TEST(s.node->status().last_index.value == end.value);
+}
+
+BOOST_AUTO_TEST_CASE(a_single_node_answers_only_for_its_own_group) {
+    served_node s;
+    BOOST_TEST(s.post("groups/1/commands/add", R"({"amount":2})").status == 200);
+    auto const other = s.post("groups/2/commands/add", R"({"amount":3})");
+    BOOST_TEST((other.status == 404 && other.has("wrong_group")));
+    stream_caller c{s.address};
+    BOOST_TEST((c.call(in_group(2, write_frame(1, tally::add{3}))).error == errc::wrong_group));
+    BOOST_TEST((c.call(frame(1, ping_message{}, 2)).error == errc::wrong_group));
+    BOOST_TEST(c.call(in_group(1, read_frame(1, tally::total{}))).value == total_of(2));
 }
 
 BOOST_AUTO_TEST_CASE(a_machine_without_sessions_is_served_too) {

@@ -76,6 +76,13 @@ inline quorate::service::hello_message hello_of(quorate::service::interface_type
 inline std::string hello_frame() {
     return frame(0, hello_of(quorate::service::interface_of<tally>));
 }
+/// The same single frame for another group.
+inline std::string in_group(std::uint64_t group, std::string one_frame) {
+    for (std::size_t i = 0; i < 8; ++i)
+        one_frame.at(quorate::service::frame_head::bytes - 8 + i) =
+            static_cast<char>(group >> 8 * i);
+    return one_frame;
+}
 inline std::string write_frame(std::uint64_t request, tally::command const& c,
                                quorate::session_id session = {}, std::uint64_t number = 0) {
     using namespace quorate::service;

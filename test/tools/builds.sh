@@ -56,7 +56,7 @@ configure() { # configure BUILD
             "-DQUORATE_SERVERS_FROM=$PWD/build/demo/bin" -DQUORATE_WITHOUT=) ;;
     clang-asan-ubsan) # g++ has the other examples, and the long part `sanitizers` has all
         local without='backup;billing;check_history;conformance;counter;grow;inspect;live_counter'
-        without+=';shards;sqlite;threads'
+        without+=';shard_server;shards;sqlite;threads'
         options=("${sanitized[@]}" "-DQUORATE_SANITIZE=address,undefined" -DQUORATE_SANITIZE_ALL=OFF
             "-DQUORATE_WITHOUT=$without;own_quorum;quorum_lab;simulate;three_nodes;tls_cluster") ;;
     clang-asan-ubsan-all)

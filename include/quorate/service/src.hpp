@@ -15,7 +15,9 @@ namespace quorate::inline v1::service {
 
 template failure open_admin_port<void>(node_handle, admin_options, opened_port&);
 template failure open_admin_port<void>(host_handle, admin_options, opened_port&);
-template failure open_server_port<void>(node_handle, node_calls, machine_table const&,
+template failure open_server_port<void>(node_handle, served_nodes, machine_table const&,
+                                        server_options, opened_port&);
+template failure open_server_port<void>(host_handle, served_nodes, machine_table const&,
                                         server_options, opened_port&);
 template failure open_metrics_port<void>(boost::asio::any_io_executor const&, std::string const&,
                                          std::string const&, monitor_answers, opened_port&);

@@ -54,7 +54,7 @@ enum class request_kind : std::uint8_t { write, read, watch };
 
 /// A request that the node has not answered yet.
 struct pending_request : list_hook<struct of_receiver> {
-    std::uint64_t number = 0;  ///< as its receiver knows it
+    request_label label;
     request_kind kind = request_kind::write;
     std::uint64_t id = 0;                        ///< as the node knows it
     std::chrono::steady_clock::duration took{};  ///< by the machine, to answer a watch
@@ -71,23 +71,30 @@ struct reply_receiver {
 };
 using receiver_pointer = std::shared_ptr<reply_receiver>;
 
-/// Passes reads and writes from the port's strand to the node, and their replies back. The node
+/// Passes reads and writes from the port's strand to the nodes, and their replies back. A node
 /// completes them in place, and one handler takes all replies of a batch to the strand. Records and
 /// their buffers are reused, so a request allocates only what decoding its own type does.
 ///
-/// All public functions are for the strand. Requests in flight keep the desk alive.
+/// All public functions are for the strand. Requests in flight keep the desk and their node alive;
+/// it has no other state for a group.
 class call_desk : public std::enable_shared_from_this<call_desk> {
     using clock = std::chrono::steady_clock;
 
 public:
-    call_desk(port_executor strand, node_calls node, machine_table const& machine,
+    call_desk(port_executor strand, served_nodes nodes, machine_table const& machine,
               server_limits const& limits)
-        : strand_{std::move(strand)}, node_{std::move(node)}, machine_{machine}, limits_{limits} {}
+        : strand_{std::move(strand)},
+          nodes_{std::move(nodes)},
+          machine_{machine},
+          limits_{limits} {}
 
-    node_calls const& node() const { return node_; }
+    served_nodes const& nodes() const { return nodes_; }
 
-    void write(client_write w, receiver_pointer to, std::uint64_t number) {
-        auto& c = begin(std::move(to), number, request_kind::write);
+    void write(client_write w, receiver_pointer to, request_label label) {
+        auto& c = begin(std::move(to), label, request_kind::write);
+        if (auto bad = nodes_.find(label.group, c.node)) return fail(c, std::move(bad));
+        // Each node bounds only its own writes.
+        if (nodes_.is_host() && !reserve(c, w.command.size())) return fail(c, lack_of_memory());
         // Only the refusal of a write tells whether the cluster's level allows owners.
         bool const has_owner = w.owner && (w.session || w.is != client_write::kind::command);
         if (has_owner && !allows_owners_) {
@@ -97,22 +104,26 @@ public:
         }
         propose(c, w);
     }
-    /// Returns the id for `node_calls::cancel`, or 0 if the read did not reach the node.
-    std::uint64_t read(read_message const& r, receiver_pointer to, std::uint64_t number,
-                       request_kind kind = request_kind::read) {
-        auto& c = begin(std::move(to), number, kind);
-        if (!reserve(c, r.query.size())) return fail(c, lack_of_memory()), 0;
-        c.bytes.assign(chars_of(r.query));
-        c.to->reads.push_back(c);
-        c.id = node_.read(driver::read_operation{&c}, condition_of(r.mode));
+    void read(read_message const& r, receiver_pointer to, request_label label) {
+        auto& c = begin(std::move(to), label, request_kind::read);
+        if (auto bad = nodes_.find(label.group, c.node)) return fail(c, std::move(bad));
+        submit(c, r);
+    }
+    /// Reads at this node. Returns the id for `node_calls::cancel`, or 0 if the read did not reach
+    /// the node.
+    std::uint64_t read_at(node_calls const& node, read_message const& r, receiver_pointer to,
+                          request_label label, request_kind kind) {
+        auto& c = begin(std::move(to), label, kind);
+        c.node = node;
+        submit(c, r);
         return c.id;
     }
     /// Ends the reads of this receiver that have this number, or else all of them. Each is
     /// cancelled only once, because the node has to search for it.
-    void cancel_reads(reply_receiver& of, std::optional<std::uint64_t> number = {}) const {
+    static void cancel_reads(reply_receiver& of, std::optional<std::uint64_t> number = {}) {
         of.reads.remove_and_dispose_if(
-            [&](pending_request const& r) { return !number || r.number == *number; },
-            [this](pending_request const* r) { node_.cancel(r->id); });
+            [&](pending_request const& r) { return !number || r.label.number == *number; },
+            [](pending_request const* r) { static_cast<call const*>(r)->node.cancel(r->id); });
     }
     /// Ends the requests that have exceeded their time. Call it periodically: the time of a request
     /// counts from the first call after it, so that no request has to read the clock.
@@ -136,6 +147,7 @@ private:
         call() : write_operation{&wrote}, read_operation{&was_asked} {}
 
         receiver_pointer to;
+        node_calls node;
         std::optional<clock::time_point> deadline;
         bool is_late = false;
         std::optional<client_write> without_owner;  ///< its command is in `bytes`
@@ -148,11 +160,11 @@ private:
         log_position position;
     };
 
-    call& begin(receiver_pointer to, std::uint64_t number, request_kind kind) {
+    call& begin(receiver_pointer to, request_label label, request_kind kind) {
         if (unused_.empty()) unused_.push_back(&calls_.emplace_back());
         auto& c = *unused_.back();
         unused_.pop_back();
-        c.number = number;
+        c.label = label;
         c.kind = kind;
         c.to = std::move(to);
         c.deadline = {};
@@ -164,7 +176,7 @@ private:
         auto& c = by_age_.front();
         by_age_.pop_front();
         c.is_late = true;
-        if (c.id != 0) node_.cancel(c.id);
+        if (c.id != 0) c.node.cancel(c.id);
     }
     void propose(call& c, client_write const& w) {
         failure bad = refuse_write(w, machine_.operations.has_sessions);
@@ -175,10 +187,16 @@ private:
             BOOST_CATCH_END
         }
         if (bad) return fail(c, std::move(bad));
-        c.id = node_.write(entry_.view(), driver::write_operation{&c});
+        c.id = c.node.write(entry_.view(), driver::write_operation{&c});
         if (entry_.size() > memory_share::free_bytes) entry_ = {};
     }
-    static std::unique_ptr<driver::read_condition> condition_of(read_mode const& mode) {
+    void submit(call& c, read_message const& r) {
+        if (!reserve(c, r.query.size())) return fail(c, lack_of_memory());
+        c.bytes.assign(chars_of(r.query));
+        c.to->reads.push_back(c);
+        c.id = c.node.read(driver::read_operation{&c}, condition_of(r.mode));
+    }
+    static node_calls::condition_pointer condition_of(read_mode const& mode) {
         if (mode.is == read_mode::kind::linearizable) return nullptr;
         auto state = std::make_unique<driver::read_condition>();
         if (mode.is == read_mode::kind::at_least) state->seen = mode.seen;
@@ -192,7 +210,7 @@ private:
 
     // ---- on any thread
 
-    /// Queries and answers between the port and the node may take half as much memory as the
+    /// Requests and answers between the port and the nodes may take half as much memory as the
     /// connections. Otherwise one batch of small queries could ask for any amount.
     bool reserve(call& c, std::size_t bytes) {
         if (bytes <= kept_bytes_max) return true;
@@ -253,9 +271,17 @@ private:
             std::lock_guard const lock{completed_guard_};
             batch_.swap(completed_);
         }
-        auto const seen = node_.seen();  // it covers every write of the batch
-        for (auto* const c : batch_)
-            if (!retry_without_owner(*c)) deliver(*c, seen);
+        void const* node = nullptr;
+        log_position seen;  // it covers all writes of the batch at that node
+        for (auto* const c : batch_) {
+            if (retry_without_owner(*c)) continue;
+            if (c->kind == request_kind::write && !c->error) {
+                if (std::exchange(node, c->node.identity()) != c->node.identity())
+                    seen = c->node.seen();
+                c->position = seen;
+            }
+            deliver(*c);
+        }
         batch_.clear();
         for (auto const& receiver : to_flush_) receiver->flush();
         to_flush_.clear();
@@ -263,7 +289,7 @@ private:
     bool retry_without_owner(call& c) {
         auto w = std::exchange(c.without_owner, std::nullopt);
         if (!w) return false;
-        allows_owners_ = allows_owners_ || !c.error;
+        allows_owners_ = allows_owners_ || (!c.error && !nodes_.is_host());
         if (c.error.code != errc::level_too_low || c.is_late) return false;
         w->command = bytes_of(c.bytes);
         c.error = {};
@@ -271,15 +297,14 @@ private:
         propose(c, *w);
         return true;
     }
-    void deliver(call& c, log_position const& seen) {
+    void deliver(call& c) {
         c.list_hook<of_receiver>::unlink();
         c.list_hook<call>::unlink();
         if (c.is_late && c.error) c.error = too_late(c.error.code, limits_.request_time);
         auto to = std::move(c.to);
         to->deliver(c, c.error ? error_reply(c.error.code, c.error.text)
                                : reply_message{errc::ok, c.result.outcome, c.result.session,
-                                               c.kind == request_kind::write ? seen : c.position,
-                                               c.result.value.view()});
+                                               c.position, c.result.value.view()});
         if (to->flush && (to_flush_.empty() || to_flush_.back() != to))
             to_flush_.push_back(std::move(to));
         recycle(c);
@@ -292,6 +317,7 @@ private:
         if (c.error) c.error = {};
         c.result.value.clear();
         c.result.outcome = session_outcome::executed;
+        c.node = {};
         c.id = 0;
         c.took = {};
         c.is_late = false;
@@ -299,11 +325,11 @@ private:
     }
 
     port_executor strand_;
-    node_calls node_;
+    served_nodes nodes_;
     machine_table const& machine_;
     server_limits limits_;
     writer entry_;
-    bool allows_owners_ = false;  ///< a level never falls
+    bool allows_owners_ = false;  ///< a level never falls; on a host, each group has its own
     std::deque<call> calls_;
     std::vector<call*> unused_;
     hooked_list<call, call> by_age_;  ///< in flight, and not late

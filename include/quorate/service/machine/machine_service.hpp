@@ -11,10 +11,9 @@
 #include <memory>
 #include <optional>
 #include <quorate/service/admin/admin_service.hpp>
-#include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/admin/request_json.hpp>
-#include <quorate/service/admin/visible_addresses.hpp>
 #include <quorate/service/machine/call_desk.hpp>
+#include <quorate/service/machine/client_views.hpp>
 #include <quorate/service/machine/open_server.hpp>
 #include <quorate/service/machine/openapi.hpp>
 #include <quorate/service/machine/options.hpp>
@@ -26,37 +25,29 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service {
 
-/// What a client on this host, or on another one, is told of the cluster. Pure.
-inline view_message client_view(node_status const& status, std::optional<cluster_view> cluster,
-                                bool is_local_client, bool has_sessions) {
-    view_message view{status.id, status.cluster, status.leader, why_not_ready(status).empty(),
-                      has_sessions};
-    if (!cluster) return view;
-    hide_unreachable_addresses(*cluster, is_local_client);
-    for (auto const& m : cluster->members) view.members.push_back({m.id, m.client_address});
-    return view;
-}
-
 /// Executes the routes of a state machine, on the strand of the port that has them.
 class machine_service : public std::enable_shared_from_this<machine_service> {
 public:
-    machine_service(port_executor const& strand, node_handle node, machine_desks desks,
+    using owner = std::variant<node_handle, host_handle>;
+
+    machine_service(port_executor const& strand, owner of, machine_desks desks,
                     bool needs_credentials)
         : strand_{strand},
           timer_{strand},
-          node_{std::move(node)},
+          owner_{std::move(of)},
           desks_{std::move(desks)},
           needs_credentials_{needs_credentials} {}
 
     more_routes routes() {
         // The port keeps all these functions as long as the first one.
-        return {machine_route_list,
+        return {host() ? machine_route_list_of_host : machine_route_list,
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
                 [this](auto const&... all) { return run(all...); },
                 [this] { tick_later(); },
@@ -67,6 +58,10 @@ public:
 
 private:
     machine_operations const& machine() const { return desks_.machine.operations; }
+    host_handle const* host() const { return std::get_if<host_handle>(&owner_); }
+    std::optional<machine_route> route_of(http_head const& head) const {
+        return machine_route_of(head.path, machine(), host() != nullptr);
+    }
 
     void tick_later() {
         timer_.expires_after(std::clamp<std::chrono::milliseconds>(
@@ -87,20 +82,21 @@ private:
 
     std::optional<http_verdict> judge(http_head const& head, http_client const& client,
                                       http_policy const& policy) const {
-        auto const route = machine_route_of(head.path, machine());
+        auto const route = route_of(head);
         if (!route) return std::nullopt;
         auto verdict = judge_machine_request(head, *route, machine(), client, policy);
         if (route->operation) verdict.body_bytes_max = desks_.limits.body_bytes_max;
         return verdict;
     }
     bool run(http_request const& r, http_client const& client, http_responder const& respond) {
-        auto const route = machine_route_of(r.head.path, machine());
+        auto const route = route_of(r.head);
         if (!route) return false;
         bool const is_local = is_loopback(client.from);
         if (route->is == machine_route::kind::stream) {
             std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
         } else if (route->is == machine_route::kind::openapi) {
-            if (openapi_.empty()) openapi_ = openapi_text(machine(), needs_credentials_);
+            if (openapi_.empty())
+                openapi_ = openapi_text(machine(), needs_credentials_, host() != nullptr);
             respond({200, "application/json", openapi_});
         } else if (auto const bad = submit(*route, r, is_local, respond)) {
             respond(refusal_response(bad.code, bad.text));
@@ -125,12 +121,13 @@ private:
                         ? rejection(503, lack_of_memory())
                         : self->response_to(route, reply, integers, is_local));
         };
+        request_label const label{0, route.group};
         if (p.unlike) {
             to->is_waiting = [respond] { return respond.has_client(); };
-            return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), 0);
+            return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), label);
         }
-        if (route.is == query) desks_.calls->read({p.mode, body_.view()}, std::move(to), 0);
-        else desks_.calls->write(write_of(route, r, p), std::move(to), 0);
+        if (route.is == query) desks_.calls->read({p.mode, body_.view()}, std::move(to), label);
+        else desks_.calls->write(write_of(route, r, p), std::move(to), label);
         return {};
     }
     failure read_body(machine_route const& route, std::string_view json) {
@@ -160,8 +157,9 @@ private:
     http_response response_to(machine_route const& route, reply_message const& reply,
                               json_integers integers, bool is_local) const {
         if (reply.error != errc::ok)
-            return refusal_response(reply.error, chars_of(reply.value),
-                                    reply.error == errc::not_leader ? leader_for(is_local) : "");
+            return refusal_response(
+                reply.error, chars_of(reply.value),
+                reply.error == errc::not_leader ? leader_for(route.group, is_local) : "");
         BOOST_TRY { return reply_response(route, reply, integers); }
         BOOST_CATCH(...) {
             auto const bad = machine_threw("writing the result");
@@ -171,25 +169,54 @@ private:
         }
         BOOST_CATCH_END
     }
-    std::string leader_for(bool is_local_client) const {
-        auto const address = node_.status().leader_client_address;
+    /// Calls `f(node_handle)` with the node of a group that clients may use, or returns why not.
+    template <class F>
+    failure with_node(group_id group, F f) const {
+        node_calls served;
+        if (auto bad = desks_.calls->nodes().find(group, served)) return bad;
+        if (!host()) return f(std::get<node_handle>(owner_)), failure{};
+        auto const replica = host()->find(group);
+        if (!replica) return host()->why_missing(group);
+        return f(*replica), failure{};
+    }
+    std::string leader_for(group_id group, bool is_local_client) const {
+        std::string address;
+        with_node(group, [&](auto const& node) { address = node.status().leader_client_address; });
         return is_dialable(address) && (is_local_client || !is_loopback(address)) ? address : "";
     }
 
     view_source views_for(bool is_local) {
-        return [this, is_local](callback<view_message> done) {
-            node_.run({}, [self = shared_from_this(), is_local,
-                           done = std::move(done)](cluster_answer answer) {
-                auto view = client_view(self->node_.status(), std::move(answer.view), is_local,
-                                        self->machine().has_sessions);
+        return [this, is_local](group_id group, callback<view_message> done) {
+            auto give = [self = shared_from_this(), done = std::move(done)](view_message view) {
+                view.has_sessions = self->machine().has_sessions;
                 boost::asio::post(self->strand_, [done, view = std::move(view)] { done(view); });
-            });
+            };
+            if (host() && !group) return view_host(is_local, std::move(give)), failure{};
+            return with_node(group,
+                             [&](auto const& node) { view_node(node, is_local, std::move(give)); });
         };
+    }
+    // These two call `give` on the node's executor. It keeps this object alive.
+    template <class Give>
+    void view_host(bool is_local, Give give) const {
+        desks_.calls->nodes().ping_host([this, is_local, give = std::move(give)](auto const& own) {
+            give(client_view(host()->status(), host()->cluster, own, is_local));
+        });
+    }
+    template <class Give>
+    void view_node(node_handle const& node, bool is_local, Give give) const {
+        node.run({},
+                 [this, is_local, status = node.status, give = std::move(give)](cluster_answer a) {
+                     auto const now = status();
+                     auto view = client_view(now, std::move(a.view), is_local);
+                     if (host() && is_paused(now)) view.is_ready = true;
+                     give(std::move(view));
+                 });
     }
 
     port_executor strand_;
     boost::asio::steady_timer timer_;
-    node_handle node_;
+    owner owner_;
     machine_desks desks_;
     bool needs_credentials_;
     bool is_closed_ = false;
@@ -197,9 +224,8 @@ private:
     std::string openapi_;  ///< made when it is first asked for
 };
 
-template <class>
-failure open_server_port(node_handle node, node_calls calls, machine_table const& machine,
-                         server_options o, opened_port& out) {
+inline failure open_machine_port(machine_service::owner owner, served_nodes nodes,
+                                 machine_table const& machine, server_options o, opened_port& out) {
     http_limits http{.idle_time = o.limits.idle_time};
     if (o.limits.idle_time.count() <= 0 || o.limits.request_time.count() <= 0)
         return {errc::option_invalid, "server_limits: idle_time and request_time must be positive"};
@@ -209,21 +235,43 @@ failure open_server_port(node_handle node, node_calls calls, machine_table const
         !bad.empty())
         return {errc::option_invalid, std::move(bad)};
     bool const needs_credentials = !o.access.empty();
-    auto const admin = std::make_shared<admin_service>(
-        node, admin_options{std::move(o.listen), std::move(o.advertise), std::move(o.access),
-                            std::move(o.tls), o.trust_network, std::move(o.hosts), o.metrics,
-                            std::move(o.more_metrics), std::move(o.log), o.outlive_node, http,
-                            std::move(o.hints)});
+    admin_options options{std::move(o.listen),
+                          std::move(o.advertise),
+                          std::move(o.access),
+                          std::move(o.tls),
+                          o.trust_network,
+                          std::move(o.hosts),
+                          o.metrics,
+                          std::move(o.more_metrics),
+                          std::move(o.log),
+                          o.outlive_node,
+                          http,
+                          std::move(o.hints)};
+    auto const admin = std::visit(
+        [&](auto const& handle) {
+            return std::make_shared<admin_service>(handle, std::move(options));
+        },
+        owner);
     auto const& strand = admin->strand();
-    auto const desk = std::make_shared<call_desk>(strand, std::move(calls), machine, o.limits);
+    auto const desk = std::make_shared<call_desk>(strand, std::move(nodes), machine, o.limits);
     machine_desks desks{machine, o.limits,
                         std::make_shared<client_memory>(strand, o.limits.memory_bytes_max), desk,
                         std::make_shared<watch_desk>(strand, desk, o.limits)};
-    auto const service = std::make_shared<machine_service>(strand, std::move(node),
+    auto const service = std::make_shared<machine_service>(strand, std::move(owner),
                                                            std::move(desks), needs_credentials);
     if (auto bad = admin->open(service->routes())) return bad;
     out = admin->controls();
     return {};
+}
+template <class>
+failure open_server_port(node_handle node, served_nodes nodes, machine_table const& machine,
+                         server_options options, opened_port& out) {
+    return open_machine_port(std::move(node), std::move(nodes), machine, std::move(options), out);
+}
+template <class>
+failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
+                         server_options options, opened_port& out) {
+    return open_machine_port(std::move(host), std::move(nodes), machine, std::move(options), out);
 }
 
 }  // namespace quorate::inline v1::service

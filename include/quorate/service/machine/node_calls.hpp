@@ -3,69 +3,76 @@
 #ifndef QUORATE_SERVICE_MACHINE_NODE_CALLS_HPP
 #define QUORATE_SERVICE_MACHINE_NODE_CALLS_HPP
 
-#include <boost/smart_ptr/intrusive_ptr.hpp>
-#include <chrono>
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/service/admin/make_handle.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <utility>
 
 namespace quorate::inline v1::service {
 
-/// What clients can ask of a node, for any policies and state machine. Threads and lifetime are
-/// those of `node_handle`. An operation may be completed inside the call that submits it.
-struct node_calls {
-    /// These return the id for `cancel`.
-    std::function<std::uint64_t(bytes_view, driver::write_operation)> write;
-    std::function<std::uint64_t(driver::read_operation, std::unique_ptr<driver::read_condition>)>
-        read;
-    std::function<void(std::uint64_t)> cancel;
-    std::function<log_position()> seen;
-    /// `node::async_changes` with a confirmation after a second, without the commands. The function
-    /// that it returns cancels the wait.
-    std::function<callback<>(log_position, callback<error_code, log_position>)> await_change;
+/// What clients can ask of a node, for any policies and state machine. Copying it allocates
+/// nothing. Threads and lifetime are those of `node_handle`. An operation may be completed inside
+/// the call that submits it.
+class node_calls {
+public:
+    using condition_pointer = std::unique_ptr<driver::read_condition>;
+    using change_callback = callback<error_code, log_position>;
+    /// Each takes the node's engine; make_calls.hpp has them.
+    struct functions {
+        std::uint64_t (*write)(void*, bytes_view, driver::write_operation);
+        std::uint64_t (*read)(void*, driver::read_operation, condition_pointer);
+        void (*cancel)(void*, std::uint64_t);
+        log_position (*seen)(void*);
+        callback<> (*await_change)(void*, log_position, change_callback);
+    };
+
+    node_calls() = default;
+    /// `table` has static lifetime.
+    node_calls(std::shared_ptr<void> engine, functions const& table)
+        : engine_{std::move(engine)}, table_{&table} {}
+
+    /// Equal for the same node, and different for any two nodes that exist at the same time.
+    void const* identity() const { return engine_.get(); }
+
+    /// These two return the id for `cancel`.
+    std::uint64_t write(bytes_view entry, driver::write_operation op) const {
+        return table_->write(engine_.get(), entry, std::move(op));
+    }
+    std::uint64_t read(driver::read_operation op, condition_pointer state) const {
+        return table_->read(engine_.get(), std::move(op), std::move(state));
+    }
+    void cancel(std::uint64_t id) const { table_->cancel(engine_.get(), id); }
+    log_position seen() const { return table_->seen(engine_.get()); }
+    /// `node::async_changes` without the commands. It fails at a node that has lost its leader, and
+    /// may report that nothing has changed. The function that it returns cancels the wait.
+    callback<> await_change(log_position after, change_callback done) const {
+        return table_->await_change(engine_.get(), after, std::move(done));
+    }
+
+private:
+    std::shared_ptr<void> engine_;
+    functions const* table_ = nullptr;
 };
 
-template <class Policies>
-node_calls make_calls(boost::intrusive_ptr<driver::engine<Policies>> const& engine) {
-    node_calls c;
-    c.write = [engine](bytes_view entry, driver::write_operation op) {
-        auto const id = engine->next_id();
-        engine->submit(entry, std::move(op), id);
-        return id;
-    };
-    c.read = [engine](driver::read_operation op, std::unique_ptr<driver::read_condition> state) {
-        auto const id = engine->next_id();
-        engine->submit({std::move(op), id, {}, std::move(state)});
-        return id;
-    };
-    c.cancel = [engine](std::uint64_t id) { engine->cancel({id, false}); };
-    c.seen = [engine] { return engine->seen(); };
-    c.await_change = [engine](log_position after,
-                              callback<error_code, log_position> done) -> callback<> {
-        auto ended = [done = std::move(done)](error_code ec,
-                                              driver::applied_entries const& applied = {}) {
-            done(ec, applied.upto);
-        };
-        if (refuse_if_stopped(engine, ended)) return [] {};
-        driver::requests::changes request{after};
-        request.confirm_after = std::chrono::seconds{1};
-        auto const id = request.id = engine->next_id();
-        request.op = driver::make_operation<error_code, driver::applied_entries>(
-            std::move(ended), engine->executor());
-        engine->ask(std::move(request));
-        return [engine, id] { engine->cancel_request({id, false}); };
-    };
-    return c;
-}
+/// The nodes of a port: a single one, or the replicas of a host.
+struct served_nodes {
+    /// Gets the node of a group, which must not outlive this function. Called on the port's strand.
+    /// Errors: wrong_group, and not_running while the replica cannot take requests.
+    std::function<failure(group_id, node_calls&)> find;
+    /// Only for a host. Calls back once the host's strand has responded, with the client address
+    /// that the host has announced.
+    std::function<void(callback<std::string>)> ping_host{};
+
+    bool is_host() const { return static_cast<bool>(ping_host); }
+};
 
 }  // namespace quorate::inline v1::service
 

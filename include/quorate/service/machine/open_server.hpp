@@ -7,39 +7,63 @@
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node/announced_address.hpp>
+#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/ports.hpp>
+#include <quorate/service/machine/make_calls.hpp>
 #include <quorate/service/machine/node_calls.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <quorate/service/text/addresses.hpp>
+#include <string>
 #include <utility>
 
 namespace quorate::inline v1::service {
 
-/// Opens the port of a `server`. It is a template for the reason that admin/ports.hpp gives, and
-/// is defined in machine_service.hpp.
+/// Open the port of a `server`. They are templates for the reason that admin/ports.hpp gives, and
+/// are defined in machine_service.hpp.
 template <class = void>
-failure open_server_port(node_handle node, node_calls calls, machine_table const& machine,
+failure open_server_port(node_handle node, served_nodes nodes, machine_table const& machine,
                          server_options options, opened_port& out);
+template <class = void>
+failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
+                         server_options options, opened_port& out);
+
+/// Opens that port, and calls `announce(which, address)` for the client and the admin address.
+template <class Handle, class Announce>
+failure open_and_announce(Handle handle, served_nodes nodes, machine_table const& machine,
+                          server_options options, opened_port& out, Announce const& announce) {
+    auto address = options.advertise;
+    if (!address.empty() && !is_dialable(address))
+        return {errc::address_invalid,
+                "the advertised client address: " + refuse_member_address(address)};
+    if (auto bad = service::open_server_port(std::move(handle), std::move(nodes), machine,
+                                             std::move(options), out))
+        return bad;
+    if (address.empty()) address = out.address;
+    if (auto bad = announcements::validate("client_address", address)) return out.close(), bad;
+    for (auto const which : {&announced_addresses::client, &announced_addresses::admin})
+        announce(which, address);
+    return {};
+}
 
 /// Opens that port for a node, and announces its address to the other members. See `server`.
 template <class Policies>
 failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                     machine_table const& machine, server_options options, opened_port& out) {
-    auto address = options.advertise;
-    if (!address.empty() && !is_dialable(address))
-        return {errc::address_invalid,
-                "the advertised client address: " + refuse_member_address(address)};
     auto handle = service::make_handle(engine, options.hints);
-    if (auto bad = service::open_server_port(std::move(handle), service::make_calls(engine),
-                                             machine, std::move(options), out))
-        return bad;
-    if (address.empty()) address = out.address;
-    if (auto bad = announcements::validate("client_address", address)) return out.close(), bad;
-    for (auto const which : {&announced_addresses::client, &announced_addresses::admin})
-        engine->ask(driver::requests::announce{which, address});
-    return {};
+    auto find = [engine, own = handle.group](group_id group, node_calls& found) -> failure {
+        if (group && group != own)
+            return {errc::wrong_group, "this node has only " + group_name(own)};
+        found = service::calls_of(engine);
+        return {};
+    };
+    return service::open_and_announce(std::move(handle), {std::move(find)}, machine,
+                                      std::move(options), out,
+                                      [&](auto which, auto const& address) {
+                                          engine->ask(driver::requests::announce{which, address});
+                                      });
 }
 
 }  // namespace quorate::inline v1::service

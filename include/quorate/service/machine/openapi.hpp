@@ -70,18 +70,25 @@ inline bool has_wide_integers(json_type const& type) {
 class openapi_writer {
 public:
     /// `machine` must outlive this.
-    openapi_writer(machine_operations const& machine, bool needs_credentials)
-        : machine_{machine}, needs_credentials_{needs_credentials} {}
+    openapi_writer(machine_operations const& machine, bool needs_credentials, bool is_host)
+        : machine_{machine}, needs_credentials_{needs_credentials}, is_host_{is_host} {}
 
     /// Call it once.
     std::string write() {
         out_.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out_.field("title", machine_.name).field("version", "1");
-        out_.field("description",
-                   "A replicated state machine; every member of the cluster serves these routes. A "
-                   "write is applied, rejected or unknown, as the field `outcome` of its answer "
-                   "shows. An answer without that field, or no answer, means unknown. Only a "
-                   "session prevents a write from being applied twice.");
+        auto const subject =
+            is_host_
+                ? "Many groups of a replicated state machine; every host that has a replica of "
+                  "a group serves its routes. Sessions and positions belong to one group."
+                : "A replicated state machine; every member of the cluster serves these routes.";
+        out_.field(
+            "description",
+            codecs::concat(
+                {subject,
+                 " A write is applied, rejected or unknown, as the field `outcome` of its answer "
+                 "shows. An answer without that field, or no answer, means unknown. Only a "
+                 "session prevents a write from being applied twice."}));
         out_.end_object();
         if (needs_credentials_) out_.key("security").literal(R"([{"bearer":[]}])");
         out_.key("paths").begin_object();
@@ -110,7 +117,7 @@ private:
     static constexpr std::string_view null_schema = R"({"type":"null"})";
 
     void write_command(machine_operation const& command) {
-        begin_post(route("/v1/commands", command), "commands", id_of("command", command),
+        begin_post(route("commands", command), "commands", id_of("command", command),
                    "Proposes a command. Needs the right `write`, unless the state machine asks "
                    "for another.");
         out_.key("parameters").begin_array();
@@ -131,7 +138,7 @@ private:
     }
 
     void write_query(machine_operation const& query) {
-        begin_post(route("/v1/queries", query), "queries", id_of("query", query),
+        begin_post(route("queries", query), "queries", id_of("query", query),
                    "Reads the state, linearizably unless one of the query parameters is given. "
                    "They exclude each other. Needs the right `read`.");
         out_.key("parameters").begin_array();
@@ -158,12 +165,12 @@ private:
     }
 
     void write_session_routes() {
-        begin_post("/v1/sessions", "sessions", "open_session",
+        begin_post("sessions", "sessions", "open_session",
                    "Opens a session, in which each write is applied at most once. Needs the right "
                    "`write`.");
         write_empty_body();
         write_applied(object({{"session", id_schema()}}), {writes});
-        begin_post("/v1/sessions/close", "sessions", "close_session",
+        begin_post("sessions/close", "sessions", "close_session",
                    "Closes a session. Needs the right `write`.");
         out_.key("parameters").begin_array();
         write_parameter(session_field(), true);
@@ -199,7 +206,7 @@ private:
         out_.key("components").begin_object().key("responses").begin_object();
         for (auto const& e : openapi_errors)
             if (e.of != credentials || needs_credentials_)
-                write_response(codecs::concat({"status-", e.status}), e.description,
+                write_response(codecs::concat({"status-", e.status}), description_of(e),
                                "application/json", e.status == "520" ? unknown : rejected);
         out_.end_object();
         if (needs_credentials_)
@@ -208,10 +215,25 @@ private:
         out_.end_object();
     }
 
-    void begin_post(std::string const& path, std::string_view group, std::string const& id,
+    std::string_view description_of(openapi_error const& e) const {
+        return is_host_ && e.status == "404" ? "Rejected: this host has no replica of the group "
+                                               "(`wrong_group`), or no such route."
+                                             : e.description;
+    }
+
+    void begin_post(std::string const& path, std::string_view tag, std::string const& id,
                     std::string_view description) {
-        out_.key(path).begin_object().key("post").begin_object().field("operationId", id);
-        out_.key("tags").begin_array().value(group).end_array().field("description", description);
+        out_.key((is_host_ ? "/v1/groups/{group}/" : "/v1/") + path).begin_object();
+        if (is_host_) {
+            out_.key("parameters").begin_array();
+            write_parameter({"group", "path",
+                             R"({"type":"integer","minimum":1,"maximum":18446744073709551614})",
+                             "The number of the group."},
+                            true);
+            out_.end_array();
+        }
+        out_.key("post").begin_object().field("operationId", id);
+        out_.key("tags").begin_array().value(tag).end_array().field("description", description);
     }
     void end_post(std::string_view description, std::string const& schema,
                   std::initializer_list<openapi_error::scope> errors) {
@@ -317,14 +339,17 @@ private:
 
     machine_operations const& machine_;
     bool needs_credentials_;
+    bool is_host_;
     json_writer out_;
     json_components schemas_{"#/components/schemas/"};
     std::vector<std::string> ids_;
 };
 
-/// The OpenAPI 3.1 description of a service. `needs_credentials`: it has an access file. Pure.
-inline std::string openapi_text(machine_operations const& machine, bool needs_credentials) {
-    return openapi_writer{machine, needs_credentials}.write();
+/// The OpenAPI 3.1 description of a service. `needs_credentials`: it has an access file. `is_host`:
+/// its routes name a group. Pure.
+inline std::string openapi_text(machine_operations const& machine, bool needs_credentials,
+                                bool is_host = false) {
+    return openapi_writer{machine, needs_credentials, is_host}.write();
 }
 
 }  // namespace quorate::inline v1::service

@@ -23,6 +23,7 @@ inline unsigned http_status_of(errc error) {
         case errc::request_invalid:
         case errc::command_not_decodable: return 400;
         case errc::access_denied: return 403;
+        case errc::wrong_group: return 404;
         case errc::level_too_low:
         case errc::wrong_cluster:
         case errc::position_unknown: return 409;

@@ -11,6 +11,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/node/position.hpp>
+#include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/json/options.hpp>
@@ -33,6 +34,7 @@ struct machine_route {
     kind is = kind::command;
     /// Of a command or a query; null if the machine has none with this name.
     machine_operation const* operation = nullptr;
+    group_id group{};  ///< none unless the path is below /v1/groups/ID/
 
     bool is_post() const { return is != kind::stream && is != kind::openapi; }
     right needs() const { return is_post() && is != kind::query ? right::write : right::read; }
@@ -40,6 +42,9 @@ struct machine_route {
 
 inline constexpr std::string_view machine_route_list =
     "/v1/commands/NAME, /v1/queries/NAME, /v1/sessions, /v1/openapi.json, ";
+inline constexpr std::string_view machine_route_list_of_host =
+    "/v1/groups/ID/commands/NAME, /v1/groups/ID/queries/NAME, /v1/groups/ID/sessions, "
+    "/v1/openapi.json, ";
 
 /// Whether the segment of a path is this name. Clients write the bytes of a name that is not ASCII
 /// as in "%C3".
@@ -55,26 +60,32 @@ inline bool spells_name(std::string_view segment, std::string_view name) {
     return segment.empty();
 }
 
-/// Nothing if the path is none of these routes.
+/// Nothing if the path is none of these routes. On a host, the routes of a machine need a group.
 inline std::optional<machine_route> machine_route_of(std::string_view path,
-                                                     machine_operations const& machine) {
+                                                     machine_operations const& machine,
+                                                     bool is_host = false) {
     using enum machine_route::kind;
-    auto const below = [path](std::string_view base, machine_route::kind is,
-                              std::span<machine_operation const> all) {
+    if (path == stream_path) return machine_route{stream};
+    if (path == "/v1/openapi.json") return machine_route{openapi};
+    constexpr std::string_view version = "/v1/";
+    auto const split = split_group_path(path);
+    if (split ? !split->group : is_host || !path.starts_with(version)) return std::nullopt;
+    auto const group = split ? split->group : group_id{};
+    path = split ? split->rest : path.substr(version.size());
+    auto const below = [path, group](std::string_view base, machine_route::kind is,
+                                     std::span<machine_operation const> all) {
         if (!path.starts_with(base)) return std::optional<machine_route>{};
         auto name = path.substr(base.size());
         if (!name.empty() && !name.starts_with('/')) return std::optional<machine_route>{};
         name.remove_prefix(name.empty() ? 0 : 1);
         auto const found =
             std::ranges::find_if(all, [name](auto const& o) { return spells_name(name, o.name); });
-        return std::optional{machine_route{is, found == all.end() ? nullptr : &*found}};
+        return std::optional{machine_route{is, found == all.end() ? nullptr : &*found, group}};
     };
-    if (auto const route = below("/v1/commands", command, machine.commands)) return route;
-    if (auto const route = below("/v1/queries", query, machine.queries)) return route;
-    if (path == "/v1/sessions") return machine_route{open_session};
-    if (path == "/v1/sessions/close") return machine_route{close_session};
-    if (path == stream_path) return machine_route{stream};
-    if (path == "/v1/openapi.json") return machine_route{openapi};
+    if (auto const route = below("commands", command, machine.commands)) return route;
+    if (auto const route = below("queries", query, machine.queries)) return route;
+    if (path == "sessions") return machine_route{open_session, nullptr, group};
+    if (path == "sessions/close") return machine_route{close_session, nullptr, group};
     return std::nullopt;
 }
 
@@ -170,11 +181,12 @@ inline failure read_parameters(http_head const& head, machine_route const& route
     return {};
 }
 
-inline http_response no_such_operation(http_head const& head, std::string const& base,
+inline http_response no_such_operation(http_head const& head, group_id group,
+                                       std::string const& base,
                                        std::span<machine_operation const> all) {
     std::string known;
     for (auto const& o : all) {
-        known.append(known.empty() ? "" : ", ").append("/v1/").append(base);
+        known.append(known.empty() ? "" : ", ").append(route_prefix(group)).append(base);
         if (!o.name.empty()) known.append("/").append(o.name);
     }
     return rejection(
@@ -203,9 +215,9 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
                                                            machine_operations const& machine) {
     using enum machine_route::kind;
     if (route.is == command && !route.operation)
-        return no_such_operation(head, "commands", machine.commands);
+        return no_such_operation(head, route.group, "commands", machine.commands);
     if (route.is == query && !route.operation)
-        return no_such_operation(head, "queries", machine.queries);
+        return no_such_operation(head, route.group, "queries", machine.queries);
     if ((route.is == open_session || route.is == close_session) && !machine.has_sessions)
         return rejection(404, lack_of_sessions());
     std::string_view const allowed = route.is_post()       ? "POST"

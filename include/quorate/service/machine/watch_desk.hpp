@@ -3,20 +3,22 @@
 #ifndef QUORATE_SERVICE_MACHINE_WATCH_DESK_HPP
 #define QUORATE_SERVICE_MACHINE_WATCH_DESK_HPP
 
+#include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
 #include <quorate/error_category.hpp>
 #include <quorate/service/machine/call_desk.hpp>
 #include <quorate/service/machine/refusals.hpp>
+#include <quorate/service/machine/watch_pace.hpp>
 #include <quorate/service/machine/watch_schedule.hpp>
 #include <quorate/service/stream/messages.hpp>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,9 +28,9 @@
 
 namespace quorate::inline v1::service {
 
-/// Keeps the watches of a port: queries that wait until their answer has another tag. All of them
-/// share one wait for changes at the node, and a `watch_schedule` says when they are asked again.
-/// For the port's strand.
+/// Keeps the watches of a port: queries that wait until their answer has another tag. Those at one
+/// node share a wait for changes, and its `watch_schedule` says when they are asked again. Nodes
+/// take turns as the `watch_pace` allows. For the port's strand.
 class watch_desk : public std::enable_shared_from_this<watch_desk> {
     using clock = std::chrono::steady_clock;
 
@@ -39,19 +41,24 @@ public:
 
     /// Takes the watch, or returns why not. Its reply is delivered as `call_desk` does it, except
     /// that `cancel`, `sweep` and `close` deliver inside the call.
-    failure add(watch_message const& m, receiver_pointer to, std::uint64_t number) {
+    failure add(watch_message const& m, receiver_pointer to, request_label label) {
         if (is_closed_) return shutting_down();
+        node_calls node;
+        if (auto bad = calls_->nodes().find(label.group, node)) return bad;
         if (watches_.size() >= limits_.watches_max)
             return {errc::queue_full, "this server has " + std::to_string(watches_.size()) +
                                           " watches, which is its limit: use another one"};
         if (query_bytes_ + m.query.size() > limits_.memory_bytes_max / 4) return lack_of_memory();
         auto const id = ++last_id_;
-        if (!ids_.try_emplace({to.get(), number}, id).second)
+        if (!ids_.try_emplace({to.get(), label.number}, id).second)
             return {errc::request_invalid, "another watch has this request number"};
         query_bytes_ += m.query.size();
+        auto& at = nodes_[node.identity()];
+        if (!at) at = std::make_shared<watched_node>(std::move(node));
+        at->watches.insert(id);
         watches_.try_emplace(
-            id, watch{std::move(to), number, m.unlike, std::string{chars_of(m.query)}});
-        ask(id, {});
+            id, watch{std::move(to), label, at.get(), m.unlike, std::string{chars_of(m.query)}});
+        ask(id, {}, request_kind::read);
         return {};
     }
     /// Ends the watch of this receiver that has this number, or else all of them. It does not call
@@ -73,17 +80,32 @@ public:
     void close() {
         is_closed_ = true;
         end_if(shutting_down(), [](watch const&) { return true; });
-        if (stop_awaiting_) std::exchange(stop_awaiting_, {})();
         timer_.cancel();
     }
 
 private:
+    struct watched_node;
+    using node_queue = std::multimap<clock::time_point, watched_node*>;
+
+    /// Exists while the node has watches.
+    struct watched_node : std::enable_shared_from_this<watched_node> {
+        explicit watched_node(node_calls n) : node{std::move(n)} {}
+
+        node_calls node;
+        std::set<std::uint64_t> watches;
+        watch_schedule schedule;
+        cluster_id cluster;
+        callback<> stop_awaiting;
+        std::optional<node_queue::iterator> place;  ///< in `due_`
+    };
     struct watch {
         receiver_pointer to;
-        std::uint64_t number;
+        request_label label;
+        watched_node* at;
         std::uint64_t unlike;
         std::string query;
-        std::uint64_t read_id = 0;  ///< of its read in flight, if any
+        bool is_asked = false;      ///< it has a read in flight
+        std::uint64_t read_id = 0;  ///< of that read, if it has reached the node
     };
 
     receiver_pointer const& receiver() {
@@ -97,49 +119,80 @@ private:
         };
         return receiver_;
     }
-    void ask(std::uint64_t id, read_mode const& mode) {
+    void ask(std::uint64_t id, read_mode const& mode, request_kind kind) {
         auto& w = watches_.at(id);
-        w.read_id = calls_->read({mode, bytes_of(w.query)}, receiver(), id, request_kind::watch);
+        w.is_asked = true;
+        w.read_id = calls_->read_at(w.at->node, {mode, bytes_of(w.query)}, receiver(), {id}, kind);
     }
     void answered(pending_request const& request, reply_message const& reply) {
-        auto const id = request.number;
-        schedule_.answered(id, request.took, clock::now());
+        auto const id = request.label.number;
+        auto const now = clock::now();
+        if (request.kind == request_kind::watch) pace_.answered(request.took, now);
         auto const found = watches_.find(id);
         if (found == watches_.end()) return;
-        found->second.read_id = 0;
-        if (reply.error != errc::ok || tag_of(reply.value) != found->second.unlike)
-            return end(id, reply);
-        cluster_ = reply.position.cluster;
-        schedule_.unchanged(id, reply.position.at);
+        auto& w = found->second;
+        end_read(id, w, now);
+        if (reply.error != errc::ok || tag_of(reply.value) != w.unlike) return end(id, reply);
+        w.at->cluster = reply.position.cluster;
+        w.at->schedule.unchanged(id, reply.position.at);
+    }
+    void end_read(std::uint64_t id, watch& w, clock::time_point now) {
+        w.is_asked = false;
+        w.read_id = 0;
+        w.at->schedule.answered(id, now);
+        enqueue(*w.at, now);
+    }
+    /// A node that is queued already keeps its place, since its schedule would not go on earlier.
+    void enqueue(watched_node& n, clock::time_point at) {
+        if (!n.place) n.place = due_.emplace(at, &n);
     }
     void advance() {
         flush();
-        if (is_closed_) return;
-        auto const step = schedule_.next(clock::now());
-        read_mode const mode{read_mode::kind::at_least, {cluster_, schedule_.changed_at()}};
-        for (auto const id : step.ask) ask(id, mode);
-        if (step.await_change_after) await_change({cluster_, *step.await_change_after});
-        if (!step.wake_at || std::exchange(is_resting_, true)) return;
-        timer_.expires_at(*step.wake_at);
-        timer_.async_wait([self = shared_from_this()](error_code) {
-            self->is_resting_ = false;
+        auto const now = clock::now();
+        while (!due_.empty()) {
+            auto const [due_at, n] = *due_.begin();
+            if (auto const at = std::max(due_at, pace_.next_turn()); now < at) return wake_at(at);
+            due_.erase(*std::exchange(n->place, std::nullopt));
+            take_turn(*n, now);
+        }
+    }
+    void take_turn(watched_node& n, clock::time_point now) {
+        auto const step = n.schedule.next(now);
+        read_mode const mode{read_mode::kind::at_least, {n.cluster, n.schedule.changed_at()}};
+        for (auto const id : step.ask) ask(id, mode, request_kind::watch);
+        pace_.asked(step.ask.size(), now);
+        if (step.await_change_after) await_change(n, {n.cluster, *step.await_change_after});
+        if (step.wake_at) enqueue(n, *step.wake_at);
+    }
+    void wake_at(clock::time_point at) {
+        if (wakes_at_ <= at) return;
+        timer_.expires_at(wakes_at_ = at);
+        timer_.async_wait([self = shared_from_this()](error_code cancelled) {
+            if (cancelled) return;
+            self->wakes_at_ = clock::time_point::max();
             self->advance();
         });
     }
-    void await_change(log_position const& after) {
-        stop_awaiting_ = calls_->node().await_change(
-            after, [self = shared_from_this(), after](error_code ec, log_position upto) {
-                // A snapshot has replaced the entries that follow, so there are some.
-                if (ec == errc::log_cut) upto = {after.cluster, {after.at.value + 1}};
-                boost::asio::post(self->strand_, [self, ec, upto] { self->changed(ec, upto); });
+    void await_change(watched_node& n, log_position const& after) {
+        auto done = [self = shared_from_this(), weak = n.weak_from_this(), after](
+                        error_code ec, log_position upto) {
+            // A snapshot has replaced the entries that follow, so there are some.
+            if (ec == errc::log_cut) upto = {after.cluster, {after.at.value + 1}};
+            boost::asio::post(self->strand_, [self, weak, ec, upto] {
+                if (auto const watched = weak.lock()) self->changed(*watched, ec, upto);
             });
+        };
+        n.stop_awaiting = n.node.await_change(after, std::move(done));
     }
-    void changed(error_code const& ec, log_position const& upto) {
-        stop_awaiting_ = {};
-        schedule_.changed(upto.at);
+    void changed(watched_node& n, error_code const& ec, log_position const& upto) {
+        n.stop_awaiting = {};
+        n.schedule.changed(upto.at);
+        enqueue(n, clock::now());
         // A node that is cut off or removed would never see a change (rule: watches-need-a-leader).
-        if (ec && ec != errc::log_cut)
-            end_if({code_of(ec), message_of(ec)}, [](watch const&) { return true; });
+        if (ec && ec != errc::log_cut) {
+            auto const text = message_of(ec);
+            while (!n.watches.empty()) end(*n.watches.begin(), error_reply(code_of(ec), text));
+        }
         advance();
     }
 
@@ -156,19 +209,29 @@ private:
     }
     /// Delivers the reply, and returns to whom; null if the watch has ended before.
     receiver_pointer remove(std::uint64_t id, reply_message const& reply) {
-        auto const entry = watches_.extract(id);
+        auto entry = watches_.extract(id);
         if (!entry) return nullptr;
-        auto const& w = entry.mapped();
-        ids_.erase({w.to.get(), w.number});
-        schedule_.remove(id);
+        auto& w = entry.mapped();
+        ids_.erase({w.to.get(), w.label.number});
         // No limit of the port counts this read any more, so it must not stay at the node.
-        if (w.read_id != 0) calls_->node().cancel(w.read_id);
+        if (w.read_id != 0) w.at->node.cancel(w.read_id);
+        if (w.is_asked) end_read(id, w, clock::now());
+        leave(*w.at, id);
         query_bytes_ -= w.query.size();
         pending_request request;
-        request.number = w.number;
+        request.label = w.label;
         request.kind = request_kind::watch;
         w.to->deliver(request, reply);
         return w.to;
+    }
+    /// The last watch releases the node.
+    void leave(watched_node& n, std::uint64_t id) {
+        n.schedule.remove(id);
+        n.watches.erase(id);
+        if (!n.watches.empty()) return;
+        if (n.stop_awaiting) n.stop_awaiting();
+        if (n.place) due_.erase(*n.place);
+        nodes_.erase(n.node.identity());
     }
     void flush() {
         for (auto const& to : std::exchange(to_flush_, {})) to->flush();
@@ -178,16 +241,16 @@ private:
     boost::asio::steady_timer timer_;
     std::shared_ptr<call_desk> calls_;
     server_limits limits_;
-    watch_schedule schedule_;
+    watch_pace pace_;
+    std::map<void const*, std::shared_ptr<watched_node>> nodes_;  ///< by identity
+    node_queue due_;  ///< the nodes whose schedule may have a step, by its time
     std::map<std::uint64_t, watch> watches_;
     std::map<std::pair<reply_receiver const*, std::uint64_t>, std::uint64_t> ids_;
     std::uint64_t last_id_ = 0;
     std::size_t query_bytes_ = 0;
-    cluster_id cluster_;
     receiver_pointer receiver_;  ///< of the reads of all watches
     std::vector<receiver_pointer> to_flush_;
-    callback<> stop_awaiting_;
-    bool is_resting_ = false;
+    clock::time_point wakes_at_ = clock::time_point::max();
     bool is_closed_ = false;
 };
 

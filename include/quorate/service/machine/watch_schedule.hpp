@@ -19,9 +19,9 @@
 
 namespace quorate::inline v1::service {
 
-/// Decides when the queries of watches are asked again. After the state has changed, a round asks
-/// every watch whose answer is older. Rounds are at least 50 ms apart, and watches get at most a
-/// tenth of the state machine's time (rule: watches-are-paced). Pure.
+/// Decides when the queries of one node's watches are asked again. After the state has changed, a
+/// round asks every watch whose answer is older. Rounds are at least 50 ms apart
+/// (rule: watches-are-paced). Pure.
 class watch_schedule {
 public:
     using time_point = std::chrono::steady_clock::time_point;
@@ -44,14 +44,10 @@ public:
         has_stale_ = has_stale_ || at < changed_at_;
     }
     void remove(std::uint64_t id) { read_at_.erase(id); }
-    /// A read of `step::ask` has ended, after it kept the machine busy for so long.
-    void answered(std::uint64_t id, duration took, time_point now) {
-        if (asked_.erase(id) == 0) return;
-        spent_ += took;
-        if (!asked_.empty()) return;
-        auto const least = round_.empty() ? duration{round_interval} : duration{};
-        rest_until_ = now + std::max(least, 9 * spent_);
-        spent_ = {};
+    /// A read of `step::ask` has ended, or was cancelled.
+    void answered(std::uint64_t id, time_point now) {
+        if (asked_.erase(id) != 0 && asked_.empty() && round_.empty())
+            pause_until_ = now + round_interval;
     }
     /// The wait for a change has ended, with the state at this index.
     void changed(log_index upto) {
@@ -63,7 +59,7 @@ public:
 
     step next(time_point now) {
         if (!asked_.empty() || read_at_.empty()) return {};
-        if (now < rest_until_) return {.wake_at = rest_until_};
+        if (now < pause_until_) return {.wake_at = pause_until_};
         step s;
         while (!round_.empty() && !read_at_.contains(round_.back())) round_.pop_back();
         if (round_.empty() && std::exchange(has_stale_, false))
@@ -86,8 +82,7 @@ private:
     std::vector<std::uint64_t> round_;  ///< not asked yet
     std::set<std::uint64_t> asked_;
     log_index changed_at_;
-    duration spent_{};  ///< by the present slice
-    time_point rest_until_ = time_point::min();
+    time_point pause_until_ = time_point::min();
     bool has_stale_ = false;
     bool is_awaiting_ = false;
 };

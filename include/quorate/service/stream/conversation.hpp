@@ -29,7 +29,7 @@ namespace quorate::inline v1::service {
 /// A frame that was admitted. A hello appears as a ping. Payloads are valid until the next call of
 /// the conversation other than `answer`.
 struct stream_request {
-    std::uint64_t number = 0;
+    request_label label;
     std::variant<ping_message, open_session_message, close_session_message, write_message,
                  read_message, watch_message, cancel_message>
         what;
@@ -61,7 +61,7 @@ public:
                     bad = lack_of_memory();
                 if (bad) {
                     input_.pop(*head);
-                    refuse(head->request, bad);
+                    refuse(*head, bad);
                     continue;
                 }
                 expected_ = head->size;
@@ -78,9 +78,9 @@ public:
 
     /// `Message` is a reply or a view.
     template <class Message>
-    void answer(std::uint64_t number, Message const& m, bool is_of_watch = false) {
+    void answer(request_label const& to, Message const& m, bool is_of_watch = false) {
         --(is_of_watch ? watches_ : requests_);
-        frames_.append(output_, number, m);
+        frames_.append(output_, to.number, m, to.group.value);
     }
     /// Takes no further request, and ends after the answers that it owes.
     void finish() { is_finishing_ = true; }
@@ -123,7 +123,6 @@ private:
             return {errc::request_invalid, "the first frame must be a hello, and no other one"};
         if (head.kind < hello || cancel < head.kind)
             return {errc::request_invalid, "this server knows no such kind of frame: upgrade it"};
-        if (head.group != 0) return {errc::wrong_group, "this server has only the group 0"};
         bool const writes =
             head.kind == write || head.kind == open_session || head.kind == close_session;
         if (writes && may_ < right::write) return lack_of_right(may_, right::write);
@@ -143,38 +142,39 @@ private:
             case frame_kind::write: return parse<write_message>(head, body);
             case frame_kind::read: return parse<read_message>(head, body);
             case frame_kind::watch: return parse<watch_message>(head, body);
-            default: return stream_request{head.request, cancel_message{}};
+            default: return stream_request{label_of(head), cancel_message{}};
         }
     }
     template <class Message>
     std::optional<stream_request> parse(frame_head const& head, bytes_view body) {
         auto const m = parse_message<Message>(body);
-        if (!m) return refuse(head.request, malformed());
+        if (!m) return refuse(head, malformed());
         ++(Message::kind == frame_kind::watch ? watches_ : requests_);
-        return stream_request{head.request, *m};
+        return stream_request{label_of(head), *m};
     }
     /// Bytes of other types could decode as a command that the client did not mean
     /// (rule: clients-share-the-types).
     std::optional<stream_request> greet(frame_head const& head, bytes_view body) {
         auto const m = parse_message<hello_message>(body);
-        if (!m) return refuse(head.request, malformed());
+        if (!m) return refuse(head, malformed());
         std::string const other = !agree(m->commands, types_.commands) ? "commands"
                                   : !agree(m->results, types_.results) ? "results"
                                   : !agree(m->queries, types_.queries) ? "queries or answers"
                                                                        : "";
         if (!other.empty())
-            return refuse(head.request,
+            return refuse(head,
                           {errc::wrong_policies,
                            "the " + other +
                                " of this server have other types than the client's: check the "
                                "address, and change a variant only by appending alternatives"});
         is_greeted_ = true;
         ++requests_;
-        return stream_request{head.request, ping_message{}};
+        return stream_request{label_of(head), ping_message{}};
     }
+    static request_label label_of(frame_head const& head) { return {head.request, {head.group}}; }
     static failure malformed() { return {errc::request_invalid, "the frame's body is malformed"}; }
-    std::nullopt_t refuse(std::uint64_t number, failure const& why) {
-        frames_.append(output_, number, error_reply(why.code, why.text));
+    std::nullopt_t refuse(frame_head const& head, failure const& why) {
+        frames_.append(output_, head.request, error_reply(why.code, why.text), head.group);
         if (!is_greeted_) finish();
         return std::nullopt;
     }

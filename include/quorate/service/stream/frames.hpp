@@ -11,6 +11,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/types.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -47,8 +48,14 @@ struct frame_head {
     std::uint32_t size = 0;     ///< of the body, in bytes
     std::uint64_t request = 0;  ///< chosen by the client, and repeated in the answer
     frame_kind kind{};
-    std::uint64_t group = 0;  ///< 0: the only group of a single node
+    std::uint64_t group = 0;  ///< 0: the only group of a single node, or a host itself
     friend bool operator==(frame_head const&, frame_head const&) = default;
+};
+
+/// A request as its client knows it. Its answer repeats both fields.
+struct request_label {
+    std::uint64_t number = 0;  ///< unique in its connection, whatever the group is
+    group_id group{};
 };
 
 inline bytes_view bytes_of(std::string_view text) { return std::as_bytes(std::span{text}); }

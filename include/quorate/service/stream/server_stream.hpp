@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <quorate/machines/session_table.hpp>
@@ -19,7 +20,6 @@
 #include <string_view>
 #include <utility>
 #include <variant>
-#include <vector>
 
 namespace quorate::inline v1::service {
 
@@ -32,8 +32,8 @@ struct machine_desks {
     std::shared_ptr<watch_desk> watches;
 };
 
-/// Asks the node for a view, and calls back on the port's strand.
-using view_source = std::function<void(callback<view_message>)>;
+/// Asks for the view of a group, and calls back on the port's strand, unless it returns an error.
+using view_source = std::function<failure(group_id, callback<view_message>)>;
 
 /// Executes the requests of one stream. For the port's strand. Its connection and its requests in
 /// flight keep it alive.
@@ -74,7 +74,7 @@ private:
     void run() {
         auto const has_room = [this](std::size_t bytes) { return may_add(bytes); };
         while (auto const request = conversation_->next(has_room))
-            std::visit([&](auto const& m) { on(request->number, m); }, request->what);
+            std::visit([&](auto const& m) { on(request->label, m); }, request->what);
         memory_.hold(conversation_->bytes());
     }
     void take(std::string& out, std::size_t bytes_max) {
@@ -88,45 +88,48 @@ private:
         return conversation_->bytes() < desks_.limits.memory_bytes_max && memory_.may_add(bytes);
     }
 
-    void on(std::uint64_t number, write_message const& m) {
-        write(number,
+    void on(request_label const& label, write_message const& m) {
+        write(label,
               {.session = m.session, .number = m.number, .lowest = m.lowest, .command = m.command});
     }
-    void on(std::uint64_t number, open_session_message) {
-        write(number, {client_write::kind::open_session});
+    void on(request_label const& label, open_session_message) {
+        write(label, {client_write::kind::open_session});
     }
-    void on(std::uint64_t number, close_session_message const& m) {
-        write(number, {client_write::kind::close_session, m.session});
+    void on(request_label const& label, close_session_message const& m) {
+        write(label, {client_write::kind::close_session, m.session});
     }
-    void write(std::uint64_t number, client_write w) {
+    void write(request_label const& label, client_write w) {
         w.may = may_;
         w.owner = owner_;
-        desks_.calls->write(w, receiver(), number);
+        desks_.calls->write(w, receiver(), label);
     }
-    void on(std::uint64_t number, read_message const& m) {
-        desks_.calls->read(m, receiver(), number);
+    void on(request_label const& label, read_message const& m) {
+        desks_.calls->read(m, receiver(), label);
     }
-    void on(std::uint64_t number, watch_message const& m) {
-        if (auto const bad = desks_.watches->add(m, receiver(), number))
-            conversation_->answer(number, error_reply(bad.code, bad.text), true);
+    void on(request_label const& label, watch_message const& m) {
+        if (auto const bad = desks_.watches->add(m, receiver(), label))
+            conversation_->answer(label, error_reply(bad.code, bad.text), true);
     }
-    void on(std::uint64_t number, cancel_message) {
-        desks_.calls->cancel_reads(receiver_, number);
-        desks_.watches->cancel(receiver_, number);
+    void on(request_label const& label, cancel_message) {
+        call_desk::cancel_reads(receiver_, label.number);
+        desks_.watches->cancel(receiver_, label.number);
     }
-    /// One view answers all pings that arrive while the node is asked.
-    void on(std::uint64_t number, ping_message) {
-        pings_.push_back(number);
-        if (pings_.size() > 1) return;
+    /// One view answers all pings of its group that arrive while the node is asked.
+    void on(request_label const& label, ping_message) {
         // The node's thread may destroy this function last, and must not destroy the stream.
-        views_([weak = weak_from_this()](view_message const& view) {
-            auto const self = weak.lock();
-            if (!self || !self->conversation_) return;
-            for (auto const ping : std::exchange(self->pings_, {}))
-                self->conversation_->answer(ping, view);
-            self->has_news_ = true;
-            self->flush();
-        });
+        auto const viewed = [weak = weak_from_this(), group = label.group](auto const& view) {
+            if (auto const self = weak.lock()) self->answer_pings(group, view);
+        };
+        if (auto const bad = pings_.contains(label.group) ? failure{} : views_(label.group, viewed))
+            return conversation_->answer(label, error_reply(bad.code, bad.text));
+        pings_.emplace(label.group, label.number);
+    }
+    void answer_pings(group_id group, view_message const& view) {
+        if (!conversation_) return;
+        for (auto [at, end] = pings_.equal_range(group); at != end; at = pings_.erase(at))
+            conversation_->answer({at->second, group}, view);
+        has_news_ = true;
+        flush();
     }
 
     void deliver(pending_request const& request, reply_message const& reply) {
@@ -136,9 +139,9 @@ private:
         // The result of a write must not be dropped, since the write has happened.
         if (request.kind == request_kind::write || reply.value.size() <= 256 ||
             may_add(reply.value.size()))
-            return conversation_->answer(request.number, reply, is_watch);
+            return conversation_->answer(request.label, reply, is_watch);
         auto const bad = lack_of_memory();
-        conversation_->answer(request.number, error_reply(bad.code, bad.text), is_watch);
+        conversation_->answer(request.label, error_reply(bad.code, bad.text), is_watch);
     }
     void flush() {
         if (!conversation_ || !std::exchange(has_news_, false)) return;
@@ -149,7 +152,7 @@ private:
     void close() {
         conversation_.reset();
         memory_.hold(0);
-        desks_.calls->cancel_reads(receiver_);
+        call_desk::cancel_reads(receiver_);
         desks_.watches->cancel(receiver_);
     }
 
@@ -161,7 +164,7 @@ private:
     std::optional<stream_conversation> conversation_;  ///< empty once the connection is closed
     memory_share memory_;
     reply_receiver receiver_;
-    std::vector<std::uint64_t> pings_;
+    std::multimap<group_id, std::uint64_t> pings_;  ///< the numbers of those that wait
     bool has_news_ = false;
 };
 

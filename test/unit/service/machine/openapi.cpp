@@ -68,6 +68,15 @@ BOOST_AUTO_TEST_CASE(each_route_has_an_identifier_of_its_own) {
                "ready ");
 }
 
+BOOST_AUTO_TEST_CASE(the_routes_of_a_host_name_their_group) {
+    auto const all = boost::json::parse(
+        quorate::service::openapi_text({"shop", {}, queries, true}, false, true));
+    BOOST_TEST(keys(all.at("paths")) ==
+               "/v1/groups/{group}/queries/a-b /v1/groups/{group}/sessions "
+               "/v1/groups/{group}/sessions/close /ready ");
+    BOOST_TEST(parameters(at(all, {"paths", "/v1/groups/{group}/sessions"})) == "group! ");
+}
+
 BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
     auto const all = described({"shop", commands, queries, true}, true);
     auto const& write = at(all, {"paths", "/v1/commands/a-b", "post"});

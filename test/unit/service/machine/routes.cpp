@@ -78,6 +78,19 @@ BOOST_AUTO_TEST_CASE(what_the_machine_lacks_is_no_route) {
     BOOST_TEST(p.ask("POST", "/v1/sessions", 'w') == 404U);
 }
 
+BOOST_AUTO_TEST_CASE(each_group_has_the_routes_of_the_machine) {
+    machine_port const p;
+    for (auto const* path : {"/v1/groups/7/commands/take", "/v1/groups/7/sessions/close"}) {
+        BOOST_TEST(machine_route_of(path, p.machine, true).value().group.value == 7U);
+        BOOST_TEST(p.ask("POST", path, 'r') == 403U, path);
+        BOOST_TEST(p.ask("POST", path, 'w') == 0U, path);
+    }
+    for (auto const* path : {"/v1/queries", "/v1/groups/0/queries", "/v1/groups/x/queries",
+                             "/v1/groups/7/stream", "/v1/groups/7/openapi.json", "/v1/groups/7"})
+        BOOST_TEST(!machine_route_of(path, p.machine, true), path);
+    BOOST_TEST(machine_route_of("/v1/stream", p.machine, true).has_value());
+}
+
 // (rule: browsers-only-read)
 BOOST_AUTO_TEST_CASE(no_web_page_opens_a_stream) {
     machine_port const p;

@@ -23,34 +23,69 @@ namespace driver = quorate::driver;
 
 namespace {
 
-/// Both desks, at a node whose every step the test takes.
-struct desks_at_a_node {
-    using machine = quorate::sessions<tally>;
+using machine = quorate::sessions<tally>;
 
-    desks_at_a_node() {
-        node_calls node;
-        node.write = [this](quorate::bytes_view entry, driver::write_operation op) {
-            writes.emplace_back(quorate::decode_value<machine::command>(entry).value(),
-                                std::move(op));
-            return ++last_id;
+/// A node whose every step the test takes.
+struct scripted_node {
+    void complete_reads() {
+        driver::asked_machine const asked{&state, {{1, 1}, {applied}}};
+        for (auto& [id, op] : std::exchange(reads, {})) driver::complete(op, error_code{}, &asked);
+    }
+    void complete_write(errc why) {
+        machine::result result;
+        driver::complete(writes.front().second, driver::as_error_code(why),
+                         driver::write_result{&result, {}});
+        writes.pop_front();
+    }
+
+    machine state;
+    std::uint64_t applied = 1;
+    std::uint64_t last_id = 0;
+    std::size_t cancellations = 0;
+    std::deque<std::pair<machine::command, driver::write_operation>> writes;
+    std::map<std::uint64_t, driver::read_operation> reads;
+    node_calls::change_callback changed;
+};
+
+scripted_node& of(void* self) { return *static_cast<scripted_node*>(self); }
+constexpr node_calls::functions functions{
+    [](void* n, quorate::bytes_view entry, driver::write_operation op) {
+        of(n).writes.emplace_back(quorate::decode_value<machine::command>(entry).value(),
+                                  std::move(op));
+        return ++of(n).last_id;
+    },
+    [](void* n, driver::read_operation op, node_calls::condition_pointer) {
+        return of(n).reads.emplace(++of(n).last_id, std::move(op)).first->first;
+    },
+    [](void* n, std::uint64_t id) {
+        ++of(n).cancellations;
+        if (auto read = of(n).reads.extract(id))
+            driver::complete(read.mapped(), errc::cancelled, nullptr);
+    },
+    [](void* n) {
+        return quorate::log_position{{1, 1}, {of(n).applied}};
+    },
+    [](void* n, quorate::log_position, node_calls::change_callback done) -> callback<> {
+        of(n).changed = std::move(done);
+        return [n] { of(n).changed = {}; };
+    }};
+
+/// Both desks. This node has the group 0, and `other` has the group 2.
+struct desks_at_a_node : scripted_node {
+    explicit desks_at_a_node(bool is_host = false) {
+        auto const find = [this](quorate::group_id group, node_calls& out) -> quorate::failure {
+            if (group && group.value != 2) return {errc::wrong_group, "none"};
+            std::shared_ptr<scripted_node> const unowned{std::shared_ptr<void>{}, this};
+            out = {group ? other : unowned, functions};
+            return {};
         };
-        node.read = [this](driver::read_operation op, auto const&) {
-            return reads.emplace(++last_id, std::move(op)).first->first;
-        };
-        node.cancel = [this](std::uint64_t id) {
-            ++cancellations;
-            if (auto read = reads.extract(id))
-                driver::complete(read.mapped(), errc::cancelled, nullptr);
-        };
-        node.seen = [] { return quorate::log_position{}; };
-        node.await_change = [this](auto const&, auto done) -> callback<> {
-            changed = std::move(done);
-            return [] {};
-        };
-        calls = std::make_shared<call_desk>(strand, std::move(node), table, limits);
+        served_nodes nodes{find};
+        if (is_host) nodes.ping_host = [](auto const&) {};
+        calls = std::make_shared<call_desk>(strand, nodes, table, limits);
         watches = std::make_shared<watch_desk>(strand, calls, limits);
         client->deliver = [this](pending_request const& request, reply_message const& reply) {
-            BOOST_TEST(replies.emplace(request.number, reply.error).second);
+            BOOST_TEST(replies.emplace(request.label.number, reply.error).second);
+            positions[request.label.group.value] = reply.position.at.value;
         };
     }
     ~desks_at_a_node() {
@@ -62,21 +97,18 @@ struct desks_at_a_node {
         context.poll();
     }
     void answer_reads() {
-        driver::asked_machine const asked{&state, {{1, 1}, {applied}}};
-        for (auto& [id, op] : std::exchange(reads, {})) driver::complete(op, error_code{}, &asked);
+        complete_reads();
+        other->complete_reads();
         poll();
     }
     void end_write(errc why) {
-        machine::result result;
-        driver::complete(writes.front().second, driver::as_error_code(why),
-                         driver::write_result{&result, {}});
-        writes.pop_front();
+        complete_write(why);
         poll();
     }
-    errc watch(std::uint64_t number, std::int64_t known) const {
+    errc watch(std::uint64_t number, std::int64_t known, std::uint64_t group = 0) const {
         auto const query = query_bytes(tally::total{});
-        return watches->add({tag_of(bytes_of(encoded(known))), bytes_of(query)}, client, number)
-            .code;
+        watch_message const m{tag_of(bytes_of(encoded(known))), bytes_of(query)};
+        return watches->add(m, client, {number, {group}}).code;
     }
 
     static constexpr machine_table table{{.has_sessions = true},
@@ -87,17 +119,26 @@ struct desks_at_a_node {
     quorate::server_limits limits{.memory_bytes_max = 100'000, .watches_max = 3};
     boost::asio::io_context context;
     port_executor strand{context.get_executor()};
-    machine state;
-    std::uint64_t applied = 1;
-    std::uint64_t last_id = 0;
-    std::size_t cancellations = 0;
-    std::deque<std::pair<machine::command, driver::write_operation>> writes;
-    std::map<std::uint64_t, driver::read_operation> reads;
-    callback<error_code, quorate::log_position> changed;
+    std::shared_ptr<scripted_node> other = std::make_shared<scripted_node>();
     std::shared_ptr<call_desk> calls;
     std::shared_ptr<watch_desk> watches;
     receiver_pointer client = std::make_shared<reply_receiver>();
     std::map<std::uint64_t, errc> replies;
+    std::map<std::uint64_t, std::uint64_t> positions;  ///< of each group's last reply
+};
+
+struct desks_at_a_host : desks_at_a_node {
+    desks_at_a_host() : desks_at_a_node{true} {}
+    void write(std::uint64_t number, std::uint64_t group, std::string const& command) const {
+        calls->write({.session = {{1, 1}, 1},
+                      .number = 1,
+                      .owner = {9},
+                      .command = bytes_of(command),
+                      .may = quorate::right::write},
+                     client, {number, {group}});
+    }
+
+    std::string const add = command_bytes(tally::add{1});
 };
 
 using outcomes = std::map<std::uint64_t, errc>;
@@ -148,9 +189,9 @@ BOOST_FIXTURE_TEST_CASE(watches_are_bounded_and_give_their_places_back, desks_at
 
 BOOST_FIXTURE_TEST_CASE(one_batch_of_answers_takes_bounded_memory, desks_at_a_node) {
     auto const query = query_bytes(tally::filler{30'000});
-    for (std::uint64_t i = 1; i <= 4; ++i) calls->read({{}, bytes_of(query)}, client, i);
+    for (std::uint64_t i = 1; i <= 4; ++i) calls->read({{}, bytes_of(query)}, client, {i});
     answer_reads();
-    calls->read({{}, bytes_of(query)}, client, 5);
+    calls->read({{}, bytes_of(query)}, client, {5});
     answer_reads();
     BOOST_TEST((replies == outcomes{{1, errc::ok},
                                     {2, errc::ok},
@@ -161,10 +202,10 @@ BOOST_FIXTURE_TEST_CASE(one_batch_of_answers_takes_bounded_memory, desks_at_a_no
 
 BOOST_FIXTURE_TEST_CASE(a_read_ends_when_it_is_cancelled_or_late, desks_at_a_node) {
     auto const query = query_bytes(tally::total{});
-    for (std::uint64_t i = 1; i <= 2; ++i) calls->read({{}, bytes_of(query)}, client, i);
+    for (std::uint64_t i = 1; i <= 2; ++i) calls->read({{}, bytes_of(query)}, client, {i});
     auto const now = std::chrono::steady_clock::now();
     calls->expire(now);
-    calls->cancel_reads(*client, 2);
+    call_desk::cancel_reads(*client, 2);
     poll();
     BOOST_TEST((replies == outcomes{{2, errc::cancelled}}));
     calls->expire(now + limits.request_time);
@@ -174,9 +215,9 @@ BOOST_FIXTURE_TEST_CASE(a_read_ends_when_it_is_cancelled_or_late, desks_at_a_nod
 
 BOOST_FIXTURE_TEST_CASE(a_read_is_cancelled_at_the_node_only_once, desks_at_a_node) {
     auto const query = query_bytes(tally::total{});
-    for (std::uint64_t i = 1; i <= 2; ++i) calls->read({{}, bytes_of(query)}, client, i);
-    for (int i = 0; i < 3; ++i) calls->cancel_reads(*client, 2);
-    calls->cancel_reads(*client);
+    for (std::uint64_t i = 1; i <= 2; ++i) calls->read({{}, bytes_of(query)}, client, {i});
+    for (int i = 0; i < 3; ++i) call_desk::cancel_reads(*client, 2);
+    call_desk::cancel_reads(*client);
     poll();
     BOOST_TEST(cancellations == 2U);
     BOOST_TEST((replies == outcomes{{1, errc::cancelled}, {2, errc::cancelled}}));
@@ -200,18 +241,75 @@ BOOST_FIXTURE_TEST_CASE(the_owner_is_left_out_only_below_its_level, desks_at_a_n
                          .owner = {9},
                          .command = bytes_of(command),
                          .may = quorate::right::write};
-    calls->write(w, client, 1);
+    calls->write(w, client, {1});
     BOOST_TEST(writes.front().first.window().owner.value == 9U);
     auto const digest = writes.front().first.digest();
     end_write(errc::level_too_low);
     BOOST_REQUIRE(writes.size() == 1);
     BOOST_TEST((!writes.front().first.window().owner && writes.front().first.digest() == digest));
     end_write(errc::ok);
-    calls->write(w, client, 2);  // the level has been raised
+    calls->write(w, client, {2});  // the level has been raised
     end_write(errc::ok);
-    calls->write(w, client, 3);
+    calls->write(w, client, {3});
     end_write(errc::level_too_low);  // for its command
     BOOST_TEST((replies == outcomes{{1, errc::ok}, {2, errc::ok}, {3, errc::level_too_low}}));
+}
+
+BOOST_FIXTURE_TEST_CASE(groups_share_the_limit_of_watches_but_not_their_fate, desks_at_a_host) {
+    BOOST_TEST((watch(1, 0, 3) == errc::wrong_group));
+    watch(1, 0);
+    watch(2, 0, 2);
+    watch(3, 0, 2);
+    BOOST_TEST((watch(4, 0) == errc::queue_full));
+    answer_reads();
+    std::exchange(other->changed, {})(errc::not_running, {});
+    poll();
+    BOOST_TEST((replies == outcomes{{2, errc::not_running}, {3, errc::not_running}}));
+    BOOST_TEST(other.use_count() == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_last_watch_releases_its_node, desks_at_a_host) {
+    watch(1, 0, 2);
+    answer_reads();
+    BOOST_TEST((other->changed && other.use_count() == 2));
+    watches->cancel(*client);
+    BOOST_TEST((!other->changed && other.use_count() == 1));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_watch_that_is_cancelled_in_a_round_stops_no_other, desks_at_a_node) {
+    watch(1, 0);
+    watch(2, 0);
+    answer_reads();
+    std::exchange(changed, {})({}, {{1, 1}, {++applied}});
+    poll();
+    BOOST_TEST(reads.size() == 2U);
+    watches->cancel(*client, 1);
+    answer_reads();
+    context.restart();
+    context.run();  // the pause between rounds
+    BOOST_TEST(static_cast<bool>(changed));
+}
+
+BOOST_FIXTURE_TEST_CASE(each_write_has_the_position_and_the_level_of_its_group, desks_at_a_host) {
+    other->applied = 7;
+    write(1, 0, add);
+    write(2, 2, add);
+    write(3, 3, add);
+    other->complete_write(errc::ok);
+    end_write(errc::ok);
+    BOOST_TEST((replies == outcomes{{1, errc::ok}, {2, errc::ok}, {3, errc::wrong_group}}));
+    BOOST_TEST((positions.at(0) == 1 && positions.at(2) == 7 && other.use_count() == 1));
+    write(4, 0, add);
+    end_write(errc::level_too_low);
+    BOOST_REQUIRE(writes.size() == 1);
+    end_write(errc::ok);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_writes_of_all_groups_share_one_memory_limit, desks_at_a_host) {
+    write(1, 0, std::string(60'000, 'x'));
+    write(2, 2, std::string(2'000, 'x'));
+    poll();
+    BOOST_TEST((replies == outcomes{{1, errc::command_not_decodable}, {2, errc::queue_full}}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

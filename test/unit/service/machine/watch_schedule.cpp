@@ -1,8 +1,11 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
+#include <quorate/service/machine/watch_pace.hpp>
 #include <quorate/service/machine/watch_schedule.hpp>
 #include <vector>
 
@@ -28,7 +31,7 @@ BOOST_AUTO_TEST_CASE(a_change_asks_the_watches_that_have_not_seen_it) {
     s.changed({9});
     BOOST_TEST(s.next(start).ask == ids{1});
     BOOST_TEST(s.changed_at().value == 9U);
-    s.answered(1, {}, start);
+    s.answered(1, start);
     s.remove(1);
     BOOST_TEST(s.next(start + 50ms).await_change_after.value().value == 9U);
 }
@@ -50,7 +53,7 @@ BOOST_AUTO_TEST_CASE(rounds_are_50_ms_apart) {
     BOOST_TEST(s.next(start).ask == ids{1});
     s.changed({3});
     BOOST_TEST(s.next(start).ask.empty());
-    s.answered(1, 1us, start);
+    s.answered(1, start);
     s.unchanged(1, {2});
     auto const early = s.next(start + 49ms);
     BOOST_TEST((early.ask.empty() && early.wake_at == start + 50ms));
@@ -60,26 +63,42 @@ BOOST_AUTO_TEST_CASE(rounds_are_50_ms_apart) {
 // (rule: watches-are-paced)
 BOOST_AUTO_TEST_CASE(slow_queries_get_a_tenth_of_the_time) {
     watch_schedule s;
+    watch_pace pace;
     for (std::uint64_t id = 1; id <= 1000; ++id) s.unchanged(id, {1});
     s.changed({2});
     auto now = start;
     ids asked;
     while (asked.size() < 900) {
+        now = std::max(now, pace.next_turn());
         auto const step = s.next(now);
-        BOOST_REQUIRE(step.wake_at || !step.ask.empty());
+        pace.asked(step.ask.size(), now);
+        BOOST_REQUIRE(!step.ask.empty());
         BOOST_TEST(step.ask.size() <= watch_schedule::slice_max);
         if (asked.empty())
             for (std::uint64_t id = 100; id < 200; ++id) s.remove(id);
+        now += static_cast<int>(step.ask.size()) * 1ms;
         for (auto const id : step.ask) {
-            s.answered(id, 1ms, now += 1ms);
+            s.answered(id, now);
+            pace.answered(1ms, now);
             s.unchanged(id, {2});
             asked.push_back(id);
         }
-        now = step.wake_at.value_or(now);
     }
     BOOST_TEST(asked.size() == 900U);
     BOOST_TEST((8500ms < now - start && now - start <= 9000ms));
     BOOST_TEST(s.next(now + 1s).await_change_after.value().value == 2U);
+}
+
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(groups_share_one_slice_and_do_not_wait_long_for_a_stalled_one) {
+    watch_pace pace;
+    for (std::size_t group = 0; group < watch_schedule::slice_max; ++group) {
+        BOOST_TEST((pace.next_turn() <= start));
+        pace.asked(1, start);
+    }
+    BOOST_TEST((pace.next_turn() == start + watch_pace::patience));
+    pace.asked(1, start + watch_pace::patience);
+    BOOST_TEST((pace.next_turn() <= start));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -24,12 +24,12 @@ struct caller_of_stream {
         server.receive(bytes);
         std::vector<std::uint64_t> numbers;
         while (auto const r = server.next([&](std::size_t) { return has_room; }))
-            numbers.push_back(r->number);
+            numbers.push_back(r->label.number);
         return numbers;
     }
     void greet() {
         BOOST_REQUIRE(send(hello_frame()).size() == 1);
-        server.answer(0, view_message{});
+        server.answer({0}, view_message{});
         output();
     }
     std::string output() {
@@ -130,10 +130,20 @@ BOOST_AUTO_TEST_CASE(a_bad_frame_does_not_end_the_stream) {
     c.greet();
     BOOST_TEST((c.refusal(hello_frame()) == errc::request_invalid));
     BOOST_TEST((c.refusal(frame(1, view_message{})) == errc::request_invalid));
-    BOOST_TEST((c.refusal(frame(1, ping_message{}, 7)) == errc::wrong_group));
     BOOST_TEST((c.refusal(frame(1, empty_message<frame_kind::write>{})) == errc::request_invalid));
     BOOST_TEST(!c.server.is_busy());
     BOOST_TEST(c.send(frame(1, ping_message{})).size() == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(answers_and_refusals_repeat_the_group) {
+    caller_of_stream c;
+    c.greet();
+    c.server.receive(frame(1, ping_message{}, 7));
+    c.server.answer(c.server.next([](std::size_t) { return true; }).value().label, view_message{});
+    BOOST_TEST(c.output() == frame(1, view_message{}, 7));
+    c.send(frame(2, empty_message<frame_kind::write>{}, 8));
+    BOOST_TEST(c.output() ==
+               frame(2, error_reply(errc::request_invalid, "the frame's body is malformed"), 8));
 }
 
 BOOST_AUTO_TEST_CASE(unanswered_requests_and_unread_answers_stop_the_input_but_watches_do_not) {
@@ -149,10 +159,10 @@ BOOST_AUTO_TEST_CASE(unanswered_requests_and_unread_answers_stop_the_input_but_w
     auto const taken = c.send(writes).size();
     BOOST_TEST((stream_requests_max < taken && taken < stream_requests_max + 16));
     BOOST_TEST(!c.server.wants_input());
-    c.server.answer(0, reply_message{});
+    c.server.answer({0}, reply_message{});
     BOOST_TEST(c.send("") == std::vector<std::uint64_t>{taken});
     std::string const large(100'000, 'x');
-    c.server.answer(1, reply_message{.value = bytes_of(large)});
+    c.server.answer({1}, reply_message{.value = bytes_of(large)});
     BOOST_TEST(c.send("").empty());
     std::string out;
     for (std::size_t most = 1000; most < 200'000; most += 1000) c.server.take(out, most);
@@ -167,9 +177,9 @@ BOOST_AUTO_TEST_CASE(it_ends_after_the_answers_that_it_owes) {
     c.send(write_frame(1, tally::add{1}) + watch_frame(2, 0));
     c.server.finish();
     BOOST_TEST(c.send(write_frame(3, tally::add{1})).empty());
-    c.server.answer(1, reply_message{});
+    c.server.answer({1}, reply_message{});
     BOOST_TEST(!c.server.has_ended());
-    c.server.answer(2, reply_message{}, true);
+    c.server.answer({2}, reply_message{}, true);
     BOOST_TEST(c.server.has_ended());
 }
 

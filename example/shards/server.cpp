@@ -1,0 +1,108 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// A host whose groups are served over HTTP and to quorate::client (doc/serve.md). It starts without
+// groups; quoratectl creates, moves and backs them up.
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/thread_pool.hpp>
+#include <csignal>
+#include <cstdint>
+#include <exception>
+#include <iostream>
+#include <quorate/backups/restore_host.hpp>
+#include <quorate/host.hpp>
+#include <quorate/machines/sessions.hpp>
+#include <quorate/server.hpp>
+#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/own_process.hpp>
+#include <string>
+#include "shard.hpp"
+
+namespace shard_server {
+
+namespace asio = boost::asio;
+namespace service = quorate::service;
+using quorate::error_code;
+using machine = quorate::sessions<shard>;
+
+struct settings {
+    std::uint32_t id = 0;
+    std::string directory, peer, listen, backup;
+    std::string name = "shards";
+};
+
+service::flag_table flags_of(settings& s) {
+    using service::text_into;
+    service::flag_table t;
+    t.add({"--id", "N", "this host's ID: a number of 1 or more", service::number_into(s.id)});
+    t.add({"--dir", "DIR", "this host's own data directory", text_into(s.directory)});
+    t.add({"--peer", "HOST:PORT", "where other hosts connect; it has no TLS", text_into(s.peer)});
+    t.add({"--listen", "HOST:PORT", "where clients and quoratectl connect", text_into(s.listen)});
+    t.add({"--name", "NAME", "the same for all hosts; default: shards", text_into(s.name)});
+    t.add({"--restore", "BACKUP",
+           "first restores a directory from quoratectl backup into an empty DIR",
+           text_into(s.backup)});
+    return t;
+}
+
+/// Runs until SIGINT or SIGTERM, or until the host fails.
+quorate::failure run(settings const& s) {
+    asio::io_context context{1};
+    asio::thread_pool disk{2};
+    quorate::host_options<> const options{.id = {s.id},
+                                          .name = s.name,
+                                          .directory = s.directory,
+                                          .transport = {.listen = s.peer},
+                                          .disk = disk.get_executor()};
+    if (!s.backup.empty()) {
+        quorate::work_progress progress;
+        auto const [groups, bad] = quorate::backups::restore_host<machine>(
+            s.backup, options, quorate::majority{options.id}, s.peer, progress);
+        if (bad) return bad;
+    }
+    quorate::host<machine> host{context.get_executor(), options};
+    quorate::server_options port{.listen = s.listen};
+    port.hints.listen_option = "--listen";
+    port.hints.open_port_remedy = "this example has no TLS, so listen on 127.0.0.1";
+    quorate::server server{host, port};  // it closes when the host stops
+
+    asio::signal_set signals{context, SIGINT, SIGTERM};
+    signals.async_wait([&](error_code cancelled, int) {
+        if (!cancelled) host.async_stop([](error_code) {});
+    });
+    host.async_open([&](error_code ec) {
+        if (!ec) std::cout << "listening on " << server.local_address() << std::endl;
+    });
+    host.async_wait_stopped([&](error_code) { signals.cancel(); });
+    context.run();
+    return host.status().failure;
+}
+
+int fail(int code, std::string const& why) {
+    std::cerr << "shard_server: " << why << '\n';
+    return code;
+}
+
+}  // namespace shard_server
+
+int main(int argc, char** argv) try {
+    using namespace shard_server;
+    service::keep_standard_streams();
+    service::outlive_signals();
+    settings s;
+    auto const flags = flags_of(s);
+    bool wants_help = false;
+    if (auto bad = flags.parse(service::words_as_typed(argc, argv), wants_help); !bad.empty())
+        return fail(2, bad);
+    if (wants_help) {
+        std::cout << "shard_server serves the groups of one host.\n\n" << flags.help();
+        return 0;
+    }
+    if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
+        return fail(2, "give --id (1 or more), --dir, --peer and --listen; --help explains them");
+    auto const bad = run(s);
+    return bad ? fail(1, bad.text) : 0;
+} catch (std::exception const& e) {
+    return shard_server::fail(1, e.what());
+}

@@ -1,0 +1,51 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_CLIENT_VIEWS_HPP
+#define QUORATE_SERVICE_MACHINE_CLIENT_VIEWS_HPP
+
+#include <optional>
+#include <quorate/hosting/status.hpp>
+#include <quorate/node/announced_address.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/admin/visible_addresses.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <string>
+#include <utility>
+
+/// What a client is told of a cluster or a host. `is_local_client`: it is on the server's machine.
+/// Pure.
+namespace quorate::inline v1::service {
+
+inline view_message client_view(node_status const& status, std::optional<cluster_view> cluster,
+                                bool is_local_client) {
+    view_message view{status.id, status.cluster, status.leader, why_not_ready(status).empty()};
+    if (!cluster) return view;
+    hide_unreachable_addresses(*cluster, is_local_client);
+    for (auto const& m : cluster->members) view.members.push_back({m.id, m.client_address});
+    return view;
+}
+
+/// Whether a host's replica waits between elections. A request ends that pause, so clients must not
+/// avoid the replica.
+inline bool is_paused(node_status const& s) {
+    return s.state == run_state::running && s.role == role::follower && !s.leader && !s.removed &&
+           !s.stalled.disk && !s.stalled.machine;
+}
+
+/// `own`: the client address that this host has announced.
+inline view_message client_view(host_status status, cluster_id cluster, std::string const& own,
+                                bool is_local_client) {
+    view_message view{status.id, cluster, {}, why_not_ready(status).empty()};
+    link_status self{.id = status.id, .address = status.address, .why = {}};
+    self.client_address = announcements::complete(own, status.address);
+    status.links.insert(status.links.begin(), std::move(self));
+    hide_unreachable_addresses(status, is_local_client);
+    for (auto const& l : status.links) view.members.push_back({l.id, l.client_address});
+    return view;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,88 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_OPEN_HOST_SERVER_HPP
+#define QUORATE_SERVICE_MACHINE_OPEN_HOST_SERVER_HPP
+
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/calls/operation.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/make_host_handle.hpp>
+#include <quorate/service/machine/make_calls.hpp>
+#include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/machine/refusals.hpp>
+#include <string>
+#include <utility>
+
+/// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
+namespace quorate::inline v1::service {
+
+/// Finds the replicas that a port serves, through the program's function.
+template <class Engine>
+class replica_finder {
+public:
+    using function = std::function<std::shared_ptr<typename Engine::node_type>(group_id)>;
+
+    replica_finder(std::shared_ptr<Engine> host, function find)
+        : host_{std::move(host)}, find_{std::move(find)} {}
+
+    /// See `served_nodes::find`.
+    failure find(group_id group, node_calls& out) {
+        if (!group) return {errc::wrong_group, "this server is a host: name one of its groups"};
+        std::lock_guard const lock{guard_};
+        if (!find_) return shutting_down();
+        auto node = find_(group);
+        if (!node && !host_->board().find(group))
+            return service::why_replica_is_missing(*host_, group);
+        if (!node) node = find_(group);  // the replica may have started since the first call
+        if (!node)
+            return {errc::wrong_group,
+                    "this server does not serve " + group_name(group) + "; ask another host"};
+        // The node is kept too: once it is destroyed, its engine may drop requests.
+        out = service::calls_of(driver::engine_access::of(*node), node);
+        return {};
+    }
+    /// Destroys the program's function. From any thread.
+    void revoke() {
+        std::lock_guard const lock{guard_};
+        find_ = nullptr;
+    }
+
+private:
+    std::shared_ptr<Engine> host_;
+    std::mutex guard_;  ///< held while `find_` runs
+    function find_;
+};
+
+/// Opens the port of a `server` for a host, and announces its address to the other hosts.
+template <class Engine>
+failure open_host_server(std::shared_ptr<Engine> const& engine,
+                         typename replica_finder<Engine>::function find,
+                         machine_table const& machine, server_options options, opened_port& out) {
+    auto const finder = std::make_shared<replica_finder<Engine>>(engine, std::move(find));
+    served_nodes nodes{[finder](group_id g, node_calls& found) { return finder->find(g, found); }};
+    nodes.ping_host = [engine](callback<std::string> done) {
+        auto answered = [engine, done = std::move(done)](error_code) {
+            done(engine->board().announced_by(engine->id()).client);
+        };
+        service::ask_host(engine, std::move(answered),
+                          [](Engine&, auto& op) { driver::complete(op, error_code{}); });
+    };
+    auto const host = service::make_host_handle(engine, options.hints);
+    auto bad = service::open_and_announce(host, std::move(nodes), machine, std::move(options), out,
+                                          host.announce);
+    if (bad) finder->revoke();
+    else
+        out.close = [finder, close = std::move(out.close)] {
+            finder->revoke();
+            close();
+        };
+    return bad;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif
