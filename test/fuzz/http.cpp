@@ -6,12 +6,14 @@
 // none of them could come from a web page, and every refusal is JSON.
 //
 // Input: a byte that seeds the cuts, and whose lowest bit chooses an access file; then the stream.
+// Paths below /v1/groups go to the port of a host.
 
 #include <cstddef>
 #include <cstdint>
 #include <fuzz/input.hpp>
 #include <fuzz/require.hpp>
 #include <quorate/service/admin/backup_download.hpp>
+#include <quorate/service/admin/group_requests.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/admin/routes.hpp>
 #include <quorate/service/http/conversation.hpp>
@@ -35,8 +37,23 @@ void check_json(http_response const& r) {
     require(r.body.find('\x1B') == std::string::npos, "a refusal has a control character");
 }
 
+port_owner owner_for(http_head const& head) {
+    return head.path.starts_with("/v1/groups") ? port_owner::host : port_owner::node;
+}
+
+void read_host_request(http_request const& r) {
+    group_paging paging;
+    creation_request creation;
+    removal_request removal;
+    for (auto const& bad :
+         {read_group_paging(r.head.query, paging), read_creation_request(r.body, creation),
+          read_removal_request(r.body, true, removal)})
+        if (bad) check_json(rejection(400, bad));
+    require(0 < paging.limit && paging.limit <= group_paging::limit_max, "a page has no bound");
+}
+
 void execute(http_request const& r, bool has_access_file) {
-    auto const route = route_of(r.head);
+    auto const route = route_of(r.head, owner_for(r.head));
     require(r.body.size() == r.head.content_length && r.body.size() <= http_limits{}.body_bytes_max,
             "a body has another size than its head says, or exceeds the limit");
     require(r.head.count("Transfer-Encoding") == 0, "a Transfer-Encoding was admitted");
@@ -50,6 +67,7 @@ void execute(http_request const& r, bool has_access_file) {
         request_parameters p;
         if (auto const bad = read_parameters(r.head, *own, p)) check_json(rejection(400, bad));
     }
+    if (owner_for(r.head) == port_owner::host) read_host_request(r);
     if (!route.is_post) return;
     require(r.head.method == "POST" && r.head.count("Origin") == 0, "a web page can make a change");
     cluster_request request;
@@ -64,7 +82,7 @@ std::vector<std::string> serve(std::string_view stream, access_list const* acces
     auto const judge = [&](http_head const& head) {
         auto const own = machine_route_of(head.path, machine);
         auto verdict = own ? judge_machine_request(head, *own, machine, {}, {access})
-                           : judge_admin_request(head, {}, {access});
+                           : judge_admin_request(head, {}, {access}, {}, owner_for(head));
         if (verdict.answer) check_json(*verdict.answer);
         return verdict;
     };

@@ -476,6 +476,9 @@ void record_operators(corpus& to) {
         {"changes",
          post("/v1/members/add", R"({"id":4,"address":"h:1","plan":true,"zones":{"a":[1,4]}})") +
              post("/v1/members/system", R"json({"system":"2 of (1:2,2)","based_on":"1-7"})json")},
+        {"groups", "GET /v1/groups?after=7&limit=10" + fields + "\r\n" +
+                       post("/v1/groups/7/create", R"({"members":[{"id":1,"address":"h:1"}]})") +
+                       post("/v1/groups/7/members/move", R"({"id":1,"to":2,"address":"h:2"})")},
         {"machine", post("/v1/queries/left?within=5", "{}") +
                         post("/v1/sessions/close", "")
                             .insert(34, "Quorate-Session: " + std::string(32, '1') + "-7\r\n") +

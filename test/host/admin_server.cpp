@@ -178,14 +178,6 @@ BOOST_FIXTURE_TEST_CASE(a_group_is_created_moved_and_destroyed, operated) {
     BOOST_TEST(shows(1, "/v1/status", R"("client_address":")" + port(2)));
     BOOST_TEST(shows(1, "/", "href='http://" + port(2) + "/'"));
     BOOST_TEST(shows(1, at_group(7, ""), "href='http://" + port(2) + "/v1/groups/7/'"));
-    for (auto const* route : {"destroy", "members/upgrade"})
-        BOOST_TEST(eventually([&] {
-            auto const id = leader({7});
-            if (id == 0 || !all_rest()) return false;
-            auto const follower = id % 3 + 1;
-            auto const r = post(follower, at_group(7, route));
-            return r.status == 503 && r.has(R"("leader_address":")" + port(id));
-        }));
 
     BOOST_TEST(write(1, {7}, 42));
     BOOST_REQUIRE(eventually([&] { return all_rest(); }));
@@ -201,6 +193,19 @@ BOOST_FIXTURE_TEST_CASE(a_group_is_created_moved_and_destroyed, operated) {
     BOOST_TEST(leader_answers(7, "destroy", R"({"plan":true})", 200, "from the hosts 2, 3, 4"));
     BOOST_TEST(leader_answers(7, "destroy", ""));
     BOOST_TEST(leader({7}) == 0U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_follower_names_the_port_of_the_leading_host, operated) {
+    start_all(3);
+    std::uint64_t group = 0;
+    for (auto const* route : {"destroy", "members/upgrade"})
+        BOOST_TEST(eventually([&] {
+            create_group(++group);  // a follower that was elected meanwhile destroys its group
+            std::uint64_t id = 0;
+            BOOST_REQUIRE(eventually([&] { return (id = leader({group})) != 0 && all_rest(); }));
+            return is(post(id % 3 + 1, at_group(group, route)), 503,
+                      R"("leader_address":")" + port(id));
+        }));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_creation_without_its_hosts_is_unknown_and_can_be_dropped, operated) {

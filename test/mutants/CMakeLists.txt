@@ -72,7 +72,7 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/log_stores/store_directory.cpp unit/machines/sessions.cpp unit/membership/laws.cpp
     unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
     unit/machines/session_records.cpp unit/node/session_window.cpp
-    unit/service/admin/status_page.cpp
+    unit/service/admin/group_removal.cpp unit/service/admin/status_page.cpp
     unit/service/client/address_book.cpp unit/service/client/outcome.cpp
     unit/service/client/groups.cpp unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp

@@ -104,6 +104,8 @@ BOOST_AUTO_TEST_CASE(it_answers_before_the_node_starts_and_closes_when_the_node_
     BOOST_TEST(ask(o.address, "GET", "/").status == 200);
     o.start();
     BOOST_TEST(ask(o.address, "GET", "/v1/members").has(R"("admin_address":")" + o.address));
+    BOOST_TEST(ask(o.address, "GET", "/v1/groups/1/status").has(R"("resting":false)"));
+    BOOST_TEST(ask(o.address, "GET", "/v1/groups/2/status").has(R"("error":"wrong_group")"));
     auto const scrape = ask(o.address, "GET", "/metrics");
     for (auto const* line : {"\nquorate_leader_id 1\n", "\nquorate_notices_total 7\n", "\nown 1\n"})
         BOOST_TEST(scrape.has(line), line);

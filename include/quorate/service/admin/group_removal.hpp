@@ -9,13 +9,18 @@
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/group_path.hpp>
-#include <quorate/service/admin/group_requests.hpp>
 #include <span>
 #include <string>
 #include <utility>
 
 /// Decides whether a group is destroyed or a replica dropped, and words the result. Pure.
 namespace quorate::inline v1::service {
+
+/// An operator's request to destroy a group, or to drop a replica.
+struct removal_request {
+    bool plan = false;
+    bool force = false;  ///< for a drop
+};
 
 /// The answer to a request to destroy a group, or nothing if the host is to do it. `members` is the
 /// node's answer to a request for its members.
@@ -60,7 +65,7 @@ inline cluster_answer destruction_answer(group_id group, error_code const& ec,
 }
 
 /// The answer to a request to drop a replica, or nothing if the host is to do it. A member's
-/// replica holds votes and writes that its group counts on.
+/// replica holds votes and writes that its group counts on (rule: drop-spares-members).
 inline std::optional<cluster_answer> decide_drop(removal_request r,
                                                  hosting::replica_status const& replica,
                                                  std::span<link_status const> links) {

@@ -9,6 +9,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/group_removal.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/text/words.hpp>
@@ -94,11 +95,6 @@ inline std::string to_text(creation_request const& r) {
 }
 
 /// The body of POST /v1/groups/ID/destroy or drop.
-struct removal_request {
-    bool plan = false;
-    bool force = false;
-};
-
 inline failure read_removal_request(std::string_view body, bool takes_force, removal_request& r) {
     field_reader in{body};
     std::vector<std::string_view> known{"plan"};

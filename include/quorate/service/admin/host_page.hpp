@@ -90,7 +90,7 @@ inline html hosts_section(host_status const& s, bool has_tls) {
     auto const own =
         host_row(html{"Host {} <span class='tag'>this host</span>", s.id.value},
                  s.state == run_state::running ? state_label(severity::good, "Up")
-                                               : html{"<span class='muted'>None</span>"},
+                                               : state_label(severity::neutral, "Not running"),
                  s.address);
     html before;
     html after;
@@ -105,7 +105,7 @@ inline html hosts_section(host_status const& s, bool has_tls) {
     }
     return html{
         "<section><h2>Hosts</h2><table><thead><tr><th scope='col'>Host</th>"
-        "<th scope='col'>Link</th><th scope='col'>Peer address</th></tr></thead>\n"
+        "<th scope='col'>State</th><th scope='col'>Peer address</th></tr></thead>\n"
         "<tbody>{}{}{}</tbody></table></section>\n",
         before, own, after};
 }

@@ -30,6 +30,8 @@ public:
     static constexpr std::size_t counted_per_step = 256;
     /// Each of them is a request to its node.
     static constexpr std::size_t listed_per_step = 32;
+    /// Lists in progress or waiting. They outlive their connections, so those do not bound them.
+    static constexpr std::size_t lists_max = 64;
 
     host_survey(port_executor strand, host_handle host)
         : strand_{std::move(strand)}, host_{std::move(host)} {}
@@ -43,6 +45,8 @@ public:
     }
     /// Responds to GET /v1/groups.
     void list(group_paging paging, http_responder respond) {
+        if (lists_.size() == lists_max)
+            return respond(rejection(503, {errc::queue_full, "too many lists of groups wait"}));
         lists_.push_back({paging, std::move(respond)});
         if (lists_.size() == 1) begin_list();
     }

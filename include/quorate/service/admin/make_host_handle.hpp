@@ -57,10 +57,17 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
         service::add_host_addresses(s, announced);
         return s;
     };
-    h.run = [announced, group, run = std::move(h.run)](cluster_request r,
-                                                       callback<cluster_answer> done) {
+    // The host may drop the replica at any time. A node that still exists answers every request.
+    h.take_snapshot = [node, take = std::move(h.take_snapshot)](auto done) {
+        take([node, done](error_code ec, snapshot_report const& r) { done(ec, r); });
+    };
+    h.take_backup = [node, take = std::move(h.take_backup)](auto done) {
+        take([node, done](error_code ec, open_backup b) { done(ec, std::move(b)); });
+    };
+    h.run = [node, announced, group, run = std::move(h.run)](cluster_request r,
+                                                             callback<cluster_answer> done) {
         r.hosted_group = group;
-        run(std::move(r), [announced, done = std::move(done)](cluster_answer a) {
+        run(std::move(r), [node, announced, done = std::move(done)](cluster_answer a) {
             if (a.view) service::add_host_addresses(*a.view, announced);
             done(std::move(a));
         });

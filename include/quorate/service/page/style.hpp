@@ -63,6 +63,8 @@ thead th { padding-top: 0; font-weight: 400 }
 tbody tr { border-top: 1px solid var(--line) }
 .number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap }
 .address, thead th:last-child { max-width: 18em; padding: 0 0 8px 16px; overflow-wrap: anywhere }
+.brief { white-space: nowrap }
+.why { width: 100%; padding: 8px 0 8px 16px }
 .figures { display: flex; flex-wrap: wrap; gap: 12px 28px; margin-top: 10px }
 figure { max-width: 100% }
 figcaption { margin-bottom: 6px }
@@ -91,7 +93,7 @@ dl .whole { grid-column: 1 / -1 }
   thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%);
     display: block }
   tbody tr { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 14px; padding: 10px 0 }
-  tbody th, td, td.address { max-width: 100%; padding: 0; overflow-wrap: anywhere }
+  tbody th, td, td.address, td.why { max-width: 100%; padding: 0; overflow-wrap: anywhere }
   tbody th { width: calc(50% - 14px) }
   td { font-size: 13px }
   td.health { width: 50%; font-size: 15px; text-align: right }
@@ -106,7 +108,7 @@ dl .whole { grid-column: 1 / -1 }
 
 /// The SHA-256 of `page_style` in Base64. A browser ignores a style with another hash. The unit
 /// test of this header prints the right value.
-inline constexpr std::string_view page_style_hash = "IhnQ1vQ8X6S/SxXwhDWBIZyWhxlfB5rJjoxR+piYerk=";
+inline constexpr std::string_view page_style_hash = "D1ABiMvfjuBVDYbEXpm0MCBLU2Sww14M9QwtlYy/WxQ=";
 
 }  // namespace quorate::inline v1::service
 

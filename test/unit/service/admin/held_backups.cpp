@@ -53,4 +53,25 @@ BOOST_AUTO_TEST_CASE(a_backup_of_an_unchanged_state_can_still_be_resumed) {
     BOOST_TEST(!all.resume("7-200", start));
 }
 
+BOOST_AUTO_TEST_CASE(the_groups_of_a_host_have_their_own_names_and_share_one_limit) {
+    held_backups all;
+    for (std::uint64_t i = 0; i < held_backups::count_max; ++i)
+        all.add(snapshot_at(i), 100, start, {1});
+    auto const other = all.add(snapshot_at(0), 100, start, {2});
+    BOOST_TEST(all.find(other->name, {1}) != other);
+    BOOST_TEST(all.find(other->name, {1}) != nullptr);
+    BOOST_TEST(!all.resume(other->resume_key(), start, {3}));
+    all.note_read(*other, 1, start);
+    BOOST_TEST(!all.make_room(start, {1}));
+
+    for (std::uint64_t g = held_backups::count_max + 2; g < held_backups::host_count_max; ++g)
+        all.add(snapshot_at(0), 100, start, {g});
+    BOOST_TEST(all.make_room(start, {100}));
+    BOOST_TEST(all.find(other->name, {2}) == other);
+    BOOST_TEST(all.make_room(start, {101}, 1));
+    BOOST_TEST(!all.find(other->name, {2}));
+    BOOST_TEST(!all.make_room(start, {102}, 2));
+    BOOST_TEST(!held_backups{}.make_room(start, {1}, held_backups::host_count_max));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

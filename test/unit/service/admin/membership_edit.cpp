@@ -52,12 +52,26 @@ struct edited {
 };
 
 template <class Quorum>
+edited<Quorum> apply(quorate::membership_report<Quorum> const& now,
+                     service::cluster_request const& r) {
+    service::membership_edit<Quorum> e{now};
+    auto const error = e.apply(r);
+    return {e.wanted(), error.text, e.note(), e.may_be_possible_soon(), e.is_done(), e.newcomer()};
+}
+template <class Quorum>
 edited<Quorum> edit(quorate::membership_report<Quorum> const& now, words const& w) {
     auto const parsed = service::parse_cluster(w);
     BOOST_REQUIRE(std::holds_alternative<service::cluster_request>(parsed));
-    service::membership_edit<Quorum> e{now};
-    auto const error = e.apply(std::get<service::cluster_request>(parsed));
-    return {e.wanted(), error.text, e.note(), e.may_be_possible_soon(), e.is_done(), e.newcomer()};
+    return apply(now, std::get<service::cluster_request>(parsed));
+}
+template <class Quorum>
+edited<Quorum> moved(quorate::membership_report<Quorum> const& now, std::uint64_t from,
+                     std::uint64_t to, quorate::group_id group = {}, std::string address = "h:9") {
+    return apply(now, {.verb = service::cluster_verb::move,
+                       .id = {from},
+                       .address = std::move(address),
+                       .to = {to},
+                       .hosted_group = group});
 }
 
 bool is(std::string const& text, char const* part) { return text.find(part) != std::string::npos; }
@@ -285,6 +299,56 @@ BOOST_AUTO_TEST_CASE(systems_are_shown_as_they_are_read) {
     BOOST_TEST(service::system_text(any{threshold_tree::of("2 of (1:2,2)")}) == "2 of (1:2, 2)");
     BOOST_TEST(service::is_majority(any{threshold_tree::of("2 of (1,2,3)")}));
     BOOST_TEST(!service::is_majority(any{threshold_tree::of("2 of (1:2,2)")}));
+}
+
+BOOST_AUTO_TEST_CASE(a_move_keeps_the_seat_in_any_system) {
+    threshold_tree tree;
+    BOOST_TEST_REQUIRE(service::read_system("commit all of (1,2) elect 1 of (1,2)", tree) == "");
+    BOOST_TEST(service::system_text(moved(report(tree, 2), 1, 9).wanted.quorum) ==
+               "commit 2 of (2, 9) elect 1 of (2, 9)");
+    BOOST_TEST_REQUIRE(service::read_system("2 of (1,2,2 of (3,4,5))", tree) == "");
+    threshold_tree expected;
+    BOOST_TEST_REQUIRE(service::read_system("2 of (9,2,2 of (3,4,5))", expected) == "");
+    BOOST_TEST((moved(report(tree, 5), 1, 9).wanted.quorum == expected));
+
+    auto const now = report(majority::of(1, 2, 3), 4);
+    auto const voter = moved(now, 2, 9);
+    BOOST_TEST((voter.wanted.quorum == majority::of(1, 3, 9)));
+    BOOST_TEST(!voter.find(2));
+    BOOST_TEST_REQUIRE(voter.find(9));
+    BOOST_TEST(voter.find(9)->address == "h:9");
+    BOOST_TEST(!voter.find(9)->store);
+    auto const learner = moved(now, 4, 9);
+    BOOST_TEST((learner.wanted.quorum == majority::of(1, 2, 3)));
+    BOOST_TEST((learner.find(9) && !learner.find(4)));
+}
+
+BOOST_AUTO_TEST_CASE(a_move_can_be_repeated_but_merges_no_members) {
+    auto now = report(majority::of(1, 2, 3), 4);
+    BOOST_TEST(moved(now, 9, 3).soon);
+    now.committed = true;
+    BOOST_TEST(moved(now, 9, 3).done);
+    BOOST_TEST(is(moved(now, 1, 4).error, "node 4 is a member already"));
+    BOOST_TEST(is(moved(now, 1, 1).error, "its own place"));
+    BOOST_TEST(is(moved(now, 8, 9).error, "node 8 is no member"));
+    BOOST_TEST(is(moved(now, 1, 9, {}, "h:2").error, "the address of node 2"));
+    BOOST_TEST(moved(now, 1, 9, {}, "h:1").error == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_move_spreads_only_priorities_that_were_spread) {
+    for (std::uint64_t group = 1; group <= 20; ++group) {
+        auto now = report(majority::of(1, 2, 3), 3);
+        auto& members = now.configuration.current.members;
+        auto first = now.wanted();
+        quorate::spread_leader({group}, first.members, first.quorum);
+        for (std::size_t i = 0; i < 3; ++i) members[i].priority = first.members[i].priority;
+        auto const spread = moved(now, 1, 9, {group});
+        auto expected = spread.wanted.members;
+        quorate::spread_leader({group}, expected, spread.wanted.quorum);
+        for (auto const& m : expected) BOOST_TEST(spread.find(m.id.value)->priority == m.priority);
+        members[0].priority = 5;
+        BOOST_TEST(moved(now, 1, 9, {group}).find(9)->priority == 5);
+    }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

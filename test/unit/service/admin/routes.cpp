@@ -48,12 +48,14 @@ struct port {
         if (head.count("Host") == 0 && has_host) head.fields.emplace_back("Host", "127.0.0.1:7579");
         if (head.count("Content-Type") == 0)
             head.fields.emplace_back("content-type", "application/json");
-        verdict = judge_admin_request(head, client, {access ? &*access : nullptr, hosts});
+        verdict =
+            judge_admin_request(head, client, {access ? &*access : nullptr, hosts}, {}, owner);
         return verdict.answer ? verdict.answer->status : 0;
     }
 
     std::optional<access_list> access;
     std::vector<std::string> hosts{"node1.example"};
+    port_owner owner = port_owner::node;
     http_client client;
     std::string query;
     std::string authority;
@@ -161,6 +163,48 @@ BOOST_AUTO_TEST_CASE(a_plan_that_is_asked_for_in_the_query_makes_no_change) {
     p.query = "plan=true";
     BOOST_TEST(p.ask("POST", "/v1/members/remove") == 400U);
     BOOST_TEST(p.ask("GET", "/ready") == 0U);
+}
+
+// (rule: each-request-is-checked) (rule: browsers-only-read)
+BOOST_AUTO_TEST_CASE(the_routes_of_a_host_have_the_same_guards) {
+    port p{true};
+    p.owner = port_owner::host;
+    BOOST_TEST(p.ask("GET", "/ready") == 0U);
+    for (auto const* path : {"/", "/metrics", "/v1/status", "/v1/groups", "/v1/groups/7",
+                             "/v1/groups/7/status", "/v1/groups/7/members"}) {
+        BOOST_TEST(p.ask("GET", path) == 401U, path);
+        BOOST_TEST(p.ask("GET", path, bearer(reader_token)) == 0U, path);
+        BOOST_TEST(p.ask("POST", path, bearer(admin_token)) == 405U, path);
+    }
+    std::vector<std::string> changes{"create", "destroy", "drop", "members/move"};
+    for (std::string const path : post_paths) changes.push_back(path.substr(4));
+    auto from_page = bearer(admin_token);
+    from_page.emplace_back("Origin", "https://other.example");
+    for (auto const& rest : changes) {
+        auto const path = "/v1/groups/7/" + rest;
+        BOOST_TEST(p.ask("POST", path, bearer(writer_token)) == 403U, path);
+        BOOST_TEST(p.ask("POST", path, from_page) == 403U, path);
+        BOOST_TEST(p.ask("POST", path, {{"Authorization", admin_password}}) == 401U, path);
+        BOOST_TEST(p.ask("GET", path, bearer(admin_token)) == 405U, path);
+        BOOST_TEST(p.ask("POST", path, bearer(admin_token)) == 0U, path);
+        BOOST_TEST(p.ask("POST", "/v1/" + rest, bearer(admin_token)) == 404U, rest);
+    }
+    BOOST_TEST(p.ask("GET", "/v1/groups/7/backups/x", bearer(writer_token)) == 403U);
+    BOOST_TEST(p.ask("GET", "/v1/groups/07/status") == 401U);
+    BOOST_TEST(p.ask("GET", "/v1/groups/07/status", bearer(reader_token)) == 400U);
+    for (auto const* path : {"/v1/groups/7/ready", "/v1/groups/7/groups/7/status"})
+        BOOST_TEST(p.ask("GET", path, bearer(reader_token)) == 404U, path);
+    p.query = "plan=true";
+    BOOST_TEST(p.ask("POST", "/v1/groups/7/destroy", bearer(admin_token)) == 400U);
+}
+
+BOOST_AUTO_TEST_CASE(a_single_node_has_the_routes_of_a_group_but_not_those_of_a_host) {
+    port p{false};
+    BOOST_TEST(p.ask("GET", "/v1/groups/1/status") == 0U);
+    BOOST_TEST(p.ask("POST", "/v1/groups/1/members/move") == 0U);
+    BOOST_TEST(p.ask("GET", "/v1/groups") == 404U);
+    for (auto const* path : {"/v1/groups/1/create", "/v1/groups/1/destroy", "/v1/groups/1/drop"})
+        BOOST_TEST(p.ask("POST", path) == 404U, path);
 }
 
 // (rule: old-ports-gain-nothing)
