@@ -92,8 +92,7 @@ public:
 
     void write(client_write w, receiver_pointer to, request_label label) {
         auto& c = begin(std::move(to), label, request_kind::write);
-        if (auto bad = nodes_.find(label.group, c.node)) return fail(c, std::move(bad));
-        // Each node bounds only its own writes.
+        if (auto bad = find_node(c)) return fail(c, std::move(bad));
         if (nodes_.is_host() && !reserve(c, w.command.size())) return fail(c, lack_of_memory());
         // Only the refusal of a write tells whether the cluster's level allows owners.
         bool const has_owner = w.owner && (w.session || w.is != client_write::kind::command);
@@ -106,7 +105,7 @@ public:
     }
     void read(read_message const& r, receiver_pointer to, request_label label) {
         auto& c = begin(std::move(to), label, request_kind::read);
-        if (auto bad = nodes_.find(label.group, c.node)) return fail(c, std::move(bad));
+        if (auto bad = find_node(c)) return fail(c, std::move(bad));
         submit(c, r);
     }
     /// Reads at this node. Returns the id for `node_calls::cancel`, or 0 if the read did not reach
@@ -171,6 +170,13 @@ private:
         c.desk = shared_from_this();
         by_age_.push_back(c);
         return c;
+    }
+    /// A node bounds only its own requests and their bytes, so a host's port bounds the sums.
+    failure find_node(call& c) const {
+        auto const in_flight = calls_.size() - unused_.size();
+        if (nodes_.is_host() && limits_.memory_bytes_max / kept_bytes_max < in_flight)
+            return lack_of_memory();
+        return nodes_.find(c.label.group, c.node);
     }
     void end_oldest() {
         auto& c = by_age_.front();

@@ -27,11 +27,14 @@ inline view_message client_view(node_status const& status, std::optional<cluster
     return view;
 }
 
-/// Whether a host's replica waits between elections. A request ends that pause, so clients must not
-/// avoid the replica.
-inline bool is_paused(node_status const& s) {
-    return s.state == run_state::running && s.role == role::follower && !s.leader && !s.removed &&
-           !s.stalled.disk && !s.stalled.machine;
+/// The same for a host's replica. One that pauses between elections counts as ready, because a
+/// request ends the pause.
+inline view_message replica_view(node_status const& s, std::optional<cluster_view> cluster,
+                                 bool is_local_client) {
+    auto view = client_view(s, std::move(cluster), is_local_client);
+    bool const pauses = s.state == run_state::running && s.role == role::follower && !s.leader;
+    if (pauses && !s.removed && !s.stalled.disk && !s.stalled.machine) view.is_ready = true;
+    return view;
 }
 
 /// `own`: the client address that this host has announced.

@@ -207,10 +207,8 @@ private:
     void view_node(node_handle const& node, bool is_local, Give give) const {
         node.run({},
                  [this, is_local, status = node.status, give = std::move(give)](cluster_answer a) {
-                     auto const now = status();
-                     auto view = client_view(now, std::move(a.view), is_local);
-                     if (host() && is_paused(now)) view.is_ready = true;
-                     give(std::move(view));
+                     give(host() ? replica_view(status(), std::move(a.view), is_local)
+                                 : client_view(status(), std::move(a.view), is_local));
                  });
     }
 

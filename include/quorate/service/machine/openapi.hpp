@@ -25,7 +25,15 @@ namespace quorate::inline v1::service {
 
 /// A status that is not a success.
 struct openapi_error {
-    enum class scope : std::uint8_t { all, posts, credentials, operations, commands, writes };
+    enum class scope : std::uint8_t {
+        all,
+        posts,
+        credentials,
+        operations,
+        commands,
+        writes,
+        host_writes
+    };
     std::string_view status;
     scope of;
     std::string_view description;
@@ -52,6 +60,7 @@ inline constexpr auto openapi_errors = [] {
         {"431", all, "Rejected: the header fields are too large."},
         {"500", operations, "Rejected: the program has thrown an exception."},
         {"503", posts, "Rejected for now: try again, here or at another server."},
+        {"507", host_writes, "Rejected: the host is full, until an operator makes room."},
         {"520", writes,
          "Unknown: the write may have been applied, or may be applied later. Repeat it only with "
          "the same session and number."},
@@ -134,7 +143,7 @@ private:
         write_integers_field();
         out_.end_array();
         write_body(*command.input);
-        write_applied(result_schema(command.output), {commands, operations, writes});
+        write_applied(result_schema(command.output), {commands, operations, writes, host_writes});
     }
 
     void write_query(machine_operation const& query) {
@@ -169,14 +178,14 @@ private:
                    "Opens a session, in which each write is applied at most once. Needs the right "
                    "`write`.");
         write_empty_body();
-        write_applied(object({{"session", id_schema()}}), {writes});
+        write_applied(object({{"session", id_schema()}}), {writes, host_writes});
         begin_post("sessions/close", "sessions", "close_session",
                    "Closes a session. Needs the right `write`.");
         out_.key("parameters").begin_array();
         write_parameter(session_field(), true);
         out_.end_array();
         write_empty_body();
-        write_applied(std::string{null_schema}, {writes});
+        write_applied(std::string{null_schema}, {writes, host_writes});
     }
 
     void write_ready() {
@@ -205,7 +214,7 @@ private:
         auto const unknown = error("unknown", R"({"type":"string","enum":["ended","passed"]})");
         out_.key("components").begin_object().key("responses").begin_object();
         for (auto const& e : openapi_errors)
-            if (e.of != credentials || needs_credentials_)
+            if (applies(e))
                 write_response(codecs::concat({"status-", e.status}), description_of(e),
                                "application/json", e.status == "520" ? unknown : rejected);
         out_.end_object();
@@ -215,6 +224,9 @@ private:
         out_.end_object();
     }
 
+    bool applies(openapi_error const& e) const {
+        return e.of == credentials ? needs_credentials_ : e.of != host_writes || is_host_;
+    }
     std::string_view description_of(openapi_error const& e) const {
         return is_host_ && e.status == "404" ? "Rejected: this host has no replica of the group "
                                                "(`wrong_group`), or no such route."
@@ -240,7 +252,7 @@ private:
         out_.key("responses").begin_object();
         write_response("200", description, "application/json", schema);
         write_errors({all, posts});
-        if (needs_credentials_) write_errors({credentials});
+        write_errors({credentials});
         write_errors(errors);
         out_.end_object().end_object().end_object();
     }
@@ -253,7 +265,7 @@ private:
     }
     void write_errors(std::initializer_list<openapi_error::scope> scopes) {
         for (auto const& e : openapi_errors) {
-            if (std::ranges::count(scopes, e.of) == 0) continue;
+            if (std::ranges::count(scopes, e.of) == 0 || !applies(e)) continue;
             out_.key(e.status).begin_object();
             out_.field("$ref", codecs::concat({"#/components/responses/status-", e.status}));
             out_.end_object();

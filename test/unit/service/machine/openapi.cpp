@@ -75,6 +75,8 @@ BOOST_AUTO_TEST_CASE(the_routes_of_a_host_name_their_group) {
                "/v1/groups/{group}/queries/a-b /v1/groups/{group}/sessions "
                "/v1/groups/{group}/sessions/close /ready ");
     BOOST_TEST(parameters(at(all, {"paths", "/v1/groups/{group}/sessions"})) == "group! ");
+    BOOST_TEST(keys(at(all, {"paths", "/v1/groups/{group}/sessions", "post", "responses"}))
+                   .ends_with("503 507 520 "));
 }
 
 BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {

@@ -312,4 +312,13 @@ BOOST_FIXTURE_TEST_CASE(the_writes_of_all_groups_share_one_memory_limit, desks_a
     BOOST_TEST((replies == outcomes{{1, errc::command_not_decodable}, {2, errc::queue_full}}));
 }
 
+BOOST_FIXTURE_TEST_CASE(the_requests_of_all_groups_share_one_limit, desks_at_a_host) {
+    auto const query = query_bytes(tally::total{});
+    for (std::uint64_t i = 0; i < 200; ++i)
+        calls->read({{}, bytes_of(query)}, client, {i, {i % 2 * 2}});
+    BOOST_TEST(reads.size() + other->reads.size() == limits.memory_bytes_max / 1024);
+    answer_reads();
+    BOOST_TEST((replies.at(0) == errc::ok && replies.at(199) == errc::queue_full));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,41 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/service/machine/client_views.hpp>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_machine_client_views)
+
+using namespace quorate::service;
+using quorate::run_state;
+
+BOOST_AUTO_TEST_CASE(a_host_names_the_addresses_that_this_client_can_use) {
+    quorate::host_status status;
+    status.id = {2};
+    status.state = run_state::running;
+    status.address = "10.0.0.2:7479";
+    status.links.push_back({{1}, "10.0.0.1:7479", true, {}, "10.0.0.1:7379"});
+    status.links.push_back({{3}, "10.0.0.3:7479", true, {}, "127.0.0.1:7379"});
+    auto const view = client_view(status, {1, 1}, "0.0.0.0:7379", false);
+    std::vector<view_message::member> const expected{
+        {{2}, "10.0.0.2:7379"}, {{1}, "10.0.0.1:7379"}, {{3}, ""}};
+    BOOST_TEST((view.members == expected && view.is_ready && !view.leader));
+}
+
+BOOST_AUTO_TEST_CASE(a_replica_between_elections_is_ready_unless_it_has_another_problem) {
+    auto const is_ready = [](auto change) {
+        quorate::node_status s;
+        s.state = run_state::running;
+        s.behind = true;  // as after a restart
+        change(s);
+        BOOST_TEST(!client_view(s, {}, true).is_ready);
+        return replica_view(s, {}, true).is_ready;
+    };
+    BOOST_TEST(is_ready([](auto&) {}));
+    BOOST_TEST(!is_ready([](auto& s) { s.role = quorate::role::pre_candidate; }));
+    BOOST_TEST(!is_ready([](auto& s) { s.leader = {1}; }));
+    BOOST_TEST(!is_ready([](auto& s) { s.removed = true; }));
+    BOOST_TEST(!is_ready([](auto& s) { s.state = run_state::waiting; }));
+}
+
+BOOST_AUTO_TEST_SUITE_END()
