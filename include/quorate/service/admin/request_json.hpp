@@ -53,22 +53,25 @@ public:
         return error_;
     }
 
+
+    // g++ 12 crashes if a member template names the enumerators through `using enum`.
+
     /// Reads an object inside the present field, as `read_all` does.
     template <class Read>
     void object(std::vector<std::string_view> const& known, std::size_t required, Read read) {
         auto const outer = field_;
-        expect(begin_object, "must have objects");
+        expect(json_token::kind::begin_object, "must have objects");
         read_all(known, required, read);
         field_ = outer;
-        expect(end_object, "must have objects");
+        expect(json_token::kind::end_object, "must have objects");
     }
     /// Calls `read()` for each item of an array that is not empty; it must consume the item.
     template <class Read>
     void list(char const* form, Read read) {
-        expect(begin_array, form);
-        if (!error_ && tokens_[at_].is == end_array) fail(form);
-        while (!error_ && tokens_[at_].is != end_array) read();
-        expect(end_array, form);
+        expect(json_token::kind::begin_array, form);
+        if (!error_ && tokens_[at_].is == json_token::kind::end_array) fail(form);
+        while (!error_ && tokens_[at_].is != json_token::kind::end_array) read();
+        expect(json_token::kind::end_array, form);
     }
     std::string text() { return expect(string, "must be a string"); }
     bool flag() { return expect(boolean, "must be true or false") == "true"; }
