@@ -38,6 +38,8 @@ boost::test_tools::predicate_result is(response const& r, int status, std::strin
     return result;
 }
 
+}  // namespace
+
 struct log_lines {
     std::mutex guard;
     std::string lines;
@@ -109,8 +111,6 @@ struct operated : log_lines, fleet<> {
 
     std::map<std::uint64_t, admin_server> ports;
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(it_answers_before_the_host_opens_and_closes_when_it_stops, operated) {
     observers::metrics::numbers counts;
