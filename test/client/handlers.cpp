@@ -188,6 +188,62 @@ BOOST_AUTO_TEST_CASE(destruction_completes_each_pending_call_once) {
                                  {}, errc::outcome_unknown, errc::not_running, errc::not_running}));
 }
 
+BOOST_AUTO_TEST_CASE(many_threads_make_use_and_destroy_the_clients_of_groups) {
+    echo_server const server;  // it accepts one connection
+    asio::io_context io;
+    auto const work = asio::prefer(io.get_executor(), asio::execution::outstanding_work.tracked);
+    std::thread runners[]{std::thread{[&] { io.run(); }}, std::thread{[&] { io.run(); }}};
+    client all{io.get_executor(), server.options()};
+    std::atomic<int> right{0};
+    std::vector<std::thread> callers;
+    for (std::uint64_t t = 1; t <= 4; ++t)
+        callers.emplace_back([&, t] {
+            for (auto n = 1000 * t; n != 1000 * t + 50; ++n) {
+                std::promise<error_code> end;
+                auto ended = end.get_future();
+                {
+                    auto shard = all.for_group({n});
+                    shard.async_watch(one, 0, [end = std::move(end)](error_code ec, auto) mutable {
+                        end.set_value(ec);
+                    });
+                    right += shard.async_propose(n, asio::use_future).get() == n;
+                    if (n % 2 == 0) shard.async_close(asio::use_future).get();
+                }
+                right += ended.get() == errc::not_running;
+            }
+        });
+    for (auto& t : callers) t.join();
+    BOOST_TEST(right == 400);
+    all.async_close(asio::use_future).get();
+    io.stop();
+    for (auto& t : runners) t.join();
+}
+
+BOOST_AUTO_TEST_CASE(the_client_of_a_group_may_outlive_its_parent_and_the_context) {
+    echo_server const server;
+    errors ended;
+    std::optional<client> shard;
+    asio::io_context io;
+    std::optional<client> all{std::in_place, io.get_executor(), server.options()};
+    shard.emplace(all->for_group({7}));
+    auto too_late = shard->for_group({8}).async_propose(1, asio::deferred);
+    BOOST_TEST(io.poll() == 0U);
+    io.restart();
+    std::move(too_late)(ended.handler());
+    shard->async_propose(0, ended.handler());
+    shard->async_propose(1, ended.handler());
+    while (ended.all.size() < 2) io.run_one();
+    all.reset();
+    io.run();
+    shard->async_read(one, ended.handler());
+    shard->async_close([&ended](error_code ec) { ended.all.push_back(ec); });
+    io.restart();
+    io.run();
+    BOOST_TEST(
+        (ended.all == std::vector<error_code>{
+                          errc::not_running, {}, errc::outcome_unknown, errc::not_running, {}}));
+}
+
 BOOST_AUTO_TEST_CASE(a_handler_that_owns_its_client_is_destroyed_with_the_context) {
     echo_server const server;
     std::weak_ptr<client> seen;
