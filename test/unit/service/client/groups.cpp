@@ -192,7 +192,7 @@ bool fails_with(error_code const& ec, errc e, std::string const& text) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(many_groups_reach_their_leaders_on_one_stream_for_each_host) {
-    fleet f{{.servers = {"h1:1", "x2:1"}}};  // the second is another name of host 2
+    fleet f{{.servers = {"h1:1", "x1:1", "x2:1"}}};  // x is another name for h
     std::vector<client_handle> all;
     for (std::uint64_t g = 1; g <= 2000; ++g) all.push_back(f.add(g, {2, 3, 4}, 2 + g % 3));
     for (auto const* payload : {"a", "b"}) {
@@ -312,6 +312,32 @@ BOOST_AUTO_TEST_CASE(a_group_that_moves_starts_or_is_unreachable_is_not_missing)
     BOOST_TEST(!f.end_of(during_move, 1s));
     for (std::uint64_t const host : {2U, 3U, 4U}) f.stop(host);
     BOOST_TEST(fails_with(f.end_of(f.write(h), 30s), errc::timed_out, "group 1; h2:1: refused"));
+}
+
+BOOST_AUTO_TEST_CASE(a_host_that_is_slow_to_answer_may_have_the_group) {
+    fleet f;
+    f.hung = {4};
+    auto const write = f.write(f.add(1, {4}, 4));
+    f.pass(4s);
+    BOOST_TEST(!f.ended.contains(write));
+}
+
+BOOST_AUTO_TEST_CASE(without_a_session_writes_wait_for_their_refusal_and_then_follow_the_group) {
+    fleet f{{.servers = {"h1:1"}, .use_sessions = false}};
+    auto const h = f.add(1, {1}, 1);
+    f.groups[1].holds = true;
+    auto const calls = {f.write(h, "a"), f.write(h, "b")};
+    f.settle();
+    f.groups[1] = {{2}, 2};
+    auto& [id, old] = *f.wires.begin();
+    f.take(id, old, old.held.at(0));
+    f.groups[1].hosts.insert(1);  // a request would be executed there
+    f.pass(40ms);
+    f.groups[1].hosts.erase(1);
+    f.take(id, old, old.held.at(1));
+    f.pass(1s);
+    for (auto const call : calls) BOOST_TEST(!f.end_of(call));
+    BOOST_TEST(f.groups[1].executed == (lines{"2a", "2b"}));
 }
 
 BOOST_AUTO_TEST_CASE(a_group_that_was_created_again_is_another_cluster) {
