@@ -106,6 +106,8 @@ public:
             // A move between two questions can make two hosts deny a group that exists.
             auto const* const c = find(link.id());
             if (!c || !c->denied_since || c->asked < *c->denied_since + denial_min) return {};
+            // Its view must be newer than the move, so that it names the group's new hosts.
+            if (link.confirmed() < *c->denied_since) return {};
             if (!witness || c->error == errc::wrong_cluster) witness = &link;
         }
         auto const unheard = std::ranges::count_if(members_, [&](node_id member) {
@@ -147,7 +149,7 @@ private:
     static constexpr duration unsettled_pause_min = std::chrono::milliseconds{50};
     static constexpr duration unsettled_pause_max = std::chrono::seconds{1};
     static constexpr duration denied_pause_max = std::chrono::seconds{4};
-    /// For this long a host must have lacked the group. Each host also renews its view meanwhile.
+    /// For this long a host must have lacked the group.
     static constexpr duration denial_min = std::chrono::seconds{1};
 
     contact* find(link_id link) {
