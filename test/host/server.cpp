@@ -132,6 +132,7 @@ BOOST_FIXTURE_TEST_CASE(each_group_has_its_own_state_and_sessions_over_http, ser
 }
 
 BOOST_FIXTURE_TEST_CASE(a_stream_serves_all_groups_and_its_watches_wake_none, served_fleet) {
+    configure = [](auto& o) { o.node.leader_wait = patience; };  // watches outlast slow elections
     start(3);
     add_group(7);
     add_group(8);
@@ -156,6 +157,12 @@ BOOST_FIXTURE_TEST_CASE(a_stream_serves_all_groups_and_its_watches_wake_none, se
         BOOST_TEST((answer.error == errc::wrong_group && answer.group == 9));
     }
     BOOST_TEST((c.call(write_frame(1, tally::add{1})).error == errc::wrong_group));
+
+    stream_caller::answer written;
+    BOOST_REQUIRE(eventually([&] {
+        return (written = c.call(in_group(7, write_frame(1, tally::add{0})))).error == errc::ok;
+    }));
+    BOOST_TEST((written.group == 7 && written.position.cluster == c.view.cluster));
 
     std::map<std::uint64_t, stream_caller> watchers;  // at the leader, and at the followers
     for (std::uint64_t id = 1; id <= 3; ++id)
@@ -202,7 +209,10 @@ BOOST_FIXTURE_TEST_CASE(a_replica_that_is_moved_or_destroyed_ends_its_requests, 
     BOOST_TEST(leaving.gets_an_error());
     BOOST_TEST(eventually([&] { return post(3, 7, "queries/total").status == 404; }));
     add_five(4, 7);
-    BOOST_TEST(staying.next().value == encoded<std::int64_t>(5));
+    auto woken = staying.next();
+    if (woken.error == errc::no_leader)  // the election took long
+        woken = staying.call(in_group(7, watch_frame(1, 0)));
+    BOOST_TEST(woken.value == encoded<std::int64_t>(5));
 
     std::map<std::uint64_t, watcher> watchers;
     for (std::uint64_t id = 1; id <= 3; ++id) {

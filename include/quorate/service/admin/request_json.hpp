@@ -53,7 +53,6 @@ public:
         return error_;
     }
 
-
     // g++ 12 crashes if a member template names the enumerators through `using enum`.
 
     /// Reads an object inside the present field, as `read_all` does.
