@@ -26,6 +26,7 @@ template <class Quorum>
 failure read_first_system(creation_request const& r, admin_hints const& hints, Quorum& system) {
     std::string bad;
     std::vector<node_id> ids;
+    ids.reserve(r.members.size());
     for (auto const& m : r.members) ids.push_back(m.id);
     if (!r.system.empty()) bad = read_system(r.system, system, hints);
     else if (auto q = service::majority_of(ids, system)) system = std::move(*q);

@@ -66,10 +66,11 @@ edited<Quorum> edit(quorate::membership_report<Quorum> const& now, words const& 
 }
 template <class Quorum>
 edited<Quorum> moved(quorate::membership_report<Quorum> const& now, std::uint64_t from,
-                     std::uint64_t to, quorate::group_id group = {}, std::string address = "h:9") {
+                     std::uint64_t to, quorate::group_id group = {},
+                     std::string const& address = "h:9") {
     return apply(now, {.verb = service::cluster_verb::move,
                        .id = {from},
-                       .address = std::move(address),
+                       .address = address,
                        .to = {to},
                        .hosted_group = group});
 }
