@@ -221,11 +221,27 @@ void rest_after(state<Rules>& s, message const& m, effects& out) {
     start_long_timer(s, rest_phase::resting, rest_election_timeouts);
 }
 
-/// See raft::session_began() (rule: new-session-wakes).
+/// Whether this node has a higher priority than all other members.
+template <class Rules>
+bool is_most_preferred(state<Rules> const& s) {
+    auto const own = s.voters.position(s.self);
+    for (std::size_t at = 0; own && at < s.voters.members().size(); ++at)
+        if (at != *own && s.priority(*own) <= s.priority(at)) return false;
+    return own.has_value();
+}
+
+/// See raft::session_began() (rule: new-session-wakes). After a pause the preferred member waits
+/// only until a leader would have sent a heartbeat. So the groups of hosts that open together need
+/// no election timeout and no transfer, and soon rest again.
 template <class Rules>
 void on_session_began(state<Rules>& s, node_id id, effects& out) {
     auto const* const f = s.following();
-    if (!f || !f->leader || f->leader.id == id) wake(s, out);
+    bool const follows_another = f && f->leader && id != f->leader.id;
+    if (follows_another) return;
+    bool const was_paused = s.rest.phase == rest_phase::paused;
+    wake(s, out);
+    if (was_paused && is_most_preferred(s))
+        s.election_at = std::min(s.election_at, s.now + 2 * s.options.heartbeat_interval);
 }
 
 /// See raft::session_ended(). The transport may have waited for an election timeout already, so a

@@ -73,7 +73,7 @@ public:
         typename Policies::clock clock{};
         duration heartbeat_interval = std::chrono::milliseconds{100};
         duration election_timeout = std::chrono::seconds{1};
-        std::uint32_t wakes_per_second = 2000;
+        std::uint32_t wakes_per_second = 4000;
         std::uint32_t awake_groups_max = 4096;
         std::uint32_t snapshot_transfers_max = 8;
         std::uint32_t pending_writes_max = 1024;

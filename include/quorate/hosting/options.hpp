@@ -80,7 +80,7 @@ struct host_options {
     /// How many groups the host starts, or tells of a changed link, per second. A twentieth of it
     /// while the host is overloaded. After a lost link, a group that is awake or gets a call does
     /// not wait for its turn. At least 100.
-    std::uint32_t wakes_per_second = 2000;
+    std::uint32_t wakes_per_second = 4000;
     /// Snapshots that the host sends at a time, for all groups together. At least 1.
     std::uint32_t snapshot_transfers_max = 8;
     /// The shared log is cleaned while it exceeds three times its live bytes by this many bytes.

@@ -238,6 +238,25 @@ BOOST_AUTO_TEST_CASE(a_member_that_returns_catches_up_at_once) {
     BOOST_TEST((g[g.first].commit() == g[g.head].last_index()));
 }
 
+BOOST_AUTO_TEST_CASE(after_a_pause_only_a_preferred_member_campaigns_early) {
+    for (id const preferred : {0U, 2U}) {
+        resting_group g{{.preferred = preferred}};
+        g.run(5 * beat);
+        BOOST_TEST(g.leader() == preferred);
+        BOOST_TEST(g.rests() == (preferred != 0));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_preferred_member_that_returns_hears_its_leader_before_it_would_campaign) {
+    idle_group g{{.preferred = 2}};
+    g.kill(2);
+    g.run(20 * timeout);
+    g.pre_votes = 0;
+    g.restart(2);
+    BOOST_TEST(g.until(2 * beat, [&] { return static_cast<bool>(g[2].leader()); }));
+    BOOST_TEST(g.pre_votes == 0U);
+}
+
 BOOST_AUTO_TEST_CASE(a_member_that_repairs_its_log_gets_it_back_before_the_group_rests) {
     idle_group g;
     g.kill(g.first);
