@@ -60,8 +60,12 @@ if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
 endif()
 quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
     ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
+if(QUORATE_SANITIZE)
+    set(replaces_new host/memory.cpp)
+endif()
 if(NOT WIN32)  # a script of POSIX makes the certificates
-    quorate_suite(hosts 600 host CALLS_ONLY LINK quorate_hosted quorate::service ${tls}
+    quorate_suite(hosts 600 host EXCEPT ${replaces_new} CALLS_ONLY
+        LINK quorate_hosted quorate::service ${tls}
         ASAN host/errors.cpp host/groups.cpp host/backups.cpp host/lost_groups.cpp
              host/admin_server.cpp host/server.cpp
         TSAN host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp host/server.cpp)

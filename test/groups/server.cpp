@@ -122,6 +122,7 @@ struct arguments {
         else if (name == "small_state_bytes_max")
             options.small_state_bytes_max = std::stoull(value);
         else if (name == "awake_groups_max") options.awake_groups_max = narrow(value);
+        else if (name == "wakes_per_second") options.wakes_per_second = narrow(value);
         else if (name == "pending_writes_max") options.pending_writes_max = narrow(value);
         else fail("there is no option " + name);
     }
@@ -171,6 +172,7 @@ public:
 
 private:
     static constexpr std::size_t command_bytes = 256;
+    static constexpr std::uint64_t creations_max = 500;
     static constexpr auto pause = 10ms;
 
     host::options with_disk(arguments& given) {
@@ -235,12 +237,15 @@ private:
     // ---- writing
 
     void create(std::uint64_t groups) {
-        in_flight_ += groups;
-        for (std::uint64_t group = 1; group <= groups; ++group)
+        for (std::uint64_t group = 1; group <= groups; ++group) {
+            // Calls that only wait for their turn would count as memory of the replicas.
+            while (creations_max <= in_flight_) std::this_thread::sleep_for(1ms);
+            ++in_flight_;
             host_.async_create({group}, members_, [this](error_code ec) {
                 require(ec);
                 --in_flight_;
             });
+        }
         finish();
     }
     void write_until_acknowledged(quorate::group_id group) {

@@ -338,7 +338,7 @@ private:
         add(s.ledger.last_issued().value - s.stored.next.after.value);
         add(s.stored.next.last);
         add(s.snapshot);
-        add(s.incoming.has_value());
+        add(static_cast<bool>(s.incoming));
         if (!s.incoming) return;
         add(s.incoming->what);
         add(s.incoming->done);

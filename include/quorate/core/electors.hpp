@@ -43,6 +43,7 @@ class electors {
 public:
     electors() = default;
     explicit electors(membership::configuration<Quorum> const& c) {
+        members_.reserve(c.current.members.size());
         c.for_each_member([&](membership::member const& m) { members_.push_back(m.who); });
         for (std::size_t at = 0; at < members_.size(); ++at)
             hints_[members_[at].id.value % hints_.size()] = static_cast<std::uint8_t>(at);

@@ -47,7 +47,7 @@ void fetch_offered(state<Rules>& s, message const& m, snapshot_id const& offered
                          s.now < in->moved + stall_timeouts * s.options.election_timeout;
     if (!gets_on) {
         bool const same = in && in->what == offered;
-        if (!same) in = incoming_snapshot{offered, 0, offered.digest.bytes, s.now, m};
+        if (!same) in.get_or_make() = {offered, 0, offered.digest.bytes, s.now, m};
         in->moved = s.now;
         out.fetch = fetch_request{m.from, offered};
     }

@@ -7,6 +7,7 @@
 #include <cassert>
 #include <cstddef>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/release.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/message.hpp>
 #include <quorate/types.hpp>
@@ -60,6 +61,8 @@ public:
     void for_each_held(F f) const {
         for (std::size_t i = 0; i < held_.size(); ++i) f(held_[i].after, held_[i].promise);
     }
+
+    void release_memory() { release_if_empty(held_); }
 
     friend bool operator==(ledger const&, ledger const&) = default;
 

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/core/decided_requests.hpp>
+#include <quorate/core/release.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/message.hpp>
 #include <quorate/options.hpp>
@@ -42,6 +43,7 @@ public:
         requests_.clear();
         bytes_ = 0;
     }
+    void release_memory() { release_if_empty(requests_); }
     /// Calls `f(log_index last, std::uint64_t bytes)` for each request that is not answered.
     template <class F>
     void for_each(F f) const {

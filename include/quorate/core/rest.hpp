@@ -9,6 +9,7 @@
 #include <quorate/core/effects.hpp>
 #include <quorate/core/election.hpp>
 #include <quorate/core/office.hpp>
+#include <quorate/core/release.hpp>
 #include <quorate/core/replication.hpp>
 #include <quorate/core/rest_state.hpp>
 #include <quorate/core/state.hpp>
@@ -40,6 +41,17 @@ instant after_timeouts(state<Rules> const& s, instant from, int count) {
 template <class Rules>
 bool is_awake(state<Rules> const& s) {
     return s.rest.phase != rest_phase::resting && s.rest.phase != rest_phase::paused;
+}
+
+/// See raft::release_memory().
+template <class Rules>
+void release_memory(state<Rules>& s) {
+    s.ledger.release_memory();
+    release_if_empty(s.unsynced, s.asked_reads);
+    auto* const l = std::get_if<leader>(&s.office);
+    if (!l) return;
+    release_if_empty(l->reads);
+    for (peer& p : l->peers) p.inflight.release_memory();
 }
 
 // ---- the leader

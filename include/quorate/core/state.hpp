@@ -14,6 +14,7 @@
 #include <quorate/core/lease.hpp>
 #include <quorate/core/ledger.hpp>
 #include <quorate/core/log_view.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/core/peer.hpp>
 #include <quorate/core/rest_state.hpp>
 #include <quorate/core/ring.hpp>
@@ -219,7 +220,7 @@ struct state {
     stored_log stored;  ///< how much of the log is durable here
     /// The newest snapshot of this node, if any; base <= its index <= commit. A leader offers it.
     snapshot_id snapshot;
-    std::optional<incoming_snapshot> incoming;
+    on_demand<incoming_snapshot> incoming;
     std::variant<follower, candidate, leader> office;  ///< the role, and what only this role knows
     /// Counts the pre-votes and votes of this run; answers repeat it, so none counts for another
     /// one.

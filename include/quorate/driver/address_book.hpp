@@ -64,6 +64,7 @@ public:
         leader_ = leader;
         return true;
     }
+    void release_memory() { entries_.shrink_to_fit(); }
 
 private:
     struct entry {

@@ -114,6 +114,7 @@ public:
     void show(membership::configuration<Quorum> const& c, log_index at) {
         auto text = membership::to_text(c);
         std::vector<membership::member> members;
+        members.reserve(c.current.members.size());
         c.for_each_member([&](membership::member const& m) { members.push_back(m); });
         std::lock_guard const lock{guard_};
         status_.configured_at = at;

@@ -265,6 +265,7 @@ public:
         member_id self, std::string const& own_address, instant now) const {
         if (now < listens_until_ || quarrel_) return std::nullopt;
         membership::electorate<Quorum> e{plan_.quorum, {}};
+        e.members.reserve(plan_.members.size());
         auto level = level_most_;  // that all know; 0 if one of them is of protocol version 2
         for (auto const& m : plan_.members) {
             bool const own = m.id == self.id;

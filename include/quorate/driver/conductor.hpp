@@ -262,6 +262,9 @@ public:
         if (life_.at() == stage::meeting) meet();
     }
 
+    void release_memory() {
+        if (runs()) identity_.end_start();
+    }
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() { calls_.drop(); }
 
@@ -329,9 +332,9 @@ private:
 
     void listen() {
         auto const& raft = *pump_.raft();
-        auto bad =
-            network_.listen(link_.strand(), options_.transport,
-                            identity_.introduce(raft, machine_.traits()), options_.addresses);
+        auto bad = network_.listen(link_.strand(), options_.transport,
+                                   identity_.introduce(raft, machine_.traits()),
+                                   std::move(options_.addresses));
         if (!bad) bad = identity_.listens_at(network_.local_address());
         if (bad) return pump_.fail(std::move(bad));
         auto report = identity_.take_report();
@@ -384,8 +387,9 @@ private:
             return "leads, and commits nothing yet: the leader before it may still read by its "
                    "lease";
         bool const begins = life_.at() != stage::running;
-        auto missing = identity_.bootstrapping().missing(options_.id);
-        if (!begins) missing = network_.silent_members(*pump_.raft());
+        auto const missing = life_.at() < stage::running
+                                 ? identity_.bootstrapping().missing(options_.id)
+                                 : network_.silent_members(*pump_.raft());
         if (missing.empty()) return "waits for the other members, which all answer";
         return codecs::concat({begins ? "begins its cluster" : "knows no leader, and goes on",
                                " when others answer: ", missing.text(),

@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
@@ -80,12 +81,14 @@ public:
         if (!peer.answered_at.empty() && peer.answered_at == t->dialled) {
             t->answered = peer.who.store;
             t->answers = true;
-            ends_trouble = !std::exchange(t->trouble, {}).told.empty();
+            ends_trouble = t->trouble && !t->trouble->told.empty();
+            t->trouble.reset();
         }
         // Two stores may use this id at the same time. The one with the older configuration does
         // not replace what the other one has said.
         bool const other = t->connected && t->told.who != peer.who;
-        if (!other || t->told.configuration <= peer.configuration) t->told = peer;
+        if (!other || t->told.configuration <= peer.configuration)
+            t->told = {peer.who, peer.cluster, peer.address, peer.configuration, peer.level_most};
         t->connected = true;
         if (!ends_trouble) return "";
         return codecs::concat({"node ", peer.who.id.value, " answers at ", peer.answered_at});
@@ -105,11 +108,11 @@ public:
         auto* t = find(id);
         if (!t && is_silent) return "";
         if (t) {
-            if (!t->trouble.since) t->trouble.since = now;
-            if (is_silent && now < *t->trouble.since + silence_told) return "";
+            auto& known = t->trouble.get_or_make(now);
+            if (is_silent && now < known.since + silence_told) return "";
             // A node that is down may be silent for several reasons, in turn.
             auto const& reason = is_silent ? std::string{"silent"} : why.text;
-            if (std::exchange(t->trouble.told, reason) == reason) return "";
+            if (std::exchange(known.told, reason) == reason) return "";
         }
         auto const who = id ? codecs::concat({"node ", id.value}) : std::string{"a peer"};
         return is_silent ? why.text
@@ -163,23 +166,31 @@ private:
     static constexpr std::size_t targets_max = 2 * membership::members_max;
     static constexpr duration silence_told = std::chrono::seconds{2};
 
-    /// Since it could not be reached, if it cannot, and what was told of that.
+    /// Since when it cannot be reached, and what was told of that.
     struct trouble {
-        std::optional<instant> since;
-        std::string told;
+        instant since;
+        std::string told{};
     };
 
+    /// What this list needs of a peer_identity.
+    struct handshake {
+        member_id who;
+        cluster_id cluster;
+        std::string address;
+        log_id configuration;
+        std::uint32_t level_most = 0;
+    };
     struct target {
         node_id id;
         std::string listed;     ///< its address in the newest configuration; empty: it is no member
         std::string elsewhere;  ///< of a node that is no member any more: its last address as one
         bool connected = false;  ///< it introduced itself, and no connection with it broke since
-        peer_identity told;      ///< what it said in that handshake
+        handshake told;          ///< what it said in that handshake
         std::string place;       ///< where it is, as far as this node knows
         std::string dialled;     ///< what the endpoint was told: that, and what the operator said
         std::optional<incarnation> answered;  ///< the store that answered at `dialled`
         bool answers = false;                 ///< and no connection with it broke since
-        dial_list::trouble trouble;
+        core::on_demand<dial_list::trouble> trouble;
     };
 
     static bool is_wanted(target const& t) { return !t.listed.empty() || t.connected; }

@@ -113,12 +113,19 @@ private:
     /// read by the lease that it had when it stopped (rule: clock-behind-the-mail).
     template <class F>
     void run_batch(F begin, bool scheduled = false) {
-        auto& gathered_now = inbox_.take();
+        auto* const calls = inbox_.take();
         replica_.begin_batch(options_.clock.now(), scheduled);
         begin();
-        complete_batch(gathered_now);
+        complete_batch(calls);
     }
-    void complete_batch(gathered& calls);
+    void complete_batch(gathered* calls);
+    /// A host has thousands of idle nodes, so each frees the buffers that make a busy one fast.
+    void release_memory() {
+        inbox_.release_memory();
+        mail_.release_memory();
+        replica_.release_memory();
+        for (auto& memory : job_memory_) memory.reset();
+    }
     /// Begins the disk's next call on the strand, if it is a sync that the store can begin so, or
     /// any call of a log_sharer but `open`. False if a job must make the call, or finish it.
     bool submit_sync();
@@ -191,11 +198,14 @@ void running_engine<Policies>::ask(any_request<quorum> r) {
 }
 
 template <class Policies>
-void running_engine<Policies>::complete_batch(gathered& calls) {
-    if (replica_.run_batch(mail_.take(), calls, *this)) schedule();
+void running_engine<Policies>::complete_batch(gathered* calls) {
+    gathered none;
+    if (replica_.run_batch(mail_.take(), calls ? *calls : none, *this)) schedule();
     set_alarm();
     if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
     replica_.end_batch();
+    if constexpr (rules_of<Policies>::rests)
+        if (!scheduled_ && replica_.is_idle()) release_memory();
     if (replica_.is_over()) link_.release();
 }
 
@@ -264,7 +274,7 @@ void running_engine<Policies>::on_context_gone() {
     signal_.close();
     replica_.drop();
     // Moved out first: the destruction of a handler may run code that comes back here.
-    auto const dropped = std::exchange(inbox_.take(), {});
+    if (auto* const calls = inbox_.take()) auto const dropped = std::exchange(*calls, {});
 }
 
 // ---- what callers know

@@ -7,6 +7,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/entry_batch.hpp>
@@ -37,8 +38,9 @@ public:
     member_id self() const { return self_; }
     cluster_id cluster() const { return cluster_; }
     std::string const& address() const { return address_; }
-    bootstrap_attempt<quorum>& bootstrapping() { return bootstrapping_; }
-    bootstrap_attempt<quorum> const& bootstrapping() const { return bootstrapping_; }
+    /// It exists from `begin` until `end_start`.
+    bootstrap_attempt<quorum>& bootstrapping() { return *bootstrapping_; }
+    bootstrap_attempt<quorum> const& bootstrapping() const { return *bootstrapping_; }
     /// What the call that started the node is told; it can be taken once.
     start_report take_report() { return std::move(report_); }
 
@@ -46,11 +48,17 @@ public:
     void begin(start_call call, bootstrap_plan<quorum> plan, std::uint32_t level_most) {
         call_ = call;
         level_most_ = level_most;
-        if (call == start_call::bootstrap) bootstrapping_.begin(std::move(plan), level_most);
+        bootstrapping_.get_or_make();
+        if (call == start_call::bootstrap) bootstrapping_->begin(std::move(plan), level_most);
+    }
+    /// The node runs in its cluster. Of an attempt to bootstrap, only handshakes need something.
+    void end_start() {
+        if (bootstrapping_) first_members_ = bootstrapping_->text();
+        bootstrapping_.reset();
     }
     /// To follow what is told of the bootstrap: who of the first members only learns.
     std::string without_vote() const {
-        auto const text = bootstrapping_.plan().without_vote();
+        auto const text = bootstrapping_->plan().without_vote();
         return text.empty() ? "" : "; " + text;
     }
     /// What the store is asked for when it is opened.
@@ -78,8 +86,8 @@ public:
         // The list says where others find a node that bootstraps. Any other node says where it
         // listens, and not what the configuration says of it: that may be the address that it has
         // left.
-        if (decision.on != event::opened_to_bootstrap) bootstrapping_.end();
-        else if (auto const* listed = bootstrapping_.plan().find(self_.id);
+        if (decision.on != event::opened_to_bootstrap) bootstrapping_->end();
+        else if (auto const* listed = bootstrapping_->plan().find(self_.id);
                  !listed->address.ends_with(":0"))
             address_ = listed->address;
         return decision.on;
@@ -105,7 +113,7 @@ public:
                                    ", and this program knows ", levels::text(level_most_),
                                    ": start a newer one"})};
         if (call_ != start_call::bootstrap || from.configurations.empty()) return from;
-        auto const differs = differences(bootstrapping_.plan(), from.configurations.back().value);
+        auto const differs = differences(bootstrapping_->plan(), from.configurations.back().value);
         if (!differs.empty()) report_.text += "; the list differs: " + differs;
         return from;
     }
@@ -126,7 +134,7 @@ public:
                 .quorum_kinds = c ? quorum_kinds(*c) : std::vector<std::string>{},
                 .configuration = raft.configuration_id(),
                 .address = address_,
-                .first_members = bootstrapping_.text(),
+                .first_members = bootstrapping_ ? bootstrapping_->text() : first_members_,
                 .level = c ? c->era.level : 0,
                 .commands = machine.commands,
                 .results = machine.results,
@@ -151,21 +159,21 @@ public:
     /// how the node goes on, if it does, and what is worth telling, or why it must end.
     std::pair<std::optional<event>, failure> meet(peer_identity const* peer, instant now) {
         if (peer) {
-            auto [what, why] = bootstrapping_.meet(self_.store, *peer, now);
+            auto [what, why] = bootstrapping_->meet(self_.store, *peer, now);
             if (what == encounter::must_end) return {std::nullopt, std::move(why)};
             if (what != encounter::goes_on) {
-                bootstrapping_.end();
+                bootstrapping_->end();
                 return {event::gives_way, std::move(why)};
             }
         }
-        if (auto bad = bootstrapping_.quarrel(now)) return {std::nullopt, std::move(bad)};
+        if (auto bad = bootstrapping_->quarrel(now)) return {std::nullopt, std::move(bad)};
         if (!first_configuration(now)) return {};
         cluster_ = cluster_of(self_.store);  // a cluster of its own
         return {event::met_all, {}};
     }
     /// Nothing as long as this node must not write it.
     std::optional<membership::configuration<quorum>> first_configuration(instant now) const {
-        return bootstrapping_.first_configuration(self_, address_, now);
+        return bootstrapping_->first_configuration(self_, address_, now);
     }
     /// Says that the others look for this node elsewhere, or that they do not any more. Empty if
     /// neither is new.
@@ -210,7 +218,8 @@ private:
 
     start_call call_ = start_call::open;
     std::uint32_t level_most_ = 0;
-    bootstrap_attempt<quorum> bootstrapping_;
+    core::on_demand<bootstrap_attempt<quorum>> bootstrapping_;
+    std::string first_members_;  ///< its text, after `end_start`
     start_report report_;
     member_id self_;
     start_number start_;

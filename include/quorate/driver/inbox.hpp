@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <mutex>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
@@ -56,44 +57,59 @@ public:
               std::uint64_t bytes_max, First notice_first) {
         if (command.size() > bytes_max) return errc::command_too_large;
         std::lock_guard const lock{guard_};
+        auto& waiting = waiting_.get_or_make();
         if (!budget.take_for_caller(command.size())) return errc::queue_full;
-        if (waiting_.empty()) notice_first();
+        if (!std::exchange(has_requests_, true)) notice_first();
         write.bytes = command.size();
-        waiting_.writes.push_back({std::move(write), waiting_.commands.size()});
-        waiting_.commands.bytes(command);
+        waiting.writes.push_back({std::move(write), waiting.commands.size()});
+        waiting.commands.bytes(command);
         return errc::ok;
     }
 
     template <class First>
     errc push(pending_read& read, std::size_t reads_max, First notice_first) {
         std::lock_guard const lock{guard_};
-        if (waiting_.reads.size() >= reads_max) return errc::queue_full;
-        if (waiting_.empty()) notice_first();
-        waiting_.has_conditions = waiting_.has_conditions || read.condition;
-        waiting_.reads.push_back(std::move(read));
+        auto& waiting = waiting_.get_or_make();
+        if (waiting.reads.size() >= reads_max) return errc::queue_full;
+        if (!std::exchange(has_requests_, true)) notice_first();
+        waiting.has_conditions = waiting.has_conditions || read.condition;
+        waiting.reads.push_back(std::move(read));
         return errc::ok;
     }
 
     template <class First>
     void cancel(cancellation c, First notice_first) {
         std::lock_guard const lock{guard_};
-        if (waiting_.empty()) notice_first();
-        waiting_.cancelled.push_back(c);
+        auto& waiting = waiting_.get_or_make();
+        if (!std::exchange(has_requests_, true)) notice_first();
+        waiting.cancelled.push_back(c);
     }
 
-    /// Gives all requests that wait; they are valid until the next `take`. Called on the strand
-    /// only. (Two buffers take turns, so that both keep their memory.)
-    gathered& take() {
-        taken_.clear();
+    /// Gives all requests that wait; null if there are none. They are valid until the next `take`.
+    /// Called on the strand only. (Two buffers take turns, so that both keep their memory.)
+    gathered* take() {
+        if (std::exchange(is_taken_, false)) taken_->clear();
         std::lock_guard const lock{guard_};
-        std::swap(waiting_, taken_);
-        return taken_;
+        if (!std::exchange(has_requests_, false)) return nullptr;
+        is_taken_ = true;
+        waiting_.swap(taken_);
+        return &*taken_;
+    }
+    /// Called on the strand. It ends the life of what `take` gave.
+    void release_memory() {
+        is_taken_ = false;
+        taken_.reset();
+        std::lock_guard const lock{guard_};
+        if (!has_requests_) waiting_.reset();
     }
 
 private:
-    std::mutex guard_;  ///< protects waiting_
-    gathered waiting_;
-    gathered taken_;  ///< used on the strand only
+    std::mutex guard_;  ///< protects the next two
+    core::on_demand<gathered> waiting_;
+    bool has_requests_ = false;
+    // Used on the strand only.
+    bool is_taken_ = false;  ///< the last `take` gave `taken_`
+    core::on_demand<gathered> taken_;
 };
 
 }  // namespace quorate::inline v1::driver

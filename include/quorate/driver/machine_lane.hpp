@@ -9,6 +9,8 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/core/on_demand.hpp>
+#include <quorate/core/release.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -64,6 +66,7 @@ public:
         }
         return upto;
     }
+    void release_memory() { core::release_if_empty(retained_); }
 
 private:
     /// Kept even if it is unneeded: this node may become the leader of a follower that lacks it.
@@ -96,7 +99,8 @@ public:
         : hosted_{std::move(machine)},
           clock_{options.clock},
           disk_{disk},
-          cursor_{options.core.inflight_bytes_max},
+          // A shared log keeps all entries in memory, so none need be retained here.
+          cursor_{log_stores::log_sharer<store_type> ? 0 : options.core.inflight_bytes_max},
           // Without an executor for the machine, heartbeats and timers run between two turns.
           turn_length_{options.core.heartbeat_interval / 10} {}
 
@@ -149,8 +153,8 @@ public:
         cursor_.restart_at(at);
         turn_.past = past;
         point_ = never;
-        runs_.clear();
-        read_.clear();
+        runs_.reset();
+        read_.reset();
         hosted_.use_level(past.era.level);
     }
 
@@ -163,14 +167,14 @@ public:
         if (busy_ || rests_) return false;
         if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
         if (is_at_point()) return false;
-        if (runs_.empty()) {
+        if (runs_.get_or_make().empty()) {
             fetch(raft, has_callers);
             turn_.last =
-                runs_.empty() ? cursor_.applied() : std::min(runs_.back().last(), due(raft));
+                runs_->empty() ? cursor_.applied() : std::min(runs_->back().last(), due(raft));
         }
         reads.take_ready(turn_.last, turn_.reads);
-        if (runs_.empty() && turn_.reads.empty()) return false;
-        turn_.runs = {runs_.data(), runs_.size()};
+        if (runs_->empty() && turn_.reads.empty()) return false;
+        turn_.runs = {runs_->data(), runs_->size()};
         turn_.since = now;
         turn_.until = now + turn_length_;
         turn_.applied = cursor_.applied();
@@ -200,7 +204,7 @@ public:
         reached_point_ = is_at_point();
         applied_bytes_ += turn_.bytes;
         cursor_.advance(turn_.applied, std::exchange(turn_.bytes, 0));
-        if (turn_.applied == turn_.last) runs_.clear();
+        if (turn_.applied == turn_.last) runs_->clear();
         was_cut_ = false;
         if (!turn_.reads.empty()) end_reads(reads);
         if (auto const upto = cursor_.releasable(unneeded)) disk_.store().release(upto);
@@ -220,10 +224,17 @@ public:
                     codecs::concat({"entry ", first.value,
                                     " is committed, but this node's store does not have it"})};
         asked_for_ = false;
-        read_ = std::move(runs);
+        if (!runs.empty()) read_.get_or_make() = std::move(runs);
         return {};
     }
 
+    void release_memory() {
+        if (busy_) return;
+        hosted_.release_memory();
+        cursor_.release_memory();
+        core::release_if_empty(turn_.reads);
+        if (runs_ && runs_->empty()) runs_.reset();
+    }
     /// The execution context is gone, and no turn is under way: destroys all handlers uncalled.
     void drop() { auto const dropped = std::exchange(turn_.reads, {}); }
 
@@ -264,16 +275,16 @@ private:
         // This comes first, because `due` may have fallen during a read. A turn that ended before
         // the applied entry would never finish.
         if (due(raft) <= cursor_.applied()) return;
-        if (!read_.empty()) {
-            runs_ = still_in_log(std::exchange(read_, {}), raft, raft.last_index());
-            return;
+        if (read_) {
+            *runs_ = still_in_log(*read_, raft, raft.last_index());
+            return read_.reset();
         }
         if (asked_for_) return;
         auto const first = next(cursor_.applied());
         auto count = entries_max;
         if (store_type::blocking && has_callers && !traits().prefers_large_turns)
             count = disk_.turns().entries(due(raft) - cursor_.applied());
-        if (disk_.store().load(first, count, bytes_max, runs_) != 0) return;
+        if (disk_.store().load(first, count, bytes_max, *runs_) != 0) return;
         asked_for_ = true;
         disk_.want({std::nullopt, first, entries_max, bytes_max});
     }
@@ -285,8 +296,8 @@ private:
     duration turn_length_;
     machine_turn turn_;
     std::uint64_t spacing_ = std::uint64_t{1} << 26U;
-    std::uint64_t point_ = never;  ///< machine_turn::save_at
-    entry_runs runs_;              ///< that the turn is about
+    std::uint64_t point_ = never;       ///< machine_turn::save_at
+    core::on_demand<entry_runs> runs_;  ///< that the turn is about
     std::uint64_t applied_bytes_ = 0;
     bool busy_ = false;
     bool rests_ = false;
@@ -294,7 +305,7 @@ private:
     bool reached_point_ = false;  ///< by the last turn
     bool was_cut_ = false;        ///< the time of the last turn was over before its reads had run
     bool asked_for_ = false;      ///< the next entries, of the disk
-    entry_runs read_;             ///< what it gave
+    core::on_demand<entry_runs> read_;  ///< what it gave
 };
 
 }  // namespace quorate::inline v1::driver

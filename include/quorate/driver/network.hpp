@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <quorate/core/on_demand.hpp>
+#include <quorate/core/release.hpp>
 #include <quorate/driver/address_book.hpp>
 #include <quorate/driver/dial_list.hpp>
 #include <quorate/driver/waiting_news.hpp>
@@ -78,6 +80,11 @@ public:
         std::swap(waiting_, taken_);
         return taken_;
     }
+    /// It ends the life of what `take` gave.
+    void release_memory() {
+        taken_.clear();
+        core::release_if_empty(waiting_, taken_);
+    }
 
 private:
     template <class Letter>
@@ -148,11 +155,15 @@ public:
         cluster_ = c;
     }
     /// Keeps the message that names this node's cluster, until this node belongs to it.
-    void keep(parcel&& p) { kept_ = std::move(p); }
+    void keep(parcel&& p) { kept_.get_or_make() = std::move(p); }
     /// That message. If this node still dials the sender, the answer may be lost, which would often
     /// cost the new cluster an election timeout. So the message comes once more, as a letter, when
     /// the sender is reached: a network may repeat messages anyway.
-    parcel take_kept() { return reaches(kept_.message.from) ? std::exchange(kept_, {}) : kept_; }
+    parcel take_kept() {
+        auto p = kept_ ? *kept_ : parcel{};
+        if (reaches(p.message.from)) kept_.reset();
+        return p;
+    }
     /// Dials a member of the list that bootstrap was given.
     void dial(node_id id, std::string const& address) {
         peers_.list(id, address);
@@ -253,6 +264,7 @@ public:
         if (endpoint_) endpoint_->close();
     }
     void reset() { endpoint_.reset(); }
+    void release_memory() { addresses_.release_memory(); }
 
 private:
     void settle() {
@@ -260,8 +272,9 @@ private:
         peers_.settle(*endpoint_);
     }
     void repeat_kept() {
-        if (cluster_ && kept_.message.from && reaches(kept_.message.from))
-            receiver_.on_parcel(std::exchange(kept_, {}), cluster_);
+        if (!cluster_ || !kept_ || !reaches(kept_->message.from)) return;
+        receiver_.on_parcel(std::move(*kept_), cluster_);
+        kept_.reset();
     }
 
     mail& receiver_;
@@ -269,7 +282,7 @@ private:
     dial_list peers_;
     address_book addresses_;
     cluster_id cluster_;  // none as long as this node is bound to none
-    parcel kept_;         // from nobody if there is none
+    core::on_demand<parcel> kept_;
 };
 
 }  // namespace quorate::inline v1::driver

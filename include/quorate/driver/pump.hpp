@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/codecs/match.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/driver/apply_lag.hpp>
 #include <quorate/driver/contradiction_text.hpp>
@@ -58,7 +59,7 @@ public:
 
     void start(core::start_state<quorum> from, std::uint64_t seed) {
         raft_.emplace(options_.core, std::move(from), seed, now());
-        news_.configuration_changed = true;
+        news_.get_or_make().configuration_changed = true;
     }
 
     /// If a commit index waited at the end of the last batch, a scheduled one sends it.
@@ -88,14 +89,12 @@ public:
     }
 
     // What has happened in the core since the last such call.
-    bool take_configuration_changed() { return std::exchange(news_.configuration_changed, false); }
-    std::optional<errc> take_transfer_ended() { return std::exchange(news_.transfer_ended, {}); }
-    std::optional<core::change_end> take_change_ended() {
-        return std::exchange(news_.change_ended, {});
-    }
-    std::optional<core::fetch_request> take_fetch() { return std::exchange(news_.fetch, {}); }
+    bool take_configuration_changed() { return take(&news::configuration_changed); }
+    std::optional<errc> take_transfer_ended() { return take(&news::transfer_ended); }
+    std::optional<core::change_end> take_change_ended() { return take(&news::change_ended); }
+    std::optional<core::fetch_request> take_fetch() { return take(&news::fetch); }
     /// What other members' machines have saved, if this node leads.
-    std::vector<core::saved_by> take_saved() { return std::exchange(news_.saved, {}); }
+    std::vector<core::saved_by> take_saved() { return take(&news::saved); }
 
     /// This node cannot go on. The first failure is the one that is kept.
     void fail(failure f) {
@@ -108,15 +107,14 @@ public:
     /// gets the index of the first one, before anything is staged or sent.
     template <class F>
     errc append(std::span<bytes_view const> commands, F placed) {
-        effects_.clear();
+        auto&& effects = no_effects();
         auto const [first, why] =
-            raft_->propose(static_cast<std::uint32_t>(commands.size()), now(), effects_);
+            raft_->propose(static_cast<std::uint32_t>(commands.size()), now(), effects);
         if (why != errc::ok) return why;
-        proposed_.clear();
-        proposed_.push_back(
-            seal_run({raft_->current_term(), first}, entry_kind::command, commands));
+        entry_runs proposed;
+        proposed.push_back(seal_run({raft_->current_term(), first}, entry_kind::command, commands));
         placed(first);
-        obey();
+        obey(effects, proposed);
         return errc::ok;
     }
     /// Asks for a read index. The waiters get the answer with this token.
@@ -134,9 +132,9 @@ public:
                 return;
             if (fatal) return fail(std::move(fatal));
         }
-        effects_.clear();
-        raft_->receive(p.message, received_, now(), effects_);
-        obey(p.entries);
+        auto&& effects = no_effects();
+        raft_->receive(p.message, received_, now(), effects);
+        obey(effects, p.entries);
         note_leader_commit(p.message);
     }
 
@@ -199,13 +197,13 @@ public:
     /// Any other input: calls `f(core, effects)`, obeys the effects, and gives what `f` gave.
     template <class F>
     auto step(F f) {
-        effects_.clear();
+        auto&& effects = no_effects();
         if constexpr (std::is_void_v<std::invoke_result_t<F, raft_type&, core::effects&>>) {
-            f(*raft_, effects_);
-            obey();
+            f(*raft_, effects);
+            obey(effects);
         } else {
-            auto given = f(*raft_, effects_);
-            obey();
+            auto given = f(*raft_, effects);
+            obey(effects);
             return given;
         }
     }
@@ -216,15 +214,23 @@ public:
     /// batch: the caller who hears of it often has another write, which takes it along.
     void replicate() {
         if (!works()) return;
-        do {
-            effects_.clear();
-            raft_->replicate(effects_, !batch_.is_last_call);
-            batch_.commit_waits = effects_.commit_waits;
-            obey();
-        } while (!effects_.loads.empty() && !failure_);
+        for (bool has_more = true; has_more && !failure_;) {
+            auto&& effects = no_effects();
+            raft_->replicate(effects, !batch_.is_last_call);
+            batch_.commit_waits = effects.commit_waits;
+            obey(effects);
+            has_more = !effects.loads.empty();
+        }
     }
     /// Whether another batch should follow, to send a commit index that waits.
     bool commit_waits() const { return batch_.commit_waits; }
+    void release_memory()
+        requires rests
+    {
+        raft_->release_memory();
+        received_ = {};
+        if (news_ && news_->empty()) news_.reset();
+    }
 
 private:
     /// Heartbeats do not count: they name no more than this node has acknowledged.
@@ -238,28 +244,38 @@ private:
 
     // ---- effects, in their order
 
-    /// `received` are the entries of the message that the core has just received.
-    void obey(entry_runs const& received = {}) {
-        if (effects_.fatal != errc::ok)
-            return fail({effects_.fatal,
-                         to_text(effects_.shown, raft_->current_term(), raft_->last_index())});
-        for (auto const& w : effects_.writes) {
-            disk_.begin_write(w.number);
-            codecs::match(w.what, [&](auto const& what) { stage(what, received); });
+    /// Room for the effects of one input. A single node reuses its own, so that even a large
+    /// cluster allocates nothing. The many nodes of a host use the stack.
+    decltype(auto) no_effects() {
+        if constexpr (rests) {
+            return core::effects{};
+        } else {
+            effects_.clear();
+            return (effects_);
         }
-        for (auto& m : effects_.messages) network_.send(parcel{std::move(m), {}, {}});
+    }
+    /// `entries` are those that the core has just received, or that were just proposed.
+    void obey(core::effects& effects, entry_runs const& entries = {}) {
+        if (effects.fatal != errc::ok)
+            return fail({effects.fatal,
+                         to_text(effects.shown, raft_->current_term(), raft_->last_index())});
+        for (auto const& w : effects.writes) {
+            disk_.begin_write(w.number);
+            codecs::match(w.what, [&](auto const& what) { stage(what, entries); });
+        }
+        for (auto& m : effects.messages) network_.send(parcel{std::move(m), {}, {}});
         // What stays here was sent in part: the rest may go at once (replicate).
-        auto& loads = effects_.loads;
+        auto& loads = effects.loads;
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
                     loads.end());
         waiters_.fail_if_removed(*raft_);
-        for (auto const& r : effects_.reads) waiters_.released(r);
-        if (effects_.fetch) news_.fetch = effects_.fetch;
-        if (effects_.office_changed) waiters_.on_office_changed(*raft_);
-        if (effects_.configuration_changed) news_.configuration_changed = true;
-        if (effects_.transfer_ended) news_.transfer_ended = effects_.transfer_ended;
-        if (effects_.change_ended) news_.change_ended = effects_.change_ended;
-        if (effects_.saved) news_.saved.push_back(*effects_.saved);
+        for (auto const& r : effects.reads) waiters_.released(r);
+        if (effects.fetch) news_.get_or_make().fetch = effects.fetch;
+        if (effects.office_changed) waiters_.on_office_changed(*raft_);
+        if (effects.configuration_changed) news_.get_or_make().configuration_changed = true;
+        if (effects.transfer_ended) news_.get_or_make().transfer_ended = effects.transfer_ended;
+        if (effects.change_ended) news_.get_or_make().change_ended = effects.change_ended;
+        if (effects.saved) news_.get_or_make().saved.push_back(*effects.saved);
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {
@@ -271,9 +287,8 @@ private:
     void stage(core::writes::save_joined const& w, entry_runs const&) {
         disk_.store().save_joined(w.at);
     }
-    void stage(core::writes::append_entries const& w, entry_runs const& received) {
-        bool const proposed = w.from == core::writes::entry_source::proposals;
-        for_last_entries(proposed ? proposed_ : received, w.count, [&](entry_run r) {
+    void stage(core::writes::append_entries const& w, entry_runs const& entries) {
+        for_last_entries(entries, w.count, [&](entry_run r) {
             if (!has_new_command_) look_for_new_command(r);
             disk_.append(std::move(r));
         });
@@ -318,8 +333,17 @@ private:
         std::optional<core::change_end> change_ended;
         std::optional<core::fetch_request> fetch;
         std::vector<core::saved_by> saved;
+
+        bool empty() const {
+            return !configuration_changed && !transfer_ended && !change_ended && !fetch &&
+                   saved.empty();
+        }
     };
 
+    template <class T>
+    T take(T news::*what) {
+        return news_ ? std::exchange((*news_).*what, {}) : T{};
+    }
     struct batch {
         instant now;
         bool is_last_call = false;
@@ -332,11 +356,11 @@ private:
     waiters<Policies, Network>& waiters_;
     apply_lag lag_;
     std::optional<raft_type> raft_;
-    core::effects effects_;  ///< of the last input; scratch, as are the next two
+    // Scratch for the last input.
+    [[no_unique_address]] std::conditional_t<rests, std::monostate, core::effects> effects_;
     core::received_entries<quorum> received_;
-    entry_runs proposed_;
     failure failure_;
-    news news_;
+    core::on_demand<news> news_;
     batch batch_;
     bool has_new_command_ = false;
 };

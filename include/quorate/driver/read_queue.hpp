@@ -43,6 +43,7 @@ struct read_job {
 ///   that is written, in up to as much time as the syncs take. Otherwise they would never catch up.
 class read_queue {
 public:
+    bool empty() const { return size_ == 0; }
     /// Precondition: the state machine and the watchers each have no other read in the queue.
     void push(read_job const& r) {
         assert(r.load || readers_[r.is_for_machine() ? machine : watchers].jobs.empty());

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_REPLICA_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <quorate/codecs/match.hpp>
 #include <quorate/driver/announcer.hpp>
@@ -80,20 +81,20 @@ public:
           disk_{options.store},
           says_{options.observer, options.id},
           machine_{std::move(machine), disk_, options},
+          types_{make_type_record<Policies>(options, machine_.traits())},
           waiters_{network_, disk_, machine_, options},
           pump_{network_, disk_, waiters_, options},
           admin_{pump_, network_, machine_.traits(), options},
           snapshots_{pump_, network_, says_, options, machine_},
           conductor_{options,
                      link,
-                     {network_, disk_, says_, machine_, pump_, waiters_, admin_, snapshots_}},
-          types_{make_type_record<Policies>(options, machine_.traits())} {}
+                     {network_, disk_, says_, machine_, pump_, waiters_, admin_, snapshots_}} {}
 
     // ---- from any thread
 
     node_status status() const { return says_.board().copy(); }
     log_position seen() const { return {says_.board().cluster(), machine_.seen().get()}; }
-    write_budget& budget() { return waiters_.writes.budget(); }
+    write_budget& budget() { return waiters_.budget(); }
 
     // ---- a batch
 
@@ -152,6 +153,21 @@ public:
         status_waiters_.look(says_.board().now());
     }
 
+    /// Whether the node rests or pauses, so that its next batch is probably far away.
+    bool is_idle() const { return is_open() && pump_.raft() && !pump_.raft()->is_awake(); }
+    /// Frees what only a busy node needs. Call it between two batches; jobs may be running.
+    /// Precondition: `is_idle()`.
+    void release_memory() {
+        assert(is_idle());
+        network_.release_memory();
+        disk_.release_memory();
+        machine_.release_memory();
+        waiters_.release_memory();
+        pump_.release_memory();
+        snapshots_.release_memory();
+        conductor_.release_memory();
+        status_waiters_.release_memory();
+    }
     /// Whether the node was started, and its operations have not ended yet.
     bool is_open() const { return conductor_.is_open(); }
     /// Nobody can ask this node for anything any more, and it has nothing left to do.
@@ -256,7 +272,7 @@ private:
     void on_letter(mail::lost& l) {
         says_.tell(events::peer_lost{l.id});
         if (pump_.works()) {
-            if (pump_.raft()->leader().id == l.id) waiters_.writes.lose_leader();
+            if (pump_.raft()->leader().id == l.id) waiters_.writes->lose_leader();
             pump_.on_lost(l.id, l.dialled);
         }
         conductor_.on(l);
@@ -286,7 +302,7 @@ private:
         admin_.settle();
         if (conductor_.stop_if_handed_over() || !pump_.raft()) return;
         auto const applied = machine_.applied();
-        batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads.size(),
+        batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads->size(),
                               pump_.measure_lag(applied)};
         figures.resting = pump_.raft()->is_resting();
         if (auto const leader = pump_.raft()->leader(); network_.addresses().take_change(leader))
@@ -302,7 +318,7 @@ private:
     template <class Engine>
     bool use_machine(Engine& engine) {
         if (!is_open() || !pump_.works()) return false;
-        if (!machine_.begin(*pump_.raft(), waiters_.reads, waiters_.writes.has_proposals(),
+        if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),
                             network_.cluster(), pump_.now()))
             return false;
         if (options_.machine) return engine.start_job(lane::machine), false;
@@ -313,16 +329,16 @@ private:
     void end_turn() {
         auto const& raft = *pump_.raft();
         auto const before = machine_.applied();
-        waiters_.writes.applied(machine_.results(), raft.self(), network_);
+        waiters_.writes->applied(machine_.results(), raft.self(), network_);
         auto const unneeded = waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
-        if (auto bad = machine_.end(waiters_.reads, unneeded)) pump_.fail(std::move(bad));
+        if (auto bad = machine_.end(*waiters_.reads, unneeded)) pump_.fail(std::move(bad));
         pump_.on_applied(machine_.applied());
         waiters_.tell_watchers(raft);
         if constexpr (events::heard_by<observer_type, events::applied>)
             if (before != machine_.applied())
                 says_.tell(
                     events::applied{machine_.applied(), options_.clock.now() - machine_.began()});
-        if (!is_open()) waiters_.reads.fail_all(not_running(pump_.bad()));
+        if (!is_open()) waiters_.reads->fail_all(not_running(pump_.bad()));
     }
 
     // ---- the disk
@@ -380,14 +396,14 @@ private:
         switch (a.what) {
             case disk_call::open: return conductor_.on_opened(std::move(a));
             case disk_call::maintain:
-            case disk_call::sync: return on_synced(std::move(a));
+            case disk_call::sync: return on_synced(a);
             case disk_call::read: return on_read(std::move(a));
             case disk_call::close: return conductor_.on_closed();
             case disk_call::none: return;
         }
     }
     /// A sync that failed ends the store: what it covered may be lost (rule: failed-sync-is-final).
-    void on_synced(disk_answer a) {
+    void on_synced(disk_answer& a) {
         if (a.bad) return pump_.fail(std::move(a.bad));
         if (a.upto) pump_.on_durable(a.upto);
         else if (a.what == disk_call::sync) machine_.count_mark();
@@ -433,13 +449,13 @@ private:
     store_lane<store_type> disk_;
     announcer<observer_type> says_;
     machine_lane<Policies> machine_;
+    record_type types_;  ///< reads the options of snapshots, before `snapshots_` takes them
     waiters<Policies, network_type> waiters_;
     pump_type pump_;
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
     status_waiters status_waiters_;
-    record_type types_;
     failure types_failure_;       ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure
     disk_use disk_use_ = disk_use::none;

@@ -11,6 +11,7 @@
 #include <exception>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/read_queue.hpp>
 #include <quorate/driver/turn_size.hpp>
@@ -130,10 +131,10 @@ public:
     turn_size const& turns() const { return turns_; }
 
     void want_open(open_request const& r) {
-        opening_ = r;
+        opening_.get_or_make() = r;
         open_wanted_ = true;
     }
-    void want(read_job r) { reads_.push(std::move(r)); }
+    void want(read_job r) { reads_.get_or_make().push(std::move(r)); }
     void want_close() { closing_ = true; }
 
     /// Whether the entries handed to the store and not durable yet have reached either bound.
@@ -149,24 +150,26 @@ public:
         if (pause_.until != instant::max()) {
             // Who closes does not wait any more: what was not synced is lost, as in a crash.
             if (!closing_) return !failed && pause_.has_passed(now);
-            call_ = {};
+            what_ = disk_call::none;
+            *call_ = {};
             pause_ = {};
         }
-        if (call_.what != disk_call::none || closed_) return false;
-        call_.what = next(failed, now);
-        call_.since = now;
-        if (call_.what == disk_call::open) open_wanted_ = false;
-        if (call_.what == disk_call::sync) begin_sync();
-        if (call_.what == disk_call::maintain) staged_.maintained = true;
-        return call_.what != disk_call::none;
+        if (call() != disk_call::none || closed_) return false;
+        what_ = next(failed, now);
+        if (what_ == disk_call::none) return false;
+        call_.get_or_make().what = what_;
+        call_->since = now;
+        if (what_ == disk_call::open) open_wanted_ = false;
+        if (what_ == disk_call::sync) begin_sync();
+        if (what_ == disk_call::maintain) staged_.maintained = true;
+        return true;
     }
-
     /// The call that `begin` took, until `end`.
-    disk_call call() const { return call_.what; }
+    disk_call call() const { return what_; }
     /// Whether the call that `begin` took is a sync that should be offered to `submit`. A slow disk
     /// gains nothing by that.
     bool may_submit() const {
-        return call_.what == disk_call::sync && !is_short() && last_sync_ < quick_sync;
+        return call() == disk_call::sync && !is_short() && last_sync_ < quick_sync;
     }
     /// In place of `run`, on the strand (log_submitter). False if `run` must follow.
     bool submit(int signal) {
@@ -195,18 +198,18 @@ public:
 
     /// Blocks. Called where the store may block.
     void run() {
-        if (call_.bad && !is_short()) return;  // `submit` or `confirm` has thrown
-        call_.bad = guarded("the log store", [&]() -> failure {
-            switch (call_.what) {
+        if (call_->bad && !is_short()) return;  // `submit` or `confirm` has thrown
+        call_->bad = guarded("the log store", [&]() -> failure {
+            switch (call_->what) {
                 case disk_call::open: {
-                    auto opened = store_.open(opening_);
-                    call_.log = std::move(opened.first);
+                    auto opened = store_.open(*opening_);
+                    call_->log = std::move(opened.first);
                     return std::move(opened.second);
                 }
                 case disk_call::sync: return store_.sync();
                 case disk_call::read: {
-                    auto const& r = call_.read;
-                    return store_.read(r.first, r.entries_max, r.bytes_max, call_.runs);
+                    auto const& r = call_->read;
+                    return store_.read(r.first, r.entries_max, r.bytes_max, call_->runs);
                 }
                 case disk_call::maintain:
                     if constexpr (log_stores::log_maintainer<Store>) return store_.maintain();
@@ -219,33 +222,34 @@ public:
     }
 
     /// What `run` gave, if the store is open now; otherwise null. Called where `run` was.
-    disk_answer* opened() { return call_.what == disk_call::open && !call_.bad ? &call_ : nullptr; }
+    disk_answer* opened() { return call() == disk_call::open && !call_->bad ? &*call_ : nullptr; }
 
     /// What the log rests on is lost or lies beyond it, so it begins anew behind this base if the
     /// node can get the rest from the others (rule: lost-log-has-no-vote). Called where `run` was.
     /// Precondition: `opened`.
     void begin_anew(log_base const& base) {
         assert(opened());
-        call_.bad = guarded("the log store", [&] {
-            auto const& found = call_.log;
+        call_->bad = guarded("the log store", [&] {
+            auto const& found = call_->log;
             if (found.joined != in_repair)
-                if (auto const why = opening_.refuse_repair(found.configurations, found.identity)) {
-                    call_.unusable.text = codecs::concat(
+                if (auto const why =
+                        opening_->refuse_repair(found.configurations, found.identity)) {
+                    call_->unusable.text = codecs::concat(
                         {"the snapshots that the log needs are damaged: ", found.note, "; ",
                          why.text});
                     return failure{};
                 }
             store_.close();
-            opening_.anew = &base;
-            auto [log, bad] = store_.open(opening_);
+            opening_->anew = &base;
+            auto [log, bad] = store_.open(*opening_);
             log.note = found.note;
             if (log.joined == in_repair && log.base == base.at) {  // not every store can do it
                 log.note += codecs::concat(
                     {log.note.empty() ? "" : "; ", "the log begins anew behind entry ",
                      base.at.index.value, ", and this node gets the rest from the others"});
-                call_.unusable = {};
+                call_->unusable = {};
             }
-            call_.log = std::move(log);
+            call_->log = std::move(log);
             return std::move(bad);
         });
     }
@@ -254,36 +258,45 @@ public:
     /// which grows. False if the call has ended. Whoever opens the store is told at once instead
     /// (rule: shortage-is-no-damage; Z71).
     bool put_off(instant now) {
-        if (call_.bad.code != errc::store_shortage || call_.what == disk_call::open) return false;
+        if (call_->bad.code != errc::store_shortage || call_->what == disk_call::open) return false;
         pause_.begin(now);
         return true;
     }
     /// When a call that was put off, or must wait, is due; instant::max() if there is none.
     instant deadline() const {
-        return call_.what == disk_call::none ? reads_.deadline() : pause_.until;
+        if (call() != disk_call::none) return pause_.until;
+        return reads_ ? reads_->deadline() : instant::max();
     }
     /// Has the call under way found a shortage before?
     bool is_short() const { return pause_.length != duration{}; }
     /// What the call that was put off said.
-    std::string const& shortage() const { return call_.bad.text; }
+    std::string const& shortage() const { return call_->bad.text; }
 
     disk_answer end(instant now) {
-        assert(call_.what != disk_call::none);
+        assert(call_->what != disk_call::none);
         pause_ = {};
-        if (call_.what == disk_call::close) closed_ = true;
-        if (call_.what == disk_call::read)
-            reads_.on_read(count_bytes(call_.runs), call_.since, now);
-        if (call_.what == disk_call::sync && !call_.bad) {
-            last_sync_ = now - call_.since;
+        if (call_->what == disk_call::open) opening_.reset();
+        if (call_->what == disk_call::close) closed_ = true;
+        if (call_->what == disk_call::read)
+            reads_->on_read(count_bytes(call_->runs), call_->since, now);
+        if (call_->what == disk_call::sync && !call_->bad) {
+            last_sync_ = now - call_->since;
             synced_at_ = now;
             store_.end_sync();
             auto const done = std::exchange(syncing_, {});
-            reads_.on_synced(done.entries, done.bytes, last_sync_);
+            if constexpr (!log_stores::log_sharer<Store>)  // which has all entries in memory
+                reads_.get_or_make().on_synced(done.entries, done.bytes, last_sync_);
             if (done.entries != 0) turns_.on_synced(last_sync_);
-            call_.upto = done.upto;
-            call_.bound = done.binding;
+            call_->upto = done.upto;
+            call_->bound = done.binding;
         }
-        return std::exchange(call_, {});
+        what_ = disk_call::none;
+        return std::exchange(*call_, {});
+    }
+    void release_memory() {
+        if (call() != disk_call::none) return;
+        call_.reset();
+        if (reads_ && reads_->empty()) reads_.reset();
     }
 
 private:
@@ -292,7 +305,7 @@ private:
     template <class Call>
     bool attempt(Call call) {
         bool succeeded = false;
-        call_.bad = guarded("the log store", [&] { return succeeded = call(), failure{}; });
+        call_->bad = guarded("the log store", [&] { return succeeded = call(), failure{}; });
         return succeeded;
     }
     /// Chooses the next call. A read is moved from the queue to `call_`.
@@ -303,8 +316,8 @@ private:
         bool const is_due = is_maintenance_due();
         if (is_due && !staged_.maintained) return disk_call::maintain;
         bool const is_staged = store_.staged();
-        if (auto read = reads_.take(now, is_staged || mark_wanted_)) {
-            call_.read = std::move(*read);
+        if (auto read = reads_ ? reads_->take(now, is_staged || mark_wanted_) : std::nullopt) {
+            call_.get_or_make().read = std::move(*read);
             // Without syncs, maintenance takes turns with the reads.
             if (!is_staged) staged_.maintained = false;
             return disk_call::read;
@@ -342,13 +355,14 @@ private:
     handed syncing_;        ///< what the sync under way took
     duration last_sync_{};  ///< how long it took
     instant synced_at_{};
-    read_queue reads_;
+    core::on_demand<read_queue> reads_;
     turn_size turns_;
-    bool unmarked_ = false;  ///< something was synced since the last mark
+    disk_call what_ = disk_call::none;  ///< of `call_`
+    bool unmarked_ = false;             ///< something was synced since the last mark
     bool mark_wanted_ = false;
-    disk_answer call_;      ///< the one under way, if any
-    shortage_pause pause_;  ///< before that one is made again
-    open_request opening_;
+    core::on_demand<disk_answer> call_;  ///< the one under way, if any
+    shortage_pause pause_;               ///< before that one is made again
+    core::on_demand<open_request> opening_;
     bool open_wanted_ = false;
     bool closing_ = false;
     bool closed_ = false;

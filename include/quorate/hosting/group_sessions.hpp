@@ -103,7 +103,8 @@ public:
     void introduce(local_identity const& self) {
         transports::reintroduce(self_, self);
         if (self.cluster) self_.cluster = self.cluster;
-        if (self_.cluster && self_.configuration != log_id{}) self_.first_members.clear();
+        if (self_.cluster && self_.configuration != log_id{})
+            std::string{}.swap(self_.first_members);
     }
     void bind_cluster(cluster_id cluster, session_context& c) {
         self_.cluster = cluster;

@@ -20,9 +20,9 @@
 #include <quorate/hosting/replica_fate.hpp>
 #include <quorate/node.hpp>
 #include <quorate/transports/address.hpp>
-#include <set>
 #include <stdexcept>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -120,7 +120,9 @@ public:
             return end_call(op, {errc::change_in_progress, "the group is being destroyed already"});
         r->destruction = std::make_unique<destruction>(std::move(op));
         for (auto const& m : r->node->status().members)
-            if (m.who.id != host_.options.id) r->removed_members.insert(m.who.id);
+            if (m.who.id != host_.options.id &&
+                std::ranges::count(r->removed_members, m.who.id) == 0)
+                r->removed_members.push_back(m.who.id);
         r->node->async_change_membership(
             {.members = {{host_.options.id, {}}}, .quorum = std::move(alone)},
             on_node(group, &replica_set::on_alone));
@@ -216,7 +218,7 @@ private:
         std::vector<operation> droppers;
         std::unique_ptr<replica_set::destruction> destruction;
         /// By all attempts to destroy the group: one that failed may have removed them already.
-        std::set<node_id> removed_members;
+        std::vector<node_id> removed_members;
         std::unique_ptr<timer_type> grace;  ///< delays the replacement of a joiner
         /// After `came_second`, the creators wait this long for the group to name the replica.
         std::unique_ptr<timer_type> admission;
@@ -237,6 +239,13 @@ private:
             if (!machine)
                 boost::throw_exception(std::runtime_error{"the program has declined the group"});
             return std::move(*machine);
+        }
+    };
+
+    struct without_status {
+        static constexpr bool is_request = true;
+        auto operator()(std::tuple<error_code&&, node_status&&> in) const {
+            return std::tuple{std::get<0>(in)};
         }
     };
 
@@ -264,6 +273,15 @@ private:
             });
     }
 
+    /// Like `node::async_wait`, whose operation would keep room for a status while it waits.
+    void wait(group_id group, replica& r, condition until,
+              void (replica_set::*step)(group_id, replica&, error_code)) {
+        auto handler = on_node(group, step);
+        using type = driver::handler_operation<decltype(handler), typename Policies::executor,
+                                               without_status, error_code, node_status>;
+        driver::engine_access::of(*r.node)->ask(
+            driver::requests::wait{until, type::make(std::move(handler), host_.executor, {})});
+    }
     /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends
     /// with that replica.
     void after(std::unique_ptr<timer_type>& timer, duration delay, group_id group,
@@ -379,8 +397,7 @@ private:
         if (auto const plan = std::exchange(r->plan, {}))
             r->node->async_bootstrap(plan->members, plan->quorum, std::move(started));
         else r->node->async_join(std::move(started));
-        r->node->async_wait(has_left_its_group, on_node(group, &replica_set::on_removed));
-        r->node->async_wait(until::stopped, on_node(group, &replica_set::on_stopped));
+        wait(group, *r, has_left_its_group, &replica_set::on_removed);
     }
     void on_started(group_id group, replica& r, error_code ec, start_report const& report) {
         if (ec || r.at != stage::starting) return;  // `on_stopped` follows
@@ -404,10 +421,9 @@ private:
             after(r.grace, host_.options.node.core.election_timeout, group,
                   &replica_set::replace_joiner);
         if (!r.grace) r.plan.reset();
-        if (!r.creators.empty())
-            r.node->async_wait(until::leader_known, on_node(group, &replica_set::on_leader));
+        if (!r.creators.empty()) wait(group, r, until::leader_known, &replica_set::on_leader);
     }
-    void on_leader(group_id, replica& r, error_code ec, node_status const&) {
+    void on_leader(group_id, replica& r, error_code ec) {
         if (!ec) end_creations(r, {});
     }
     void replace_joiner(group_id, replica& r) {
@@ -425,12 +441,20 @@ private:
         r.at = stage::stopping;
         r.node->async_stop([](error_code) {});
     }
-    void on_removed(group_id, replica& r, error_code ec, node_status const&) {
-        if (ec || r.at != stage::running) return;
-        r.intent.must_restart = true;  // unless it is still removed when it has stopped
-        stop(r);
+    /// The wait for the removal also ends, with an error, when the node has stopped. The node
+    /// restarts unless it is still removed then.
+    void on_removed(group_id group, replica& r, error_code ec) {
+        if (!ec && r.at == stage::running) {
+            r.intent.must_restart = true;
+            stop(r);
+        }
+        on_stopped(group, r, {});
     }
-    void on_stopped(group_id group, replica& r, error_code, node_status const& last) {
+    /// Waits if the node is still stopping.
+    void on_stopped(group_id group, replica& r, error_code) {
+        auto const last = r.node->status();
+        if (last.state != run_state::stopped)
+            return wait(group, r, until::stopped, &replica_set::on_stopped);
         r.at = stage::stopped;
         r.grace.reset();
         --nodes_;

@@ -136,8 +136,10 @@ private:
     void note(entry_run const& run) {
         for_each_entry(run, [&](entry_view const& e) {
             outline_.append(e.header.id());
-            if (e.header.kind == entry_kind::configuration)
-                outline_.append_configuration(e.header.id(), shared_bytes::copy_of(e.payload));
+            if (e.header.kind != entry_kind::configuration) return;
+            // The slice goes when the entry does: a base brings its own configurations.
+            auto const offset = static_cast<std::size_t>(e.payload.data() - run.bytes.data());
+            outline_.append_configuration(e.header.id(), run.bytes.slice(offset, e.payload.size()));
         });
     }
 

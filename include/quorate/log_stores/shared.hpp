@@ -6,6 +6,7 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/entry.hpp>
@@ -167,22 +168,22 @@ private:
         found.last = base.at.index;
         found.terms.clear();
         found.configurations = base.configurations;
-        anew_ = {found.ballot, base};
+        anew_ = std::make_unique<repair>(repair{found.ballot, base});
     }
     /// The replica gives up its vote before it loses an entry (rule: lost-log-has-no-vote).
     void begin_repair() {
         if (!anew_) return;
-        auto todo = *std::exchange(anew_, std::nullopt);
+        auto const todo = std::move(anew_);
         save_joined(in_repair);
-        save_ballot(todo.ballot);
-        reset_to(std::move(todo.base));
+        save_ballot(todo->ballot);
+        reset_to(std::move(todo->base));
     }
 
     boost::intrusive_ptr<Log> log_;
     image_pointer image_;
     log_index taken_;  ///< the entry of the shared log for which the sync waits
     bool is_staged_ = false;
-    std::optional<repair> anew_;  ///< reported by `open`, and not staged yet
+    std::unique_ptr<repair> anew_;  ///< reported by `open`, and not staged yet
     failure failed_;
 };
 

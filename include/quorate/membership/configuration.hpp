@@ -143,6 +143,7 @@ std::optional<electorate<Quorum>> decode_electorate(reader& in) {
     if (!quorum || std::ranges::size(quorum->members()) > quorum_members_max) return std::nullopt;
     if (count == 0 || count > members_max) return std::nullopt;
     electorate<Quorum> e{std::move(*quorum), {}};
+    e.members.reserve(count);
     for (std::uint32_t i = 0; i < count; ++i) {
         auto const id = in.number<node_id>();
         auto const store = in.uuid<incarnation>();

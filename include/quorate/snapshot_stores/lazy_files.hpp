@@ -3,7 +3,7 @@
 #ifndef QUORATE_SNAPSHOT_STORES_LAZY_FILES_HPP
 #define QUORATE_SNAPSHOT_STORES_LAZY_FILES_HPP
 
-#include <optional>
+#include <memory>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
@@ -26,7 +26,7 @@ public:
 
     explicit lazy_files(options o) : options_{std::move(o)} {}
 
-    bool has_directory() const { return store_.has_value(); }
+    bool has_directory() const { return store_ != nullptr; }
 
     std::pair<found_snapshots, failure> open() {
         store_.reset();
@@ -61,14 +61,15 @@ public:
 
 private:
     std::pair<found_snapshots, failure> open_directory() {
-        auto result = store_.emplace(options_).open();
+        store_ = std::make_unique<files<Files>>(options_);
+        auto result = store_->open();
         if (result.second) store_.reset();
         return result;
     }
     failure make_directory() { return store_ ? failure{} : open_directory().second; }
 
     options options_;
-    std::optional<files<Files>> store_;  ///< none while there is no directory
+    std::unique_ptr<files<Files>> store_;  ///< null while there is no directory
 };
 
 }  // namespace quorate::inline v1::snapshot_stores

@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(a_codec_may_submit_another_command) {
         BOOST_TEST((inbox.push(buffer.out.view(), write, budget, 100, [] {}) == errc::ok));
     };
     push({"outer", [&] { push({"inner", {}}); }});
-    auto& taken = inbox.take();
+    auto& taken = *inbox.take();
     BOOST_REQUIRE(taken.writes.size() == 2U);
     writer expected;
     for (auto const* text : {"inner", "outer"}) encode_value(expected, busy_command{text, {}});

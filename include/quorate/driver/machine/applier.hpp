@@ -10,6 +10,7 @@
 #include <mutex>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/core/release.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
@@ -233,6 +234,11 @@ public:
     void forget_results() {
         indices_.clear();
         results_.clear();
+    }
+    /// Call it between two turns.
+    void release_memory() {
+        core::release_if_empty(batch_, results_, indices_);
+        static_cast<void>(command{std::move(next_)});
     }
 
 private:

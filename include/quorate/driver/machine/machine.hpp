@@ -144,6 +144,7 @@ public:
     void run(machine_turn& t, hosts_clock c) { call_->run(room_.get(), t, c); }
     turn_results results() { return call_->results(room_.get()); }
     void forget_results() { call_->forget_results(room_.get()); }
+    void release_memory() { call_->release_memory(room_.get()); }
 
     /// See machine_room.
     failure open(incarnation store) {
@@ -180,6 +181,7 @@ private:
         void (*run)(void*, machine_turn&, hosts_clock);
         turn_results (*results)(void*);
         void (*forget_results)(void*);
+        void (*release_memory)(void*);
         machine_position (*open)(void*, incarnation);
         std::uint64_t (*payload_bytes)(void*);
         void (*freeze)(void*);
@@ -204,6 +206,7 @@ private:
                       hosts_clock c) { static_cast<room*>(r)->at_work().run(t, c); },
             .results = [](void* r) { return static_cast<room*>(r)->at_work().results(); },
             .forget_results = [](void* r) { static_cast<room*>(r)->at_work().forget_results(); },
+            .release_memory = [](void* r) { static_cast<room*>(r)->at_work().release_memory(); },
             .open = [](void* r, incarnation s) { return static_cast<room*>(r)->open(s); },
             .payload_bytes = [](void* r) { return static_cast<room*>(r)->payload_bytes(); },
             .freeze = [](void* r) { static_cast<room*>(r)->freeze(); },

@@ -43,6 +43,8 @@ public:
     explicit snapshot_lender(snapshot_shelf<Policies>& shelf) : shelf_{shelf} {}
 
     bool is_busy() const { return is_busy_; }
+    /// Whether a new lender could replace this one.
+    bool is_idle() const { return !is_busy_ && empty() && !is_under_way(); }
     /// Prepares the next job; false if nobody waits (rule: backup-behind-a-read).
     bool begin(snapshot_id const& newest) {
         if (is_busy_) return false;

@@ -80,6 +80,7 @@ public:
     // What was made:
 
     snapshot_id const& made() const { return made_; }
+    std::uint32_t version() const { return head_.version; }
     instant since() const { return since_; }
     failure take_failure() { return std::exchange(failed_, {}); }
     /// The snapshot before this one, and why it cannot be read; no failure if it can.

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/chunk_window.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
@@ -99,7 +100,7 @@ public:
         if (!is_wanted()) {
             now_.reset();  // the part that was received stays on the disk
             loading_.bytes = 0;
-            if (wanted_) now_.emplace().of = *wanted_;
+            if (wanted_) now_.get_or_make(*wanted_);
         }
         job_ = next_job();
         if (job_ == job::write) now_->take_ready();
@@ -245,7 +246,7 @@ private:
 
     snapshot_shelf<Policies>& shelf_;
     std::optional<core::fetch_request> wanted_;
-    std::optional<transfer> now_;
+    core::on_demand<transfer> now_;
     job job_ = job::none;
     failure failed_;
     work_progress loading_;

@@ -76,6 +76,10 @@ public:
         return is_busy_ = job_.question || !job_.unused.empty();
     }
     bool is_busy() const { return is_busy_; }
+    /// Whether a new sender could replace this one.
+    bool is_idle(instant now) const {
+        return !is_busy_ && queue_.places().empty() && open_.empty() && free_at_ <= now;
+    }
     /// Blocks.
     void run() {
         job_.unused.clear();

@@ -9,6 +9,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/core/log_view.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/errc.hpp>
@@ -43,6 +44,7 @@ public:
     using draft = typename store_type::draft;
 
     explicit snapshot_shelf(typename store_type::options const& o) : store_{o} {}
+    explicit snapshot_shelf(typename store_type::options&& o) : store_{std::move(o)} {}
 
     /// Calls f(store). Its calls come one at a time, as the contract wants it.
     template <class F>
@@ -61,12 +63,13 @@ public:
     /// it. Then, or if there is no snapshot that it needs, `anew` says how it can go on.
     [[gnu::cold]] failure restore(recovered_log& log, hosted_machine& machine,
                                   work_progress& progress) {
+        start_.get_or_make();
         auto [found, bad] = store_.open();
         if (bad) return std::move(bad);
         parts_ = std::move(found.parts);
         remove_parts([&](snapshot_id const& id) { return id.at.index <= log.base.index; });
-        has_found_damage_ = found.is_damaged;
-        auto& out = restored_;
+        start_->has_found_damage = found.is_damaged;
+        auto& out = start_->restored;
         if (!found.note.empty()) add(log.note, found.note);
         core::term_view const held{log.base, log.last, log.terms};
         auto usable = std::move(found.whole);
@@ -80,7 +83,7 @@ public:
             if (own.store != log.identity.store) return foreign(own, log);
             if (held.holds(own.at)) {
                 std::erase_if(usable, is_beyond);
-                held_payload_bytes_ = machine.payload_bytes();
+                start_->held_payload_bytes = machine.payload_bytes();
                 return go_on(own.at.index, usable);
             }
             add(log.note, codecs::concat({"the state machine is at entry ", own.at.index.value,
@@ -93,43 +96,46 @@ public:
         }
         trouble seen{.damaged = found.is_damaged};
         if (auto f = load_newest(usable, machine, progress, log, seen)) return f;
-        has_found_damage_ = seen.damaged;
+        start_->has_found_damage = seen.damaged;
         // A state that the log does not reach must not get the log from its beginning.
         bool const is_useless = own.at.index && !out.newest.at.index;
         if (is_useless) machine.renew();
         if (out.newest.at.index || is_useless) machine.replace();
         machine.discard();
         if (out.newest.at.index && (has_lost || is_beyond(out.newest))) {
-            anew_ = std::move(loaded_);
+            start_->anew = std::move(start_->loaded);
             return {};
         }
         std::erase_if(usable, is_beyond);
         if (!usable.empty()) out.older = usable.back();
         remove_before(out);  // a power loss may have brought old ones back
-        if (has_lost && !log.base.index) anew_ = log_base{};
+        if (has_lost && !log.base.index) start_->anew = log_base{};
         if (out.newest.at.index || !log.base.index) return {};
         // What is whole, or was never there, an operator can set right: the program, the directory.
         // To give the log up for that would do harm. One that has lost entries is lost anyway.
         bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
-        if (is_lost && !seen.misread && !seen.other) anew_ = log_base{};
+        if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
         return none_usable(log, seen);
     }
 
     /// What the machine was loaded from, and the next older one that would have done. If it keeps
     /// its state itself, these are the two newest.
-    kept_snapshots const& restored() const { return restored_; }
+    kept_snapshots const& restored() const { return start_->restored; }
     /// Was a damaged snapshot found at the start? Another one must take its place.
-    bool has_found_damage() const { return has_found_damage_; }
+    bool has_found_damage() const { return start_->has_found_damage; }
     /// The log can go on if it begins anew behind this, and the node gets the rest from the others
     /// (rule: lost-log-has-no-vote). Nothing if it goes on as it is, or cannot.
-    std::optional<log_base> const& anew() const { return anew_; }
+    std::optional<log_base> const& anew() const { return start_->anew; }
     /// How far the machine has come by itself; none if it was loaded.
-    log_index held() const { return held_; }
+    log_index held() const { return start_->held; }
     /// snapshot_head::payload_bytes of the state with which the node begins.
     std::uint64_t payload_bytes() const {
-        if (held_) return held_payload_bytes_;
-        return restored_.newest.at.index ? loaded_payload_bytes_ : 0;
+        if (start_->held) return start_->held_payload_bytes;
+        return start_->restored.newest.at.index ? start_->loaded_payload_bytes : 0;
     }
+
+    /// Frees what the five functions above report. They must not be called afterwards.
+    void end_start() { start_.reset(); }
 
     /// Loads a fresh machine, beside the one at work. `log`: the one that is opened with it.
     failure load(snapshot_id const& id, hosted_machine& machine, work_progress& progress,
@@ -141,8 +147,10 @@ public:
                     codecs::concat({"the snapshot of entry ", id.at.index.value, " is of cluster ",
                                     to_text(from.head().cluster), ", and this node of ",
                                     to_text(log->identity.cluster)})};
-        loaded_ = from.head().base;
-        loaded_payload_bytes_ = from.head().payload_bytes;
+        if (log) {
+            start_->loaded = from.head().base;
+            start_->loaded_payload_bytes = from.head().payload_bytes;
+        }
         return driver::load(machine, from, progress);
     }
 
@@ -172,6 +180,16 @@ public:
     }
 
 private:
+    /// What `restore` has found.
+    struct restoration {
+        kept_snapshots restored;
+        log_base loaded;                         ///< of the snapshot that was loaded last
+        std::uint64_t loaded_payload_bytes = 0;  ///< of that, too
+        std::optional<log_base> anew;
+        log_index held;
+        std::uint64_t held_payload_bytes = 0;
+        bool has_found_damage = false;
+    };
     /// Why snapshots cannot be used.
     struct trouble {
         bool damaged = false;
@@ -194,7 +212,7 @@ private:
     /// Loads the newest one that can be used. Fails only if that may succeed later.
     [[gnu::cold]] failure load_newest(std::vector<snapshot_id>& usable, hosted_machine& machine,
                                       work_progress& progress, recovered_log& log, trouble& seen) {
-        while (!usable.empty() && !restored_.newest.at.index) {
+        while (!usable.empty() && !start_->restored.newest.at.index) {
             auto const id = usable.back();
             usable.pop_back();
             progress.of += id.digest.bytes;
@@ -207,7 +225,7 @@ private:
                                                            : seen.other;
             kind = kind || why;
             if (why) add(log.note, why.text);
-            else restored_.newest = id;
+            else start_->restored.newest = id;
         }
         return {};
     }
@@ -231,10 +249,10 @@ private:
     }
     /// The machine has its state already.
     failure go_on(log_index at, std::vector<snapshot_id> const& usable) {
-        held_ = at;
-        if (!usable.empty()) restored_.newest = usable.back();
-        if (1 < usable.size()) restored_.older = usable[usable.size() - 2];
-        remove_before(restored_);
+        start_->held = at;
+        if (!usable.empty()) start_->restored.newest = usable.back();
+        if (1 < usable.size()) start_->restored.older = usable[usable.size() - 2];
+        remove_before(start_->restored);
         return {};
     }
     /// What an old store acknowledged is not known here, so its state is not used
@@ -261,14 +279,8 @@ private:
 
     std::mutex guard_;  ///< protects store_ and parts_
     store_type store_;
-    std::vector<snapshot_id> parts_;  ///< which the store may hold
-    kept_snapshots restored_;
-    log_base loaded_;                         ///< of the snapshot that was loaded last
-    std::uint64_t loaded_payload_bytes_ = 0;  ///< of that, too
-    std::optional<log_base> anew_;
-    log_index held_;
-    std::uint64_t held_payload_bytes_ = 0;
-    bool has_found_damage_ = false;
+    std::vector<snapshot_id> parts_;      ///< which the store may hold
+    core::on_demand<restoration> start_;  ///< from `restore` until `end_start`
 };
 
 }  // namespace quorate::inline v1::driver

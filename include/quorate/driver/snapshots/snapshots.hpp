@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/installation.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/blocking_job.hpp>
@@ -59,13 +60,9 @@ public:
           says_{says},
           options_{options},
           machine_{machine},
-          head_{.base = {}, .cluster = {}, .version = 0, .chunk_bytes = chunk_bytes()},
-          shelf_{options.snapshots},
+          shelf_{std::move(options.snapshots)},
           schedule_{options.snapshot_log_bytes},
-          maker_{shelf_, machine_.traits().freezes},
-          receiver_{shelf_},
-          sender_{shelf_, options},
-          lender_{shelf_} {}
+          receiver_{shelf_} {}
 
     /// Loads the machine, behind the opening of the log and where that runs.
     failure restore(recovered_log& log) {
@@ -100,28 +97,28 @@ public:
     }
     void on(requests::lend& r, bool runs) {
         if (!runs) return complete(r.op, as_error_code(errc::not_running), nullptr);
-        lender_.add({std::move(r.op), r.id, r.from});
+        lender_.get_or_make(shelf_).add({std::move(r.op), r.id, r.from});
     }
     void cancel(std::uint64_t id) {
         callers_.cancel(id);
-        lender_.cancel(id);
+        if (lender_) lender_->cancel(id);
     }
     /// The node stops. If it was still being opened, this ends soon.
     void end() {
         is_stopped_ = true;
         says_.board().opening().must_end = true;
-        maker_.stop();
+        if (maker_) maker_->stop();
         receiver_.stop();
         callers_.end_all(as_error_code(errc::not_running));
-        lender_.end_all(as_error_code(errc::not_running));
+        if (lender_) lender_->end_all(as_error_code(errc::not_running));
         snapshot_status rest;  // it does nothing with snapshots any more
-        rest.newest = status_.newest;
-        rest.bytes = status_.bytes;
+        rest.newest = shown().newest;
+        rest.bytes = shown().bytes;
         says_.board().tell(rest);
     }
     void drop() {
         callers_.drop();
-        lender_.drop();
+        if (lender_) lender_->drop();
     }
 
     /// A question for a chunk, or an answer. It waits for `settle`.
@@ -154,9 +151,9 @@ public:
         if (schedule_.is_held_too_long(is_held, machine_.applied_bytes())) leave_slowest();
         if (is_held) cut_log();
         schedule_.applied(machine_.applied(), raft.last_index());
-        sender_.expire(pump_.now());
+        if (sender_) sender_->expire(pump_.now());
         pass_missed_point();
-        machine_.stay_within_disk(!maker_.is_busy() && is_due());
+        machine_.stay_within_disk(!is_saving() && is_due());
         show();
         return is_replaced;
     }
@@ -164,19 +161,20 @@ public:
     // ---- jobs
 
     bool begin(lane which) {
-        if (!is_at_work()) return which == lane::save && maker_.must_finish() && maker_.start_job();
+        if (!is_at_work())
+            return which == lane::save && maker_ && maker_->must_finish() && maker_->start_job();
         if (which == lane::fetch) return receiver_.begin(kept());
-        if (which == lane::send) return sender_.begin(pump_.now());
-        if (which == lane::lend) return lender_.begin(schedule_.newest());
+        if (which == lane::send) return sender_ && sender_->begin(pump_.now());
+        if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
         // On a slow disk the old ones would come to be many otherwise.
-        if (!maker_.is_busy() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
-        return maker_.start_job();
+        if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
+        return maker_ && maker_->start_job();
     }
     void run(lane which) {
-        if (which == lane::save) maker_.run(machine_.hosted());
+        if (which == lane::save) maker_->run(machine_.hosted());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
-        else if (which == lane::send) sender_.run();
-        else lender_.run();
+        else if (which == lane::send) sender_->run();
+        else lender_->run();
     }
     void end(lane which) {
         if (which == lane::save) return end_snapshot();
@@ -188,20 +186,20 @@ public:
             if (bad) tell_failure("no snapshot was received: ", bad, pause);
             return;
         }
-        if (which == lane::lend) return lose(lender_.end());
-        auto const sent = sender_.end(*pump_.raft(), network_, pump_.now());
+        if (which == lane::lend) return lose(lender_->end());
+        auto const sent = sender_->end(*pump_.raft(), network_, pump_.now());
         if (sent)
             pump_.step([&](auto& core, auto&) { core.snapshot_sent(sent->first, sent->second); });
-        if (sender_.queue().places().empty()) receiver_.tidy();
-        lose(sender_.take_failure());
+        if (sender_->queue().places().empty()) receiver_.tidy();
+        lose(sender_->take_failure());
     }
     /// Is a job under way, in any lane?
     bool is_busy() const {
-        return maker_.runs() || maker_.must_finish() || receiver_.is_busy() || sender_.is_busy() ||
-               lender_.is_busy();
+        return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
+               (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy());
     }
     instant deadline() const {
-        auto at = sender_.deadline();
+        auto at = sender_ ? sender_->deadline() : instant::max();
         // At rest no heartbeat starts the batch in which a postponed snapshot would begin.
         if constexpr (rules_of<Policies>::rests) {
             auto const retry_at = schedule_.not_before();
@@ -209,6 +207,13 @@ public:
                 at = std::min(at, retry_at);
         }
         return at;
+    }
+    void release_memory() {
+        shelf_.end_start();
+        if (!is_saving()) maker_.reset();
+        if (sender_ && sender_->is_idle(pump_.now())) sender_.reset();
+        if (lender_ && lender_->is_idle()) lender_.reset();
+        callers_.release_memory();
     }
 
 private:
@@ -218,6 +223,7 @@ private:
         else return snapshot_stores::chunk_bytes_default;
     }
     bool is_at_work() const { return pump_.works() && !is_stopped_; }
+    bool is_saving() const { return maker_ && maker_->is_busy(); }
     bool is_due() const {
         return machine_.is_at_point() ||
                schedule_.is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());
@@ -229,7 +235,7 @@ private:
         if (!machine_.is_at_point()) return void(rests_since_.reset());
         if (!rests_since_) rests_since_ = pump_.now();
         bool const is_late = *rests_since_ + options_.core.heartbeat_interval <= pump_.now();
-        if (!is_late && !maker_.is_busy() && schedule_.may_begin(pump_.now()) &&
+        if (!is_late && !is_saving() && schedule_.may_begin(pump_.now()) &&
             receiver_.is_tidy(kept()))
             return;
         machine_.pass_point();
@@ -251,35 +257,39 @@ private:
     void lose(std::pair<snapshot_id, failure> const& unreadable) {
         auto const& [what, bad] = unreadable;
         if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
-        status_.failure = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
-                                                     "; another one takes its place"})};
-        status_.next_try = pump_.now();
-        says_.notice(status_.failure.text);
+        failure_ = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
+                                              "; another one takes its place"})};
+        next_try_ = pump_.now();
+        says_.notice(failure_.text);
     }
+    snapshot_status const& shown() const { return says_.board().now().snapshots; }
     /// Tells the status, if it has changed.
     void show() {
         auto const& r = receiver_.wanted();
-        status_.newest = schedule_.newest().at.index;
-        status_.bytes = schedule_.newest().digest.bytes;
-        status_.saved = maker_.bytes_saved();
-        status_.from = r ? r->from.id : node_id{};
-        status_.done = receiver_.done();
-        status_.of = r ? 2 * r->what.digest.bytes : 0;
-        status_.sends.clear();
-        for (auto const& p : sender_.queue().places())
-            status_.sends.push_back(
-                {p.who.id, p.sent, p.what.digest.bytes, !sender_.queue().has_turn(p.who)});
-        if (status_ != shown_) says_.board().tell(shown_ = status_);
+        snapshot_status now;
+        now.newest = schedule_.newest().at.index;
+        now.bytes = schedule_.newest().digest.bytes;
+        now.saved = maker_ ? maker_->bytes_saved() : 0;
+        now.from = r ? r->from.id : node_id{};
+        now.done = receiver_.done();
+        now.of = r ? 2 * r->what.digest.bytes : 0;
+        now.failure = failure_;
+        now.next_try = next_try_;
+        if (sender_)
+            for (auto const& p : sender_->queue().places())
+                now.sends.push_back(
+                    {p.who.id, p.sent, p.what.digest.bytes, !sender_->queue().has_turn(p.who)});
+        if (now != shown()) says_.board().tell(now);
     }
     /// `what`: what was tried in vain.
     void tell_failure(char const* what, failure const& bad, duration pause) {
-        status_.failure = {bad.code, what + bad.text};
-        status_.next_try = pump_.now() + pause;
-        says_.notice(status_.failure.text + "; the next try is in " + in_seconds(pause));
+        failure_ = {bad.code, what + bad.text};
+        next_try_ = pump_.now() + pause;
+        says_.notice(failure_.text + "; the next try is in " + in_seconds(pause));
     }
     void tell_success() {
-        status_.failure = {};
-        status_.next_try = {};
+        failure_ = {};
+        next_try_ = {};
     }
     static std::string in_seconds(duration d) {
         return std::to_string(std::chrono::ceil<std::chrono::seconds>(d).count()) + " s";
@@ -295,35 +305,38 @@ private:
             schedule_.taken(schedule_.newest());  // only marks have come
             return callers_.on_ended(errc::ok, newest_report({}));
         }
-        head_.base = raft.base_at(at);
-        head_.cluster = network_.cluster();
         auto const& traits = machine_.traits();
-        head_.version = traits.snapshot_version(traits.usable(machine_.past().era.level));
-        head_.payload_bytes = machine_.past().payload_bytes;
-        maker_.begin(head_, pump_.now(), schedule_.newest());
-        machine_.rest(maker_.uses_machine());
+        snapshot_head head;
+        head.base = raft.base_at(at);
+        head.cluster = network_.cluster();
+        head.version = traits.snapshot_version(traits.usable(machine_.past().era.level));
+        head.chunk_bytes = chunk_bytes();
+        head.payload_bytes = machine_.past().payload_bytes;
+        maker_.get_or_make(shelf_, traits.freezes)
+            .begin(std::move(head), pump_.now(), schedule_.newest());
+        machine_.rest(maker_->uses_machine());
     }
     void end_snapshot() {
-        bool const is_over = maker_.end_job();
-        machine_.rest(maker_.uses_machine());
+        bool const is_over = maker_->end_job();
+        machine_.rest(maker_->uses_machine());
         if (!is_over) return;
         auto const now = pump_.now();
-        if (auto const bad = maker_.take_failure()) {
+        if (auto const bad = maker_->take_failure()) {
             schedule_.failed(now);
             if (bad.code == errc::store_full) receiver_.make_room();
             callers_.on_ended(bad.code, {});
             return tell_failure("no snapshot was made: ", bad, schedule_.pause());
         }
-        lose(maker_.take_damage());  // it must not count when the log is cut
+        lose(maker_->take_damage());  // it must not count when the log is cut
         tell_success();
-        if (schedule_.taken(maker_.made())) cut_log();
-        auto const& made = maker_.made();
+        if (schedule_.taken(maker_->made())) cut_log();
+        auto const& made = maker_->made();
         // In chunks of another size a state has another digest, as in another form.
-        saved_ = {made.at.index, head_.version * 31 + head_.chunk_bytes,
+        saved_ = {made.at.index, maker_->version() * 31 + chunk_bytes(),
                   (std::uint64_t{made.digest.checksum} << 32U) ^ made.digest.bytes};
         pump_.step([&](auto& core, auto&) { core.saved(saved_); });
         if (pump_.raft()->current_role() == role::leader) compare(pump_.raft()->self().id, saved_);
-        auto const report = newest_report(now - maker_.since());
+        auto const report = newest_report(now - maker_->since());
         says_.tell(events::snapshot_made{report});
         callers_.on_ended(errc::ok, report);
     }
@@ -339,7 +352,7 @@ private:
         if (!members || !members->is_member(m.from)) return;
         auto const from = pump_.raft()->progress_of(m.from);
         if (from && from->left_alone) return;
-        auto const until = sender_.take(m, pump_.now());
+        auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
         schedule_.sends(std::get<messages::chunk_request>(m.body).snapshot, until);
     }
     void leave_slowest() {
@@ -370,7 +383,7 @@ private:
     /// The machine that was loaded goes to work, if the core says so. True if it does.
     bool install() {
         auto const* const head = receiver_.loaded();
-        if (!head || machine_.is_busy() || maker_.uses_machine()) return false;
+        if (!head || machine_.is_busy() || (maker_ && maker_->uses_machine())) return false;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad)), false;
@@ -394,20 +407,19 @@ private:
     announcer_type& says_;
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
-    snapshot_head head_;  ///< what is the same in all of this node
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
-    snapshot_maker<Policies> maker_;
+    core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
-    snapshot_sender<Policies> sender_;
-    snapshot_lender<Policies> lender_;
+    core::on_demand<snapshot_sender<Policies>> sender_;
+    core::on_demand<snapshot_lender<Policies>> lender_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;          ///< of this batch
     std::optional<instant> rests_since_;  ///< the machine, at a point
     messages::state_report saved_;        ///< of the newest snapshot that was made here
     state_comparison states_;             ///< while this node leads
-    snapshot_status status_;              ///< kept, so that no batch needs memory for it
-    snapshot_status shown_;               ///< on the status board
+    failure failure_;                     ///< see snapshot_status
+    instant next_try_;
     bool is_stopped_ = false;
 };
 

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
@@ -51,13 +52,13 @@ public:
                           "change: another one was asked for at this node");
         op_ = std::move(op);
         id_ = id;
-        wanted_ = std::move(w);
+        wanted_.get_or_make() = std::move(w);
         auto const& raft = *pump_.raft();
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
         // Any other node asks the core at once, which refuses and says why.
         bool const leads = raft.leader() == raft.self();
         questions_ =
-            leads && !wanted_.force ? questions_about(*raft.configuration()) : open_questions{};
+            leads && !wanted_->force ? questions_about(*raft.configuration()) : open_questions{};
         asks_ = true;
         give_up_ = give_up;
         go_on(now);
@@ -93,6 +94,7 @@ public:
     /// Completes the call that waits, if there is one.
     void end(errc why, std::string text, log_index at = {}, errc refusal = errc::ok) {
         asks_ = false;
+        wanted_.reset();
         if (!op_) return;
         auto const ec = as_error_code(why, text);
         complete(op_, ec, change_report{std::move(text), at, refusal});
@@ -154,13 +156,13 @@ private:
     failure check(Raft const& raft) const {
         if (!raft.configuration())
             return {errc::no_leader, "change: this node knows no configuration yet"};
-        if (wanted_.based_on != log_id{} && wanted_.based_on != raft.configuration_id())
+        if (wanted_->based_on != log_id{} && wanted_->based_on != raft.configuration_id())
             return {errc::membership_changed,
                     codecs::concat({"change: it was made from the configuration at log index ",
-                                    text(wanted_.based_on), ", but the newest is at ",
+                                    text(wanted_->based_on), ", but the newest is at ",
                                     text(raft.configuration_id())})};
         auto const self = raft.self();
-        for (wanted_member const& m : wanted_.members)
+        for (wanted_member const& m : wanted_->members)
             if (m.id == self.id && m.store && m.store != self.store)
                 return {errc::configuration_invalid,
                         codecs::concat({"change: node ", m.id.value,
@@ -181,26 +183,26 @@ private:
                         membership::electorate<quorum> const& next) const {
         failure bad;
         auto const own = machine_.commands.level;
-        if (!levels::covers(own, wanted_.level))
+        if (!levels::covers(own, wanted_->level))
             return {errc::configuration_invalid,
                     codecs::concat({"change: this program knows level ", levels::text(own),
-                                    " at most, and not ", levels::text(wanted_.level),
+                                    " at most, and not ", levels::text(wanted_->level),
                                     ": start a newer one first"})};
         // All of these may be in the log.
         auto const least = machine_.level_at_first;
-        if (now.era.level == 0 && wanted_.level != 0 && !levels::covers(wanted_.level, least))
+        if (now.era.level == 0 && wanted_->level != 0 && !levels::covers(wanted_->level, least))
             return {errc::configuration_invalid,
                     codecs::concat({"change: the first level is that of the types so far, ",
                                     levels::text(least), ", or a higher one"})};
-        if (wanted_.force || levels::covers(now.era.level, wanted_.level)) return {};
+        if (wanted_->force || levels::covers(now.era.level, wanted_->level)) return {};
         auto const check = [&](membership::member const& m) {
             auto const known = level_of(m.who);
-            if (bad || (known && levels::covers(*known, wanted_.level))) return;
+            if (bad || (known && levels::covers(*known, wanted_->level))) return;
             auto const name = codecs::concat({"change: node ", m.who.id.value});
             bad = {errc::configuration_invalid,
                    !known ? name + " is not connected, so nobody knows which level it knows"
                           : codecs::concat({name, " knows level ", levels::text(*known),
-                                            " at most, and not ", levels::text(wanted_.level),
+                                            " at most, and not ", levels::text(wanted_->level),
                                             ": start a newer program there first"})};
         };
         now.for_each_member(check);
@@ -210,7 +212,7 @@ private:
     /// Who must answer before the change is asked for (rule: asked-before-admitted).
     open_questions questions_about(membership::configuration<quorum> const& now) const {
         open_questions all;
-        for (wanted_member const& m : wanted_.members) {
+        for (wanted_member const& m : wanted_->members) {
             auto const* known = now.current.find(m.id);
             bool const is_there = known && (!m.store || m.store == known->who.store) &&
                                   (m.address.empty() || m.address == known->address);
@@ -232,13 +234,13 @@ private:
         auto const& raft = *pump_.raft();
         // The configuration may have changed while this node asked.
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
-        auto next = membership::name_stores(wanted_, *raft.configuration(),
+        auto next = membership::name_stores(*wanted_, *raft.configuration(),
                                             [&](node_id id) { return questions_.store_of(id); });
         if (auto bad = check_level(*raft.configuration(), next))
             return end(bad.code, std::move(bad.text));
         asks_ = false;
         questions_ = {};  // what was answered then may not be true tomorrow
-        membership::era const era{network_.cluster(), wanted_.level};
+        membership::era const era{network_.cluster(), wanted_->level};
         // If the core refuses, nothing was appended. Otherwise `take_change_ended` tells the end.
         auto bad = pump_.step([&](auto& core, auto& effects) {
             return core.change(next, pump_.now(), effects, era);
@@ -251,7 +253,7 @@ private:
     machine_traits const& machine_;
     change_operation op_;
     std::uint64_t id_ = 0;
-    wanted_membership<quorum> wanted_;
+    core::on_demand<wanted_membership<quorum>> wanted_;  ///< while a call waits
     bool asks_ = false;  ///< the core was not asked for the change yet
     open_questions questions_;
     instant give_up_{};

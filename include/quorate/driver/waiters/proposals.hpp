@@ -170,14 +170,17 @@ private:
 /// write is sent twice: it could be executed twice (rule: three-outcomes).
 class forwarded_writes {
 public:
+    /// `last_number` counts the forwarded writes of this run of the node, and outlives this object.
+    explicit forwarded_writes(std::uint64_t& last_number) : last_number_{&last_number} {}
+
     bool empty() const { return waiting_.empty(); }
     std::size_t size() const { return waiting_.size(); }
     /// The number of the next write. Only `add` uses it up, so that numbers stay consecutive;
     /// `take` finds a write by counting from the first one.
-    std::uint64_t next_number() const { return last_number_ + 1; }
+    std::uint64_t next_number() const { return *last_number_ + 1; }
 
     void add(kept_write write, instant give_up) {
-        waiting_.push_back({++last_number_, std::move(write), give_up});
+        waiting_.push_back({++*last_number_, std::move(write), give_up});
     }
 
     /// When the oldest write has waited long enough; instant::max() if none waits.
@@ -228,7 +231,7 @@ private:
     }
 
     core::ring<sent> waiting_;
-    std::uint64_t last_number_ = 0;
+    std::uint64_t* last_number_;
 };
 
 }  // namespace quorate::inline v1::driver

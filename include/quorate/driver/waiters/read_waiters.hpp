@@ -19,11 +19,28 @@
 
 namespace quorate::inline v1::driver {
 
+/// What a node must remember of reads even while none is pending.
+struct read_history {
+    /// Every write that was acknowledged before `asked` stands up to this index
+    /// (rule: age-counts-from-the-question).
+    struct known {
+        log_index index;
+        instant asked;
+    };
+
+    std::optional<known> newest;  ///< none since the start: the state may have gone back
+    std::uint64_t last_token = 0;
+};
+
 /// The reads that callers wait for. All reads that gathered together ask the core for one read
 /// index, and run when that index is applied.
 class read_waiters {
 public:
     using batch_type = std::vector<pending_read>;
+
+    /// `history` must outlive this object.
+    explicit read_waiters(read_history& history)
+        : newest_{history.newest}, last_token_{history.last_token} {}
 
     void begin_batch(instant now) { queue_.begin_batch(now); }
     /// Also counts those that wait for a leader.
@@ -216,19 +233,14 @@ public:
     }
 
 private:
+    using known = read_history::known;
+
     /// A read that waits for a position.
     struct position {
         pending_read read;
         instant doubtful_at;
         std::uint64_t token = 0;  ///< of the question whether there is such an entry
     };
-    /// Every write that was acknowledged before `asked` stands up to this index
-    /// (rule: age-counts-from-the-question).
-    struct known {
-        log_index index;
-        instant asked;
-    };
-
     /// What is known is young enough, or a question that will be. One that was asked at the same
     /// time may have been asked before, as clocks move in steps.
     bool take_aged(pending_read& read, duration age) {
@@ -302,13 +314,13 @@ private:
     core::ring<batch> batches_;
     std::vector<position> positions_;  ///< some of them cancelled
     std::size_t cancelled_ = 0;
-    bool is_sorted_ = true;        ///< `positions_` by id, as the reads of one server are
-    std::optional<known> newest_;  ///< none since the start: the state may have gone back
+    bool is_sorted_ = true;  ///< `positions_` by id, as the reads of one server are
+    std::optional<known>& newest_;
     instant asks_{};
     duration doubt_after_{};
     leader_queue<pending_read> queue_;
     batch_type spare_;
-    std::uint64_t last_token_ = 0;
+    std::uint64_t& last_token_;
     std::size_t size_ = 0;
 };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -36,27 +37,30 @@ namespace quorate::inline v1::driver {
 template <class Policies, class Network>
 class waiters {
 public:
-    // What concerns one kind alone is asked of it.
-    write_waiters writes;
-    read_waiters reads;
+    // What concerns one kind alone is asked of it. The first two exist in every batch.
+    core::on_demand<write_waiters> writes;
+    core::on_demand<read_waiters> reads;
     driver::watchers watchers;
 
     waiters(Network& network, store_lane<typename Policies::log_store>& disk,
             machine_lane<Policies>& machine, node_options<Policies>& options)
-        : writes{machine.traits(), options.proposals_max, options.proposal_bytes_max},
+        : write_history_{{options.proposals_max, options.proposal_bytes_max}},
           network_{network},
           disk_{disk},
           machine_{machine},
           options_{options} {}
 
+    /// May be called from any thread.
+    write_budget& budget() { return write_history_.budget; }
+
     void begin_batch(instant now) {
         now_ = now;
-        writes.begin_batch(now);
-        reads.begin_batch(now);
+        writes.get_or_make(machine_.traits(), write_history_).begin_batch(now);
+        reads.get_or_make(read_history_).begin_batch(now);
         watchers.begin_batch(now);
     }
     instant deadline() const {
-        return std::min({writes.deadline(), reads.deadline(), watchers.deadline()});
+        return std::min({writes->deadline(), reads->deadline(), watchers.deadline()});
     }
 
     // ---- from callers
@@ -69,14 +73,14 @@ public:
         if (!pump.works()) return refuse(g, not_running(pump.bad()));
         // The clock is read after the requests. Otherwise a process that was stopped in between
         // would take an old state for a young one (rule: age-counts-from-the-question).
-        if (!g.reads.empty()) reads.ask_at(now_with_sleep());
+        if (!g.reads.empty()) reads->ask_at(now_with_sleep());
         if (options_.leader_wait > duration{}) give_time(g, now_ + options_.leader_wait);
         // A leader of protocol version 2 does not say the index of a write. Its caller is told when
         // an index is known that covers it (rule: seen-before-told).
-        if (writes.has_unplaced()) pump.ask_index(writes.place_by(reads.next_token()));
+        if (writes->has_unplaced()) pump.ask_index(writes->place_by(reads->next_token()));
         if (g.has_conditions) {
             bound(g.reads);
-            reads.take_conditional(g.reads, network_.cluster(), options_.core.election_timeout);
+            reads->take_conditional(g.reads, network_.cluster(), options_.core.election_timeout);
         }
         auto const& raft = *pump.raft();
         fail_if_removed(raft);
@@ -96,18 +100,17 @@ public:
     /// Gives the token to ask the core with, if any read was taken.
     std::optional<std::uint64_t> take(read_waiters::batch_type& batch) {
         bound(batch);
-        return batch.empty() ? std::nullopt : std::optional{reads.add(batch)};
+        return batch.empty() ? std::nullopt : std::optional{reads->add(batch)};
     }
     /// Cancels an operation wherever it is: among what has gathered, in a log, at the leader, or
     /// waiting for an index. False if it is not here.
     bool cancel(gathered& g, cancellation c) {
         for (auto& w : g.writes)
-            if (w.write && w.write.id == c.id)
-                return w.write.end(writes.budget(), errc::cancelled), true;
+            if (w.write && w.write.id == c.id) return w.write.end(budget(), errc::cancelled), true;
         for (auto& r : g.reads)
             if (r.op && r.id == c.id) return complete(r.op, errc::cancelled, nullptr), true;
-        return writes.cancel_waiting(c.id) || (!c.total && writes.cancel(c.id)) ||
-               reads.cancel(c.id);
+        return writes->cancel_waiting(c.id) || (!c.total && writes->cancel(c.id)) ||
+               reads->cancel(c.id);
     }
     /// Ends with `why` all that has gathered. Nothing of it has reached a log or another node.
     void refuse(gathered& g, error_code const& why) {
@@ -123,18 +126,18 @@ public:
     template <class Raft>
     void on_parcel(parcel&& p, Raft const& raft) {
         if (std::holds_alternative<messages::forward>(p.message.body))
-            writes.on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
-        else writes.on_forward_reply(p, raft.start(), machine_.seen());
+            writes->on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
+        else writes->on_forward_reply(p, raft.start(), machine_.seen());
     }
     /// Ends what has waited too long, and asks the leader for those whose question is due. True if
     /// a watcher was among them.
     template <class Pump>
     bool on_timer(Pump& pump) {
-        writes.expire(now_);
-        reads.expire();
-        if (auto const token = reads.doubt()) pump.ask_index(token);
+        writes->expire(now_);
+        reads->expire();
+        if (auto const token = reads->doubt()) pump.ask_index(token);
         if (now_ < watchers.deadline()) return false;
-        auto const token = reads.next_token();
+        auto const token = reads->next_token();
         watchers.question(token);
         pump.ask_index(token);
         return true;
@@ -155,8 +158,8 @@ public:
 
     /// The core's answer to the reads of a token.
     void released(core::read_released const& r) {
-        writes.placed(r, machine_.seen());
-        writes.budget().note_end(r.error, reads.released(r));
+        writes->placed(r, machine_.seen());
+        budget().note_end(r.error, reads->released(r));
         watchers.released(r);
     }
     /// Role, term or leader changed: what was taken in the office before can no longer end as it
@@ -165,13 +168,13 @@ public:
     void on_office_changed(Raft const& raft) {
         office const now{raft.current_role() == role::leader, raft.current_term(), raft.leader()};
         if (office_.leading && (!now.leading || now.term != office_.term))
-            writes.lose_office(raft.self(), network_);
+            writes->lose_office(raft.self(), network_);
         if (now.leader != office_.leader || now.term != office_.term) {
-            writes.lose_leader();
-            reads.lose_leader(raft.commit());
+            writes->lose_leader();
+            reads->lose_leader(raft.commit());
             if (!now.leader) watchers.lose_leader();
-            writes.end_pause();
-            reads.end_pause();
+            writes->end_pause();
+            reads->end_pause();
         }
         office_ = now;
         office_since_ = now_;
@@ -181,14 +184,20 @@ public:
     /// Nor does it get another leader for the calls that wait for one.
     template <class Raft>
     void fail_if_removed(Raft const& raft) {
-        if (watchers.empty() && !reads.awaits_positions() && !awaits_leader()) return;
+        if (watchers.empty() && !reads->awaits_positions() && !awaits_leader()) return;
         if (!raft.is_removed()) return;
         auto const why = removed();
         watchers.end_all(why);
-        reads.fail_positions(why);
+        reads->fail_positions(why);
         if (raft.leader()) return;
-        writes.fail_queued(why);
-        reads.fail_queued(why);
+        writes->fail_queued(why);
+        reads->fail_queued(why);
+    }
+
+    void release_memory() {
+        if (writes->empty()) writes.reset();
+        if (reads->empty()) reads.reset();
+        watchers.release_memory();
     }
 
     // ---- at the end of the node
@@ -200,26 +209,26 @@ public:
         auto const unknown =
             as_error_code(errc::outcome_unknown, "the outcome is not known: " + message_of(why));
         if (raft) {
-            writes.refuse_arrivals(raft->self(), errc::not_running, network_);
-            writes.lose_office(raft->self(), network_, unknown);
+            writes->refuse_arrivals(raft->self(), errc::not_running, network_);
+            writes->lose_office(raft->self(), network_, unknown);
         }
-        writes.lose_leader(unknown);
-        writes.end_waiting(why);
-        reads.fail_all(why);
+        writes->lose_leader(unknown);
+        writes->end_waiting(why);
+        reads->fail_all(why);
         watchers.end_all(why);
     }
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() {
-        writes.drop();
+        writes.reset();
         watchers.drop();
-        auto const dropped = std::exchange(reads, {});
+        reads.reset();
     }
 
 private:
     /// They stay in `g` as writes that have ended, like cancelled ones.
     void refuse_writes(gathered& g, error_code const& why) {
         for (auto& w : g.writes)
-            if (w.write) w.write.end(writes.budget(), why);
+            if (w.write) w.write.end(budget(), why);
     }
     /// Wakes the node for the calls that need a leader, unless the transport has no room for
     /// another node that is awake. Calls that wait for a leader wake it in every batch, so it keeps
@@ -238,7 +247,7 @@ private:
         auto const& raft = *pump.raft();
         if (!network_.cluster() || raft.is_removed()) return;
         if (raft.is_awake() || awaits_leader() || network_.may_wake()) return pump.wake();
-        writes.budget().note_end(errc::queue_full, read_count);
+        budget().note_end(errc::queue_full, read_count);
         refuse(g, errc::queue_full);
     }
     /// As leader: appends all writes that have gathered, own ones first, or rejects all of them.
@@ -248,25 +257,25 @@ private:
         // The other members may commit without this node's disk, and the budget is given back then.
         // So the budget does not bound what waits for a disk that stalls; this does.
         if (disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max))
-            return writes.reject(g, errc::queue_full, raft.self(), network_);
-        writes.keep_to_level(g, raft);
-        auto const commands = writes.commands(g);
+            return writes->reject(g, errc::queue_full, raft.self(), network_);
+        writes->keep_to_level(g, raft);
+        auto const commands = writes->commands(g);
         if (commands.empty()) return;
         if constexpr (requires { network_.has_full_member(); })  // (rule: full-hosts-stop-writes)
             if (network_.has_full_member())
-                return writes.reject(g, errc::host_full, raft.self(), network_);
-        auto const why = pump.append(commands, [&](log_index at) { writes.proposed(g, at); });
-        if (why != errc::ok) writes.reject(g, why, raft.self(), network_);
+                return writes->reject(g, errc::host_full, raft.self(), network_);
+        auto const why = pump.append(commands, [&](log_index at) { writes->proposed(g, at); });
+        if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
     }
     /// As any other node: sends them to the leader.
     template <class Raft>
     void forward(gathered& g, Raft const& raft) {
-        writes.refuse_arrivals(raft.self(), errc::not_leader, network_);
+        writes->refuse_arrivals(raft.self(), errc::not_leader, network_);
         if (g.writes.empty()) return;
         // An election takes one to two timeouts. It does not help a node that was removed.
         auto const election = 2 * options_.core.election_timeout;
         auto const succeeded = raft.is_removed() ? now_ : now_ + election;
-        writes.forward(g, raft, now_ + options_.forward_timeout, succeeded, network_);
+        writes->forward(g, raft, now_ + options_.forward_timeout, succeeded, network_);
     }
     /// If no leader can be asked, what has gathered waits as long as it may; what may not wait
     /// stays in `g`, and is refused. Otherwise what has waited is added to `g`, and goes first.
@@ -281,21 +290,21 @@ private:
         bool const is_lost = raft.has_just_lost_leader(now_);
         bool const can_ask = !is_lost && ((leader && !is_new) || network_.reaches(leader));
         if (raft.current_role() == role::leader || can_ask) {
-            writes.resume(g);
-            return reads.resume(g.reads);
+            writes->resume(g);
+            return reads->resume(g.reads);
         }
         // After a leader's death, callers wait for the election, even if it is not an early one.
         auto const wait = (is_lost ? 2 : 1) * options_.core.election_timeout;
         if ((leader || is_lost) && options_.leader_wait < wait) give_time(g, now_ + wait);
         if (!raft.is_removed()) {
-            writes.await_leader(g);
+            writes->await_leader(g);
             bound(g.reads);
-            reads.await_leader(g.reads);
+            reads->await_leader(g.reads);
         } else if (!leader) {
             refuse(g, removed());
         }
     }
-    bool awaits_leader() const { return writes.awaits_leader() || reads.awaits_leader(); }
+    bool awaits_leader() const { return writes->awaits_leader() || reads->awaits_leader(); }
     /// What has gathered may wait for a leader until then.
     static void give_time(gathered& g, instant until) {
         for (auto& w : g.writes) w.write.give_up = until;
@@ -306,9 +315,9 @@ private:
                              "this node was removed from its cluster: ask a member");
     }
     void bound(read_waiters::batch_type& batch) {
-        while (!batch.empty() && options_.reads_max < reads.size() + batch.size()) {
+        while (!batch.empty() && options_.reads_max < reads->size() + batch.size()) {
             if (batch.back().op) complete(batch.back().op, errc::queue_full, nullptr);
-            writes.budget().note_end(errc::queue_full);
+            budget().note_end(errc::queue_full);
             batch.pop_back();
         }
     }
@@ -328,6 +337,8 @@ private:
         member_id leader;
     };
 
+    write_history write_history_;
+    read_history read_history_;
     Network& network_;
     store_lane<typename Policies::log_store>& disk_;
     machine_lane<Policies>& machine_;

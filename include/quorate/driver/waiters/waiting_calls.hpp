@@ -36,6 +36,7 @@ public:
     void end_all(error_code const& why) {
         for (auto& c : std::exchange(all_, {})) complete(c.op, why, Result{});
     }
+    void release_memory() { all_.shrink_to_fit(); }
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() { auto const dropped = std::exchange(all_, {}); }
 

@@ -30,15 +30,31 @@
 
 namespace quorate::inline v1::driver {
 
+/// What a node must remember of writes even while none is pending.
+struct write_history {
+    write_budget budget;
+    forward_notes notes{};
+    std::uint64_t last_forwarded = 0;  ///< the number of the last write sent to a leader
+};
+
 /// All writes that have no outcome yet, and how each ends (rule: three-outcomes): applied,
 /// rejected (certainly not appended), or unknown. A write was appended here by the leader, sent to
 /// the leader by a follower, or taken over from a follower that forwarded it.
 class write_waiters {
 public:
-    write_waiters(machine_traits machine, std::uint32_t count_max, std::uint64_t bytes_max)
-        : machine_{machine}, budget_{count_max, bytes_max} {}
+    /// Both arguments must outlive this object.
+    write_waiters(machine_traits const& machine, write_history& history)
+        : machine_{machine},
+          budget_{history.budget},
+          sent_{history.last_forwarded},
+          notes_{history.notes} {}
 
     write_budget& budget() { return budget_; }
+    /// Whether no write is pending.
+    bool empty() const {
+        return !has_proposals() && sent_.empty() && queue_.empty() && unplaced_.empty() &&
+               arrived_.empty();
+    }
     void begin_batch(instant now) { queue_.begin_batch(now); }
 
     // ---- as leader
@@ -294,14 +310,6 @@ public:
     /// its bytes go back to the budget then.
     bool has_proposals() const { return !proposed_.empty() || !taken_over_.empty(); }
 
-    /// The execution context is gone: destroys all handlers uncalled.
-    void drop() {
-        auto const proposed = std::exchange(proposed_, {});
-        auto const sent = std::exchange(sent_, {});
-        auto const queue = std::exchange(queue_, {});
-        auto const unplaced = std::exchange(unplaced_, {});
-    }
-
 private:
     struct arrival {
         forward_origin origin;
@@ -363,13 +371,13 @@ private:
         endpoint.send(answer_to(self, to, why, std::move(body)));
     }
 
-    machine_traits machine_;
-    write_budget budget_;
+    machine_traits const& machine_;
+    write_budget& budget_;
     proposals<pending_write> proposed_;
     proposals<write_for_follower> taken_over_;
     forwarded_writes sent_;
     leader_queue<kept_write> queue_;
-    forward_notes notes_;
+    forward_notes& notes_;
     std::vector<unplaced_write> unplaced_;
     std::vector<arrival> arrived_;      ///< forwarded to this leader, not appended yet
     due_handlers applied_;              ///< of the last turn, for callers here

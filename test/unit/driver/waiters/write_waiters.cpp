@@ -54,9 +54,12 @@ parcel forwarded(std::string const& command, member_id from = follower, term mea
             shared_bytes::copy_of(out.view())};
 }
 
+constexpr auto traits = driver::traits_of<machine>();
+
 /// The answer to such a write: taken in (ok), refused, or none.
 std::optional<errc> answer_to(parcel p, leader_core const& core = {}, std::uint32_t room = 1) {
-    driver::write_waiters waiting{driver::traits_of<machine>(), room, 100};
+    driver::write_history history{{room, 100}};
+    driver::write_waiters waiting{traits, history};
     recorder endpoint;
     waiting.on_forward(std::move(p), core, 20, endpoint);
     if (endpoint.sent.empty()) {
@@ -96,7 +99,8 @@ BOOST_AUTO_TEST_CASE(
 // A result without fields is bytes all the same. Without them the follower could not decode it, and
 // would end an applied write as unknown.
 BOOST_AUTO_TEST_CASE(a_forwarded_write_brings_back_a_result_that_says_nothing) {
-    driver::write_waiters waiting{driver::traits_of<machine>(), 1, 100};
+    driver::write_history history{{1, 100}};
+    driver::write_waiters waiting{traits, history};
     recorder endpoint;
     waiting.on_forward(forwarded("x"), leader_core{}, 20, endpoint);
     driver::gathered of_others_only;
