@@ -11,6 +11,7 @@
 #include <quorate/hosting/shared_log.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/observer.hpp>
+#include <quorate/observers/both.hpp>
 #include <quorate/transports/shared.hpp>
 #include <type_traits>
 #include <utility>
@@ -79,11 +80,6 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
                                       typename shared_log<Policies>::group_store::options store,
                                       typename Hosted::snapshot_store::options snapshots,
                                       typename links<Policies>::pointer over) {
-    auto const observer = [&]() -> typename Policies::observer {
-        if constexpr (requires { std::as_const(o.observer).for_group(group); })
-            return std::as_const(o.observer).for_group(group);
-        else return o.observer;
-    };
     return {.id = o.id,
             .core = o.node.core,
             .store = Hosted::group_store::options(o.observer, group, std::move(store)),
@@ -91,7 +87,7 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
             .transport = {std::move(over), group},
             .clock = o.clock,
             .entropy = {o.entropy()},
-            .observer = {observer(), group},
+            .observer = {observers::observer_for(o.observer, group), group},
             .disk = o.disk,
             .machine = o.machine,
             .proposals_max = o.node.proposals_max,

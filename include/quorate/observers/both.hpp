@@ -7,6 +7,14 @@
 
 namespace quorate::inline v1::observers {
 
+/// The observer that a host gives to the node of this group: the result of its `for_group`, if it
+/// has one, and otherwise a copy.
+template <class Observer, class Group>
+Observer observer_for(Observer const& of_host, [[maybe_unused]] Group group) {
+    if constexpr (requires { of_host.for_group(group); }) return of_host.for_group(group);
+    else return of_host;
+}
+
 /// Two observers at once; the first one hears of an event first. For three, one of them is such a
 /// pair, too.
 template <class First, class Second>
@@ -20,6 +28,11 @@ struct both {
     void on(Event const& e) {
         if constexpr (events::heard_by<First, Event>) first.on(e);
         if constexpr (events::heard_by<Second, Event>) second.on(e);
+    }
+    /// See `host_options::observer`.
+    template <class Group>
+    both for_group(Group group) const {
+        return {observers::observer_for(first, group), observers::observer_for(second, group)};
     }
 };
 

@@ -49,4 +49,16 @@ BOOST_AUTO_TEST_CASE(what_neither_hears_is_not_heard) {
         testing::observer_suite(observers::both<observers::none, observers::none>{}).size() == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(each_part_is_told_its_group) {
+    struct labelled {
+        int group = 0;
+        labelled for_group(int g) const { return {g}; }
+    };
+    std::string heard;
+    auto o = observers::both<first, labelled>{{&heard}, {}}.for_group(7);
+    BOOST_TEST(o.second.group == 7);
+    events::notify(o, events::notice{"x"});
+    BOOST_TEST(heard == "1: notice\n");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
