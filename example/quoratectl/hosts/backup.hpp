@@ -85,8 +85,8 @@ inline std::string contents_text(std::vector<quorate::backups::listed_group> con
 /// The backup is complete only if no group has failed. Precondition: this is no dry run.
 inline ending back_up_hosts(options const& o, credentials const& own, host_request const& request,
                             std::size_t parallel) {
-    // A host keeps no more backups than this.
-    constexpr std::size_t parallel_max = 4;
+    // More would only wait for the file of another group, while their hosts hold their states.
+    constexpr std::size_t parallel_max = 8;
     quorate::backups::host_backup_writer writer;
     if (auto const bad = writer.open(request.directory)) return fail(exit_code::refused, bad.text);
     group_fetcher fetcher{writer, o.rate << 20U};

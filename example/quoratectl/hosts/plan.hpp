@@ -73,6 +73,10 @@ public:
         for (auto const& [g, group] : seen_.groups)
             if (request_.groups.contains(g) && !request_.except.contains(g)) change(g, group);
         if (is(host_verb::move) || is(host_verb::upgrade)) report_unknown_groups();
+        // Requests to groups without a leader may wait, and must not hold up the others.
+        std::ranges::sort(plan_.steps, {}, [&](step const& s) {
+            return std::pair{!seen_.groups.at(s.group).guide().leader, s.group};
+        });
         return std::move(plan_);
     }
 
@@ -294,12 +298,7 @@ private:
         step s{step_kind::move, g, {guide.host}, request_.from, {}, request_.force};
         if (repeat(s)) return;
         auto candidates = allowed_hosts();
-        // An interrupted move may have left its new host as a learner. The leader can tell.
-        auto const left = std::ranges::find_if(guide.learners, [&](node_id id) {
-            return id != request_.from && std::ranges::count(candidates, id) != 0;
-        });
         std::erase_if(candidates, [&](node_id id) { return guide.has_member(id); });
-        if (candidates.empty() && left != guide.learners.end()) s.to = {*left};
         if (place(candidates, 1, s.to)) return add_placed(std::move(s));
         report_no_room(g, candidates,
                        request_.hosts.empty()

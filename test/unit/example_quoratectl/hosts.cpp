@@ -180,8 +180,6 @@ BOOST_FIXTURE_TEST_CASE(moves_continue_from_what_the_hosts_report, four_hosts) {
     BOOST_TEST(plan("move 1-9,11 1 4") ==
                "1 move from host 1 to host 4; 3 waits; 5 fails; 11 fails; 1 unchanged");
     BOOST_TEST(plan("move 4 1 4") == "4 fails");
-    replica(5, 0).learners = {{4}};
-    BOOST_TEST(plan("move 5 1 4") == "5 move from host 1 to host 4");
     BOOST_TEST(plan("drain 1") ==
                "1 move from host 1 to host 4; 5 move from host 1 to host 2; 3 waits");
     BOOST_TEST(has(plan("drain 1", {{{5}, {{3}}}}), "5 move from host 1 to host 3"));
@@ -220,6 +218,8 @@ BOOST_FIXTURE_TEST_CASE(a_backup_misses_no_group_silently, four_hosts) {
     add(1, {1, 2, 3});
     add(2, {2, 3, 4});
     BOOST_TEST((asked("backup d") == ids{{2}, {3}, {1}}));
+    replica(1, 0).leader = {};
+    BOOST_TEST(plan("backup d") == "2 back up; 1 back up");
     auto& second = add_replica(1, 4, "running");
     second.leads = true;
     BOOST_TEST(plan("backup d") == "2 back up; 1 fails");
