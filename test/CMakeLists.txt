@@ -110,6 +110,7 @@ if(NOT QUORATE_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
     quorate_program(group_server groups/server.cpp)
     quorate_calls_only(group_server quorate_hosted)
     quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
+    quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
 endif()
 
 # quorate::client. TSan gets the one file that needs no node.

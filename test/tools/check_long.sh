@@ -15,7 +15,7 @@ fuzz          fuzzes each target for a minute, and checks that the corpora are c
 mutants       checks that the simulator, exhaustive search and crash tests find known bugs unaided
 servers       tests with a Go client, Redis, Prometheus, a slow host and more file systems
 clients       sends a million exactly-once writes while servers are killed, paused or disconnected
-groups        writes to 1,000 groups while their hosts are killed, paused or lose power
+groups        writes to thousands of groups while their hosts are killed, drained or replaced
 policies      builds and runs the service of doc/serve.md that has its own quorum policy
 upgrade       performs a rolling upgrade from the released servers, under load
 released      runs the examples, demos and tutorials of the releases with the current headers
@@ -153,8 +153,14 @@ run_clients() {
             build/gcc/bin/client '--run_test=client_faults/counted_writes*' "${boost_test[@]}"
 }
 
-start_groups() { [ -x build/gcc/bin/group_server ] && test/groups/faults.py --help; } # CI runs 50
+start_groups() { # CI runs both with few groups
+    [ -x build/gcc/bin/group_server ] && test/groups/faults.py --help &&
+        test/groups/operation.py --help
+}
 run_groups() {
+    built demo shard_server quoratectl &&
+        check "groups: quoratectl drains, backs up and replaces hosts of 3,000" \
+            test/groups/operation.py build/demo/bin/{shard_server,quoratectl} --groups 3000
     built gcc group_server && check "groups: 1,000 lose no acknowledged write in ten minutes" \
         test/groups/faults.py build/gcc/bin/group_server --groups 1000 --seconds 600
 }
