@@ -54,8 +54,8 @@ public:
     admin_server(node<Machine, Policies>& n, admin_options options, failure& why_not) {
         why_not = open(n, std::move(options));
     }
-    /// The same two for a host and all its groups (doc/admin_http.md). What is said above of the
-    /// node then holds for the host: construct the server before `async_open`.
+    /// The same two for a host and all its groups (doc/admin_http.md). The host takes the place
+    /// of the node in the rules above. Construct the server before `async_open`.
     template <class Machine, class Policies>
     explicit admin_server(host<Machine, Policies>& h, admin_options options = {}) {
         if (auto const bad = open(h, std::move(options)))

@@ -67,8 +67,8 @@ public:
         why_not = open(n, std::move(options));
     }
 
-    /// The same two for a host and all its groups, whose routes are below /v1/groups/ID/. What is
-    /// said above of the node then holds for the host: construct the server before `async_open`.
+    /// The same two for a host and all its groups, whose routes are below /v1/groups/ID/. The host
+    /// takes the place of the node in the rules above. Construct the server before `async_open`.
     /// Rights and limits are those of the port, and an idle group costs the server nothing.
     template <class Machine, class Policies>
     explicit server(host<Machine, Policies>& h, server_options options = {})

@@ -1,13 +1,18 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <fstream>
+#include <future>
 #include <map>
+#include <memory>
 #include <mutex>
+#include <optional>
 #include <quorate/admin_server.hpp>
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/stream.hpp>
+#include <quorate/service/admin/host_survey.hpp>
 #include <string>
 #include <support/http_caller.hpp>
 #include <vector>
@@ -161,6 +166,45 @@ BOOST_FIXTURE_TEST_CASE(it_can_outlive_its_host, operated) {
         BOOST_TEST(is(post(1, at_group(7, route)), 503, "not_running"));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_host_that_failed_to_open_calls_no_group_missing, operated) {
+    start_all(1);
+    create_group(7, {1});
+    BOOST_REQUIRE(!stop(1));
+    configure = [](auto& o) { o.name = "another"; };
+    make_with_port(1, {.outlive_node = true});
+    BOOST_REQUIRE(completed([&](auto h) { at(1).async_open(std::move(h)); }));
+    BOOST_TEST(is(get(1, at_group(7, "status")), 503, "not_running"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_creation_that_waits_for_a_full_host_is_not_rejected, operated) {
+    configure = [](auto& o) { o.groups_max = o.id.value == 2 ? 1 : 10; };
+    start_all(2);
+    create_group(1, {2});
+    BOOST_TEST(is(post(2, at_group(8, "create"), creation({2})), 422, "host_full"));
+    // The hosts have no link yet, so host 1 learns of the limit after it has begun.
+    response r{""};
+    BOOST_REQUIRE(eventually([&] {
+        return (r = post(1, at_group(7, "create"), creation({1, 2}))).has("host_full");
+    }));
+    BOOST_TEST(is(r, 520, R"("outcome":"unknown")"));
+    BOOST_REQUIRE(leader_answers(1, "destroy", ""));
+    BOOST_TEST(eventually([&] { return leader({7}) != 0; }));
+}
+
+BOOST_FIXTURE_TEST_CASE(an_orphan_is_dropped_without_force, operated) {
+    configure = [](auto& o) { o.node.forward_timeout = 1s; };
+    start_all(3);
+    create_group(7);
+    BOOST_REQUIRE(write(3, {7}, 1));
+    static_cast<void>(read(3, {7}));
+    BOOST_REQUIRE(!stop(3));
+    BOOST_REQUIRE(leader_answers(7, "destroy", ""));
+    completed([&](auto h) { at(2).async_drop({7}, std::move(h)); });  // in case it was too slow
+    make_with_port(3), start(3);
+    BOOST_TEST(eventually([&] { return post(3, at_group(7, "drop")).status == 200; }));
+    BOOST_TEST(at(3).groups().empty());
+}
+
 BOOST_FIXTURE_TEST_CASE(a_group_is_created_moved_and_destroyed, operated) {
     start_all(4);
     auto const create = at_group(7, "create");
@@ -279,6 +323,40 @@ BOOST_FIXTURE_TEST_CASE(more_groups_than_one_step_are_counted_and_listed, operat
         auto const r = each.get();
         BOOST_TEST((r.has(R"("groups":260,)") || count_of(r.body, R"("group":)") == 260));
     }
+}
+
+BOOST_FIXTURE_TEST_CASE(only_so_many_lists_wait_for_a_busy_host, operated) {
+    constexpr auto most = service::host_survey::lists_max;
+    auto const blocked = std::make_shared<std::promise<void>>();
+    auto release = std::make_optional<std::promise<void>>();
+    // This runs on the host's strand. The port has the other thread.
+    declines = [blocked, released = release->get_future().share()](auto, group_id group) {
+        if (group.value != 9) return false;
+        blocked->set_value();
+        released.wait();
+        return true;
+    };
+    make_with_port(1, {.limits = {.connections_max = 2 * most}}), start(1);
+    create_group(7, {1});
+    at(1).async_create({9}, members({1}), [](error_code) {});
+    BOOST_REQUIRE(blocked->get_future().wait_for(patience) == std::future_status::ready);
+
+    std::vector<std::future<response>> lists(most + 1);
+    for (auto& each : lists)
+        each = std::async(std::launch::async, [this] { return get(1, "/v1/groups"); });
+    BOOST_TEST(eventually([&] {
+        return std::ranges::any_of(
+            lists, [](auto const& each) { return each.wait_for(0s) == std::future_status::ready; });
+    }));
+    release.reset();
+    std::size_t refused = 0;
+    for (auto& each : lists) {
+        auto const r = each.get();
+        if (is(r, 503, "too many lists")) ++refused;
+        else BOOST_TEST(is(r, 200, R"({"group":7,)"));
+    }
+    BOOST_TEST(refused == 1U);
+    BOOST_TEST(get(1, "/v1/groups").status == 200);
 }
 
 BOOST_FIXTURE_TEST_CASE(all_groups_are_backed_up_sixteen_at_a_time, operated) {

@@ -38,7 +38,7 @@ struct admin_call {
     http_client const& client;
     http_responder const& respond;
 
-    /// For the log: who asks for this, and of which group.
+    /// The start of a log line: the caller, the group, and `what`.
     std::string subject(std::string const& what) const {
         return caller_text(request, client) + (route.group ? group_name(route.group) + ": " : "") +
                what;

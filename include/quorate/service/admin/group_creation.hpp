@@ -47,8 +47,14 @@ std::string creation_plan(group_id group, std::vector<first_member> members, Quo
 }
 
 /// The answer for a result of `host::async_create`. `existed`: this host had the group before.
-inline cluster_answer creation_answer(group_id group, failure const& why, bool existed) {
+/// `continues`: the call has left a replica on this host.
+inline cluster_answer creation_answer(group_id group, failure const& why, bool existed,
+                                      bool continues) {
     using enum answer_kind;
+    if (why.code == errc::host_full && continues)
+        return {unknown, why.code,
+                why.text + "; the creation continues when that host has room, unless you drop " +
+                    group_name(group)};
     switch (why.code) {
         case errc::ok:
             return {done, errc::ok,

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_GROUP_REMOVAL_HPP
 #define QUORATE_SERVICE_ADMIN_GROUP_REMOVAL_HPP
 
+#include <algorithm>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -13,7 +14,7 @@
 #include <string>
 #include <utility>
 
-/// Decides whether a group is destroyed or a replica dropped, and words the result. Pure.
+/// Decides whether a group is destroyed or a replica dropped, and makes the answer. Pure.
 namespace quorate::inline v1::service {
 
 /// An operator's request to destroy a group, or to drop a replica.
@@ -64,6 +65,15 @@ inline cluster_answer destruction_answer(group_id group, error_code const& ec,
     }
 }
 
+/// Whether more than half of the members may have a replica. Precondition: `replica.node` is set.
+inline bool may_have_majority(hosting::replica_status const& replica) {
+    auto const& members = replica.node->members;
+    auto const lacking = std::ranges::count_if(members, [&](auto const& m) {
+        return std::ranges::find(replica.absent, m.who.id) != replica.absent.end();
+    });
+    return std::cmp_less(2 * lacking, members.size());
+}
+
 /// The answer to a request to drop a replica, or nothing if the host is to do it. A member's
 /// replica holds votes and writes that its group counts on (rule: drop-spares-members).
 inline std::optional<cluster_answer> decide_drop(removal_request r,
@@ -71,11 +81,18 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
                                                  std::span<link_status const> links) {
     auto const name = "the replica of " + group_name(replica.group);
     auto const found = hosting::trouble_of(replica, links);
-    bool const is_unused =
-        (found && (found->what == trouble::stopped || found->what == trouble::orphan)) ||
-        (replica.node && replica.node->state == run_state::waiting);
+    bool const seems_orphan = found && found->what == trouble::orphan;
+    bool const is_unused = (found && found->what == trouble::stopped) ||
+                           (seems_orphan && !may_have_majority(replica)) ||
+                           (replica.node && replica.node->state == run_state::waiting);
     if (!is_unused && !r.force && !replica.node)
         return cluster_answer{answer_kind::try_again, errc::not_running, name + " is starting"};
+    // A group that has lost one replica looks like an orphan during each election.
+    if (!is_unused && !r.force && seems_orphan)
+        return cluster_answer{answer_kind::try_again, errc::no_leader,
+                              "most members of " + group_name(replica.group) +
+                                  " may still have it, and may be electing a leader; try again, "
+                                  "or use force"};
     std::string const risk = name + " may be a member, and dropping it is the loss of a disk";
     if (!is_unused && !r.force)
         return cluster_answer{answer_kind::refused, errc::configuration_invalid,

@@ -47,7 +47,7 @@ struct host_handle {
     /// have the addresses that the hosts have announced. Each call allocates.
     std::function<std::optional<node_handle>(group_id)> find;
     /// Why `find` gave nothing: wrong_group if the host lacks the group, or not_running if the host
-    /// or the replica is starting, or the replica cannot start.
+    /// does not run, or the replica is starting or cannot start.
     std::function<failure(group_id)> why_missing;
 
     /// `host::async_create`. The function that it returns ends the wait with an unknown outcome.

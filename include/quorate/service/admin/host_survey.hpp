@@ -46,7 +46,8 @@ public:
     /// Responds to GET /v1/groups.
     void list(group_paging paging, http_responder respond) {
         if (lists_.size() == lists_max)
-            return respond(rejection(503, {errc::queue_full, "too many lists of groups wait"}));
+            return respond(rejection(
+                503, {errc::queue_full, "too many lists of groups are waiting; try again"}));
         lists_.push_back({paging, std::move(respond)});
         if (lists_.size() == 1) begin_list();
     }

@@ -22,7 +22,7 @@ public:
     bool empty() const { return lines_.empty(); }
     /// Counts a line of this caller, and returns whether to log it. See `caller_text`.
     bool admit(std::string const& caller) { return ++lines_[caller] <= lines_max; }
-    /// Ends the period. Returns a line for each caller of whom some were omitted.
+    /// Ends the period. Returns a line for each caller whose lines were omitted.
     std::vector<std::string> take() {
         std::vector<std::string> out;
         for (auto const& [caller, count] : std::exchange(lines_, {}))

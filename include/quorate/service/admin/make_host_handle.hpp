@@ -78,13 +78,16 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
 template <class Engine>
 failure why_replica_is_missing(Engine const& engine, group_id group) {
     // The state is read first: a host that runs has put all its replicas on the board.
-    bool const is_opening = engine.board().state() < run_state::running;
+    auto const state = engine.board().state();
     auto const entry = engine.board().entry_of(group);
     auto const name = group_name(group);
     if (entry && !entry->why_not.empty())
         return {errc::not_running, "the replica of " + name + " cannot start: " + entry->why_not};
     if (entry) return {errc::not_running, "the replica of " + name + " is starting; try again"};
-    if (is_opening) return {errc::not_running, "this host is starting; try again"};
+    if (state < run_state::running) return {errc::not_running, "this host is starting; try again"};
+    // It may have stopped before it had read its log.
+    if (run_state::running < state)
+        return {errc::not_running, "this host is shutting down or has stopped; ask another one"};
     return {errc::wrong_group, "host " + std::to_string(engine.id().value) + " has no replica of " +
                                    name + "; ask a host that has one"};
 }
@@ -104,9 +107,11 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
     auto const node = engine->board().find(group);
     bool const existed = node && node->status().cluster;
     auto plan = r.plan && !existed ? service::creation_plan(group, r.members, system) : "";
-    auto ended = [group, existed, plan = std::move(plan), done = std::move(done)](error_code ec) {
+    auto ended = [engine, group, existed, is_plan = r.plan, plan = std::move(plan),
+                  done = std::move(done)](error_code ec) {
         if (!ec && !plan.empty()) return done({answer_kind::planned, errc::ok, plan});
-        done(creation_answer(group, {code_of(ec), ec ? message_of(ec) : ""}, existed));
+        bool const continues = !is_plan && engine->board().entry_of(group);
+        done(creation_answer(group, {code_of(ec), ec ? message_of(ec) : ""}, existed, continues));
     };
     auto const id = engine->next_id();
     service::ask_host(engine, std::move(ended), [=](Engine& e, auto& op) {

@@ -191,7 +191,7 @@ private:
             note_ += (note_.empty() ? "the new system is " : "; the new system is ") + text;
         return "";
     }
-    /// An interrupted move stands in the log, so the next leader completes it or gives it up. It
+    /// An interrupted move is stored in the log, so the next leader completes or undoes it. It
     /// never leaves both nodes as members.
     std::string move(cluster_request const& r) {
         bool const has_from = find(r.id) || votes(r.id);

@@ -37,7 +37,7 @@ inline std::string why_not_ready(node_status const& status) {
     return status.behind ? "it is far behind in applying the log" : "";
 }
 
-/// The same for a host, which is ready while it runs, whatever becomes of single groups.
+/// The same for a host, which is ready while it runs, even if some groups are in trouble.
 inline std::string why_not_ready(host_status const& status) {
     if (status.failure) return "this host has stopped: " + status.failure.text;
     if (status.state == run_state::running) return "";

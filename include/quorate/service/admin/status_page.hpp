@@ -140,7 +140,7 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
     if (!view && !status.address.empty()) add("half", "Peer address", code(status.address));
     if (view && view->lease != duration{})
         add("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
-    if (status.resting) add("half", "Activity", html{"The group rests until it is called."});
+    if (status.resting) add("half", "Activity", html{"Resting until a request wakes it"});
     if (snapshots.from)
         add("half", "Receiving a snapshot",
             html{"From node {}: {}%", snapshots.from.value,

@@ -25,7 +25,12 @@ BOOST_AUTO_TEST_CASE(only_an_unused_replica_is_dropped_without_force) {
     BOOST_TEST(plan.text.find("WARNING") != std::string::npos);
     replica.node->leader = {};
     BOOST_TEST(!is_dropped());
-    replica.absent = {{2}};
+    // Hosts 1 and 3 may be electing a leader. Host 4 is not a member.
+    replica.absent = {{2}, {4}};
+    BOOST_TEST_REQUIRE(!is_dropped());
+    BOOST_TEST((decide_drop({}, replica, links).value().kind == answer_kind::try_again));
+    BOOST_TEST(!decide_drop({.force = true}, replica, links));
+    replica.absent = {{2}, {3}};
     BOOST_TEST(is_dropped());
     links.push_back({{3}, "h:3", false, {}});
     BOOST_TEST(!is_dropped());
