@@ -59,6 +59,7 @@ public:
 
     call_account const& account() const { return account_; }
     bool has_calls() const { return account_.pending != 0; }
+    bool has_writes() const { return account_.writes != 0; }
     /// Whether all its calls are watches that wait at the server.
     bool only_watches() const { return account_.pending <= watches_in_flight_; }
     bool has_requests() const { return own_requests_.size != 0; }
@@ -297,10 +298,20 @@ private:
     void take_session_reply(sent_request const& r, reply_message const& reply, instant now) {
         // The window would take `cancelled` for a refusal of the command.
         if (reply.error == errc::cancelled) window_.failed(r.attempt, errc::no_leader, now);
-        else if (reply.error != errc::ok) window_.failed(r.attempt, error_of(reply), now);
+        else if (reply.error != errc::ok) take_session_error(r.attempt, reply, now);
         else if (window_.answered(r.attempt, reply.outcome, reply.session, now))
             end_call(r.call, {}, reply.value);
         take_window_failures();
+    }
+    void take_session_error(session_window::attempt const& a, reply_message const& reply,
+                            instant now) {
+        auto const why = error_of(reply);
+        window_.failed(a, why, now);
+        bool const is_first_fill = a.what == session_window::action::fill && a.number == a.lowest;
+        if (!is_first_fill || is_temporary(reply.error)) return;
+        // The window cannot advance, as at a full host. It refuses its own unsent writes, and those
+        // that wait for a place in it must not wait for their deadline either.
+        while (auto const id = next_write()) end_call(id, why);
     }
     void take_window_failures(error_code const& unknown = {}) {
         while (auto const f = window_.next_failure()) {

@@ -75,7 +75,8 @@ struct call_account {
     client_handle client = parent_client;
     slot_list calls{};  ///< with those that have ended, until their results are taken
     std::uint32_t pending = 0;
-    std::size_t bytes = 0;  ///< of the payloads of pending calls
+    std::uint32_t writes = 0;  ///< among the pending ones
+    std::size_t bytes = 0;     ///< of the payloads of pending calls
 };
 
 /// Stores the pending calls of clients, each within its own limits, and ends each call exactly
@@ -127,6 +128,7 @@ public:
         bytes_ += c.payload.size();
         a.bytes += c.payload.size();
         ++a.pending;
+        if (c.kind == call_kind::write) ++a.writes;
         return id;
     }
     /// Null if the call has ended. Valid until the next `add`.
@@ -148,6 +150,7 @@ public:
         bytes_ -= s.payload.size();
         s.account->bytes -= s.payload.size();
         --s.account->pending;
+        if (s.kind == call_kind::write) --s.account->writes;
         if (spare_bytes_max < reserved_ - bytes_)
             reserved_ -= std::exchange(s.payload, {}).capacity();
         results_.add(id, error, value);

@@ -75,7 +75,6 @@ public:
         else route_alone(time);
         auto* const link = commons_.pool.find(used_);
         if (link) calls_.send_cancels(*link, group_);
-        // The number of an abandoned write is given up before the next write, at the latest.
         if (commons_.pool.is_shared() && !calls_.has_calls()) rest();
         else if (link && !router_.is_leaving()) send(*link, time);
     }
@@ -176,11 +175,14 @@ private:
     void send(server_link& link, wake_time& time) {
         if (!has_turn(link)) return;
         bool const is_shared = commons_.pool.is_shared();
+        // A group's client gives up the number of a failed write only before its next write.
+        // Otherwise thousands of them would keep trying that at a full host.
+        bool const wants_to_write = !is_shared || calls_.has_writes();
         send_turn turn{.link = link,
                        .group = group_,
                        .is_shared = is_shared,
                        .is_doubtful = is_shared && !router_.find(used_)->is_ready,
-                       .may_write = !router_.is_moving(),
+                       .may_write = wants_to_write && !router_.is_moving(),
                        .in_session = router_.uses_sessions()};
         calls_.send(turn, time);
         if (is_shared && turn.was_held_back && has_turn(link))

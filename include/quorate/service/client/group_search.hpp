@@ -95,6 +95,8 @@ public:
         c->ping = progress::none;
         c->error = e;
         c->denied_since = is_denial ? c->denied_since.value_or(c->asked) : std::optional<instant>{};
+        // A move between two questions can make two hosts deny a group that exists.
+        c->is_denial_confirmed = is_denial && *c->denied_since + denial_min <= c->asked;
     }
 
     /// Why the calls must fail, if no host has the group. For a client without a current server.
@@ -102,12 +104,12 @@ public:
     failure verdict(link_pool& pool, group_id group, wake_time& time) {
         server_link const* witness = nullptr;
         for (auto const& link : pool.links()) {
-            if (!link.view() || !link.view()->is_ready) continue;
-            // A move between two questions can make two hosts deny a group that exists.
+            if (!link.view()) continue;
             auto const* const c = find(link.id());
-            if (!c || !c->denied_since || c->asked < *c->denied_since + denial_min) return {};
+            if (!c || !c->is_denial_confirmed) return {};
             // Its view must be newer than the move, so that it names the group's new hosts.
             if (link.confirmed() < *c->denied_since) return {};
+            if (!link.view()->is_ready) continue;  // a host that has stopped proves nothing
             if (!witness || c->error == errc::wrong_cluster) witness = &link;
         }
         auto const unheard = std::ranges::count_if(members_, [&](node_id member) {
@@ -139,6 +141,7 @@ private:
         link_id link = 0;
         instant asked = instant::min();  ///< when the last ping was sent
         std::optional<instant> denied_since{};
+        bool is_denial_confirmed = false;  ///< by the answer to a ping sent `denial_min` later
         progress ping = progress::none;
         errc error = errc::ok;  ///< of the last answer
     };

@@ -33,6 +33,7 @@ struct scripted_group {
     bool holds = false;         ///< it answers only pings and opens sessions
     std::uint64_t hung_at = 0;  ///< its replica on this host answers nothing
     errc refuses = errc::ok;    ///< every frame
+    bool is_full = false;       ///< it refuses all that it would append
     std::uint64_t incarnation = 1;
     std::uint64_t index = 0;
     int frames = 0;
@@ -130,7 +131,9 @@ struct fleet {
         };
         if (f.kind == frame_kind::hello) client.received(id, client_test::switching, now);
         if (f.group == 0 && (f.kind == frame_kind::hello || f.kind == frame_kind::ping))
-            return answer(view_of(w.host, {9, 9}, {listed, node_leader}, true));
+            return answer(
+                view_of(w.host, {9, 9}, {listed, node_leader}, !starting.contains(w.host)));
+        if (starting.contains(w.host)) return answer(error_reply(errc::not_running, ""));
         if (f.kind == frame_kind::cancel) return cancel(id, w, f);
         auto const found = groups.find(f.group);
         if (found != groups.end()) ++found->second.frames;
@@ -141,6 +144,8 @@ struct fleet {
         if (g.hung_at == w.host) return;
         if (g.refuses != errc::ok) return answer(error_reply(g.refuses, ""));
         if (f.kind == frame_kind::ping) return answer(view_of(w.host, cluster, g, g.leader != 0));
+        if (g.is_full && f.kind != frame_kind::read && f.kind != frame_kind::watch)
+            return answer(error_reply(errc::host_full, "live_bytes_max"));
         if (g.holds && f.kind != frame_kind::open_session) return w.held.push_back(f);
         answer(execute(g, cluster, w.host, f));
     }
@@ -177,6 +182,7 @@ struct fleet {
     std::uint64_t node_leader = 0;               ///< if set, the servers are single nodes
     std::set<std::uint64_t> down;
     std::set<std::uint64_t> hung;
+    std::set<std::uint64_t> starting;
     std::map<link_id, wire> wires;
     std::map<std::uint64_t, int> dials;
     std::map<call_id, error_code> ended;
@@ -320,6 +326,53 @@ BOOST_AUTO_TEST_CASE(a_host_that_is_slow_to_answer_may_have_the_group) {
     auto const write = f.write(f.add(1, {4}, 4));
     f.pass(4s);
     BOOST_TEST(!f.ended.contains(write));
+}
+
+BOOST_AUTO_TEST_CASE(so_may_one_that_has_not_answered_the_last_question) {
+    fleet f;
+    auto const write = f.write(f.add(1, {}, 4));
+    f.pass(600ms);
+    f.groups[1].hosts = {4};
+    f.groups[1].hung_at = 4;
+    f.pass(4s);
+    BOOST_TEST(!f.ended.contains(write));
+}
+
+BOOST_AUTO_TEST_CASE(so_may_one_that_is_starting) {
+    fleet f;
+    f.starting = {4};
+    auto const write = f.write(f.add(1, {4}, 4));
+    f.pass(10s);
+    f.starting = {};
+    BOOST_TEST(!f.end_of(write, 2s));
+}
+
+BOOST_AUTO_TEST_CASE(a_full_host_refuses_each_write_soon_and_gets_no_others_meanwhile) {
+    for (std::uint32_t const window : {1U, 4U}) {
+        fleet f{{.servers = {"h1:1"}, .writes_in_flight = window}};
+        auto const h = f.add(1, {1}, 1);
+        auto& g = f.groups[1];
+        g.is_full = true;
+        BOOST_TEST((f.end_of(f.write(h), 100ms) == errc::host_full));  // no session can be opened
+        g.is_full = false;
+        BOOST_TEST(!f.end_of(f.write(h, "a"), 100ms));
+        g.is_full = true;
+        // The refused numbers fill the session's window, and cannot be given up either.
+        for (int i = 0; i != 8; ++i)
+            BOOST_TEST(fails_with(f.end_of(f.write(h), 100ms), errc::host_full, "live_bytes_max"));
+        BOOST_TEST(!f.end_of(f.call(h, call_kind::read, "q")));
+
+        g.holds = true;
+        f.call(h, call_kind::watch, "q", 1h);
+        f.pass(1s);
+        g.frames = 0;
+        f.pass(60s);
+        BOOST_TEST(g.frames == 6);  // pings
+
+        g.holds = g.is_full = false;
+        BOOST_TEST(!f.end_of(f.write(h, "b")));
+        BOOST_TEST(g.executed == (lines{"1a", "1b"}));
+    }
 }
 
 BOOST_AUTO_TEST_CASE(without_a_session_writes_wait_for_their_refusal_and_then_follow_the_group) {
