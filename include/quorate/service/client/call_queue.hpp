@@ -161,7 +161,9 @@ public:
             if (r.attempt.serial != 0) return window_.failed(r.attempt, errc::outcome_unknown, now);
             if (r.use != request_use::write) return enqueue(ready_, r.call);
             // (rule: unknown-needs-a-session)
-            if (!lost) lost = errors_of({errc::not_running, "its connection has ended"}).unknown;
+            auto const* const why =
+                link ? "its server has not answered" : "its connection has ended";
+            if (!lost) lost = errors_of({errc::not_running, why}).unknown;
             end_call(r.call, lost);
         });
         take_window_failures();

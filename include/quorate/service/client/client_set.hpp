@@ -62,8 +62,8 @@ public:
 
     /// It has had an event, and will be served.
     void mark(client_handle h) {
-        auto* const m = member_of(h);
-        if (m && h != parent_client && !std::exchange(m->is_due, true)) due_.push_back(h);
+        auto* const m = h == parent_client ? nullptr : member_of(h);
+        if (m && !std::exchange(m->is_due, true)) due_.push_back(h);
     }
     /// Calls `f(state)` for each group's client, and marks it.
     template <class F>
@@ -76,9 +76,9 @@ public:
         for (auto const& [at, h] : timers_) f(*find(h)), mark(h);
     }
 
-    /// Marks the clients whose time has come.
-    void mark_expired(instant now) {
-        for (auto t = timers_.begin(); t != timers_.end() && t->first <= now; ++t) mark(t->second);
+    /// Marks the active clients whose timers expire at this time or earlier.
+    void mark_until(instant at) {
+        for (auto t = timers_.begin(); t != timers_.end() && t->first <= at; ++t) mark(t->second);
     }
     /// Serves one group's client, and appends it to `closed` if it is closed.
     void serve(client_handle h, instant now, std::vector<client_handle>& closed) {

@@ -75,7 +75,7 @@ public:
         else route_alone(time);
         auto* const link = commons_.pool.find(used_);
         if (link) calls_.send_cancels(*link, group_);
-        if (commons_.pool.is_shared() && !calls_.has_calls()) rest();
+        if (commons_.pool.is_shared() && !calls_.has_calls()) become_idle();
         else if (link && !router_.is_leaving()) send(*link, time);
     }
     /// It has been taken from the senders of this connection.
@@ -130,9 +130,12 @@ private:
         auto& pool = commons_.pool;
         cluster_search search{pool, router_, time};
         search.end_unsuitable();
-        router_.choose(pool, time, calls_.has_writes_in_flight());
-        search.end_spare();
-        follow_router(time.now());
+        bool const has_no_other = pool.links().size() == 1 && pool.links().front().id() == used_;
+        if (!has_no_other || router_.is_moving()) {
+            router_.choose(pool, time, calls_.has_writes_in_flight());
+            search.end_spare();
+            follow_router(time.now());
+        }
         if (auto const why = pool.take_refusal(calls_.has_calls() && used_ == 0))
             calls_.fail_all(why);
         calls_.expire(time, [this] { return trouble(); });
@@ -155,7 +158,7 @@ private:
         if (used_ != 0) commons_.pool.find(used_)->mark_used();
         else search_.restart();
     }
-    void rest() {
+    void become_idle() {
         calls_.shrink();
         search_.forget_denials();
     }
@@ -165,15 +168,15 @@ private:
         return group_ ? search_.trouble(commons_.pool, group_) : commons_.pool.trouble();
     }
 
-    /// If not, it waits for its turn.
-    bool has_turn(server_link& link) {
+    /// Whether it may send on this connection now. If not, it joins the connection's senders.
+    bool take_turn(server_link& link) {
         if (!commons_.pool.is_shared() || link.has_turn()) return true;
         if (std::exchange(queued_at_, link.id()) != link.id())
             link.share().senders().push_back(handle());
         return false;
     }
     void send(server_link& link, wake_time& time) {
-        if (!has_turn(link)) return;
+        if (!take_turn(link)) return;
         bool const is_shared = commons_.pool.is_shared();
         // A group's client gives up the number of a failed write only before its next write.
         // Otherwise thousands of them would keep trying that at a full host.
@@ -185,7 +188,7 @@ private:
                        .may_write = wants_to_write && !router_.is_moving(),
                        .in_session = router_.uses_sessions()};
         calls_.send(turn, time);
-        if (is_shared && turn.was_held_back && has_turn(link))
+        if (is_shared && turn.was_held_back && take_turn(link))
             time.has_come(time.now() + share_pause);
     }
     void serve_close(wake_time& time) {
@@ -193,7 +196,7 @@ private:
         auto* const link = commons_.pool.find(used_);
         if (link && !time.has_come(*close_by_)) {
             calls_.send_cancels(*link, group_);
-            if (close_request_ != 0 || !has_turn(*link)) return;
+            if (close_request_ != 0 || !take_turn(*link)) return;
             close_request_ = commons_.requests.add_loose(handle(), *link, request_use::write);
             return link->send(close_request_, close_session_message{calls_.session()}, group_);
         }

@@ -59,6 +59,7 @@ public:
     std::span<server_link> links() { return links_; }
     /// Null if it has ended. Valid likewise.
     server_link* find(link_id id) {
+        if (!links_.empty() && links_.front().id() == id) return links_.data();  // the usual case
         auto const found = std::ranges::lower_bound(links_, id, {}, &server_link::id);
         return found == links_.end() || found->id() != id ? nullptr : &*found;
     }

@@ -60,7 +60,8 @@ public:
     /// Closes a group's client, and forgets it afterwards. True if it needs an `advance` for that.
     bool release(client_handle h, instant now) {
         if (clients_.release(h)) return false;
-        return close(now, h), true;
+        close(now, h);
+        return true;
     }
 
     /// Why this call cannot begin, or success.
@@ -125,8 +126,12 @@ public:
         auto& parent = clients_.parent();
         out.closed.clear();
         pool_.end_silent(time);
-        if (pool_.is_shared()) serve_shared(time, out.closed);
-        else parent.serve(time), clients_.serve_marked(now, out.closed);
+        if (pool_.is_shared()) {
+            serve_shared(time, out.closed);
+        } else {
+            parent.serve(time);
+            clients_.serve_marked(now, out.closed);  // groups that are closed before any call
+        }
         out.is_closed = parent.is_closed() && !clients_.has_active_groups();
         if (out.is_closed) pool_.end_all(now);
         out.orders.clear();
@@ -156,17 +161,17 @@ private:
         auto& parent = clients_.parent();
         if (pool_.take_change()) {
             commons_->requests.sweep([this](link_id link) { return !pool_.find(link); });
-            clients_.for_each_active([](client_state const&) {});
+            clients_.mark_until(instant::max());
         }
         bool const has_calls = clients_.has_active_groups() || parent.is_active();
         if (auto const why = pool_.take_refusal(has_calls && !pool_.has_answering_link())) {
             parent.calls().fail_all(why);
             clients_.for_each_active([&](client_state& s) { s.calls().fail_all(why); });
         }
-        // Those that have waited come first. Afterwards none waits, or there is no room.
+        // Clients that have waited for a turn come first, so that none is starved.
         for (auto& link : pool_.links()) serve_senders(link, time, closed);
         parent.serve(time);
-        clients_.mark_expired(time.now());
+        clients_.mark_until(time.now());
         clients_.serve_marked(time.now(), closed);
         if (!parent.is_open()) return;
         bool const is_busy = clients_.has_active_groups() || parent.is_active();
@@ -234,11 +239,12 @@ private:
     }
     /// Frees the place of a request in its stream. Returns its client, or null if that is gone.
     client_state* take_answered(server_link& link, std::uint64_t number) {
-        auto const r = commons_->requests.at(number);
+        auto const& r = commons_->requests.at(number);
+        auto const client = r.client;
         link.share().remove(r.use, r.is_doubtful);
         if (r.is_loose) commons_->requests.remove_loose(number);
-        clients_.mark(r.client);
-        return clients_.find(r.client);
+        clients_.mark(client);
+        return clients_.find(client);
     }
     /// `reply` is null if it was too large to read.
     void take_answer(server_link& link, std::uint64_t number, reply_message const* reply,

@@ -47,8 +47,9 @@ public:
         if (is_doubtful) --doubtful_;
     }
 
-    /// The clients that wait for a turn, and those that wait to ping their group; oldest first.
+    /// The clients that wait for a turn to send calls; oldest first.
     core::ring<client_handle>& senders() { return senders_; }
+    /// The clients that wait to ping their group; oldest first.
     core::ring<client_handle>& askers() { return askers_; }
 
 private:

@@ -491,7 +491,9 @@ BOOST_AUTO_TEST_CASE(closing_a_group_spares_the_others_and_closing_the_parent_do
     BOOST_TEST((f.client.refusal({.client = h[0]}) == errc::not_running));
     BOOST_TEST(!f.end_of(f.write(h[1])));
 
+    auto const read = f.call(h[1], call_kind::read, "q");
     f.client.close(f.now);
+    BOOST_TEST((f.end_of(read) == errc::not_running));
     BOOST_TEST(fails_with(f.end_of(sent), errc::outcome_unknown, "parent client is closed"));
     BOOST_TEST(fails_with(f.client.refusal({.client = h[1]}), errc::not_running, "parent"));
     BOOST_TEST((f.groups[2].sessions == 0 && !f.effects.is_closed));

@@ -268,6 +268,20 @@ BOOST_AUTO_TEST_CASE(it_moves_to_the_leader_once_its_writes_are_answered) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(it_stays_and_writes_again_if_the_leader_dies_meanwhile) {
+    rig r{{.servers = {"a:1"}}};
+    r.a.is = mode::holds;
+    r.write("1");
+    r.pass(100ms);
+    r.leader = 2;
+    r.pass(500ms);
+    r.write("2");
+    BOOST_TEST(r.connected() == "ab");
+    r.b.is = mode::dead;
+    r.pass(100ms);
+    BOOST_TEST(r.a.seen == (lines{"1", "2"}));
+}
+
 BOOST_AUTO_TEST_CASE(it_works_through_a_follower_while_the_leader_is_unreachable) {
     rig r{{.servers = {"b:1"}}};
     r.a.is = mode::dead;
