@@ -92,11 +92,11 @@ BOOST_FIXTURE_TEST_CASE(a_resting_replica_is_small_even_if_it_was_busy, measured
     BOOST_REQUIRE(eventually([&] {
         return at(2).status().resting == groups + 1 && at(3).status().resting == groups + 1;
     }));
-    BOOST_REQUIRE(shrinks_to(12'000));
+    BOOST_REQUIRE(shrinks_to(11'850));
 
     // The log and the snapshots grow. The second round also fails if a replica has forgotten, at
     // rest, how many writes it has forwarded.
-    for (std::int64_t const bytes_max : {13'300, 14'100}) {
+    for (std::int64_t const bytes_max : {13'100, 13'900}) {
         for (std::uint64_t g = 1; g <= groups; ++g) use({g});
         BOOST_REQUIRE(shrinks_to(bytes_max));
     }

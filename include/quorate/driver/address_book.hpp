@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/node/announced_address.hpp>
 #include <quorate/peer_identity.hpp>
@@ -50,9 +51,9 @@ public:
     /// address, `client` is the admin address.
     announced_addresses of(member_id who) const {
         auto const e = std::ranges::find(entries_, who, &entry::who);
-        if (e == entries_.end()) return {};
-        announced_addresses found{announcements::complete(e->announced.client, e->peer_address),
-                                  announcements::complete(e->announced.admin, e->peer_address)};
+        if (e == entries_.end() || !e->announced) return {};
+        announced_addresses found{announcements::complete(e->announced->client, e->peer_address),
+                                  announcements::complete(e->announced->admin, e->peer_address)};
         if (found.client.empty()) found.client = found.admin;
         return found;
     }
@@ -71,14 +72,16 @@ private:
         member_id who;
         bool is_member = false;
         std::string peer_address{};  ///< from the configuration; of others, from the handshake
-        announced_addresses announced{};
+        /// None if it announced nothing, as usual on a host, which announces for all groups.
+        core::on_demand<announced_addresses> announced{};
     };
 
     void record(member_id who, std::string const& peer_address, announced_addresses const& a) {
         // A transport of the user's may pass on whatever it has received.
         auto const valid = [](std::string const& s) { return announcements::is_valid(s) ? s : ""; };
         entry& e = make_newest(who);
-        e.announced = {valid(a.client), valid(a.admin)};
+        if (a == announced_addresses{}) e.announced.reset();
+        else e.announced.get_or_make() = {valid(a.client), valid(a.admin)};
         if (!e.is_member) e.peer_address = peer_address.substr(0, announced_addresses::size_max);
         after_change();
     }
