@@ -22,7 +22,7 @@ inline std::atomic<std::int64_t> heap_bytes{0};
 /// A large block is a buffer of a whole host, whose size depends on timing, so it does not count.
 inline std::int64_t counted_size(void* block) {
     auto const bytes = ::malloc_usable_size(block) + sizeof(std::size_t);
-    return block && bytes < 32 * 1024 ? static_cast<std::int64_t>(bytes) : 0;
+    return block && bytes < (32U << 10U) ? static_cast<std::int64_t>(bytes) : 0;
 }
 
 }  // namespace host_test

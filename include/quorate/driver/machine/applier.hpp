@@ -10,7 +10,6 @@
 #include <mutex>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
-#include <quorate/core/release.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
@@ -237,7 +236,9 @@ public:
     }
     /// Call it between two turns.
     void release_memory() {
-        core::release_if_empty(batch_, results_, indices_);
+        batch_ = decltype(batch_){};
+        results_ = decltype(results_){};
+        indices_ = decltype(indices_){};
         static_cast<void>(command{std::move(next_)});
     }
 
