@@ -15,6 +15,8 @@ import json
 import os
 import pathlib
 import random
+import re
+import shlex
 import shutil
 import signal
 import subprocess
@@ -352,6 +354,20 @@ class Trial:
         self.destroy()
 
 
+def follow_the_manual(server: str, tool: str, root: pathlib.Path) -> None:
+    page = (pathlib.Path(__file__).resolve().parents[2] / "doc/groups.md").read_text()
+    script = re.findall(r"(?s)<!-- run by test/groups/operation.py -->\n```sh\n(.*?)```", page)[0]
+    with reserved_address() as peer, reserved_address() as at:
+        for shown, used in (("/tmp/shards", str(root / "manual")), ("127.0.0.1:7479", peer),
+                            ("127.0.0.1:7379", at), ("build/demo/bin/shard_server", server),
+                            ("build/demo/bin/quoratectl", tool)):
+            script = script.replace(shown, shlex.quote(used))
+        script = f"trap 'kill $(jobs -p); wait' EXIT\n{script}"
+        done = subprocess.run(["timeout", str(PATIENCE), "bash", "-ec", script],
+                              capture_output=True, text=True, check=False)
+    expect('"outcome":"applied"' in done.stdout, done.stdout + done.stderr)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
@@ -366,6 +382,7 @@ def main() -> None:
             tempfile.TemporaryDirectory(prefix="quorate-operation.")))
         servers = {n: Server(given.server, n, root, stack.enter_context(reserved_address()),
                              stack.enter_context(reserved_address())) for n in (*range(1, 7), 9)}
+        follow_the_manual(given.server, given.quoratectl, root)
         try:
             Trial(os.path.abspath(given.quoratectl), servers, root, given.groups).run()
         except Failure:
