@@ -26,7 +26,8 @@ public:
         step last{};                ///< has no hosts to ask if there never was a step
         bool may_have_run = false;  ///< a step has had an unknown outcome
         bool has_succeeded = false;
-        std::string answer{};  ///< to a dry run
+        bool is_unchanged = false;  ///< it is done, but not by a step of this command
+        std::string answer{};       ///< to a dry run
     };
 
     /// `trusts_answers`: a group whose step has succeeded is done, whatever later surveys show.
@@ -83,8 +84,12 @@ public:
             std::ranges::count(entries_, at, [](auto const& each) { return each.second.at; }));
     }
     std::uint64_t rounds() const { return rounds_; }
-    /// Groups that needed nothing when the command began.
-    std::uint64_t unchanged() const { return unchanged_; }
+    /// Groups that needed nothing when the command began, or have turned out to need nothing.
+    std::uint64_t unchanged() const {
+        auto const is_unchanged = [](auto const& each) { return each.second.is_unchanged; };
+        return unchanged_ +
+               static_cast<std::uint64_t>(std::ranges::count_if(entries_, is_unchanged));
+    }
     /// Groups that have been done at some time.
     std::uint64_t successes() const { return successes_; }
     /// Grows while the command gets on, and not while it merely repeats itself.
@@ -94,8 +99,10 @@ private:
     /// Null if the group needs no more work.
     entry* reopen(group_id group) {
         auto& e = entries_[group];
-        if (e.at == stage::failed || (e.at == stage::done && trusts_answers_)) return nullptr;
+        bool const is_trusted = e.at == stage::done && trusts_answers_ && !e.is_unchanged;
+        if (e.at == stage::failed || is_trusted) return nullptr;
         e.at = stage::open;
+        e.is_unchanged = false;
         return &e;
     }
     /// The plan has nothing for this group, so it is done, unless it is only out of sight.
@@ -112,7 +119,15 @@ private:
             return;
         }
         e.at = stage::done;
+        e.is_unchanged = trusts_answers_ && !may_have_changed(group, e, seen);
         succeed(e);
+    }
+    /// Precondition: no step has succeeded. A drop may still have succeeded at some of its hosts.
+    static bool may_have_changed(group_id group, entry const& e, survey const& seen) {
+        if (e.last.kind != step_kind::drop) return e.may_have_run;
+        auto const found = seen.groups.find(group);
+        return found == seen.groups.end() ||
+               !std::ranges::all_of(e.last.at, [&](node_id id) { return found->second.on(id); });
     }
     void succeed(entry& e) {
         if (std::exchange(e.has_succeeded, true)) return;

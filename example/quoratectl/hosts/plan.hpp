@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <quorate/codecs/splitmix64.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -121,6 +122,9 @@ private:
             return {{},
                     "cannot tell which groups exist: " + missing_text(seen_) +
                         "; start what is missing, or append 'force' if no group exists only there"};
+        if (is(host_verb::backup) && seen_.groups.empty())
+            return {
+                {}, "no group was found: check --at, or append 'force' for an empty backup", true};
         bool const deletes = is(host_verb::destroy) || is(host_verb::drop);
         if (!deletes || request_.plan || request_.groups.count() == 1 || seen_.groups.empty())
             return {};
@@ -150,14 +154,20 @@ private:
 
     // ---- placement
 
-    /// Adds the least loaded of `candidates` to `chosen`, until that has `count` hosts. False if
-    /// too few have room.
-    bool place(std::vector<node_id> candidates, std::size_t count, std::vector<node_id>& chosen) {
+    /// Adds the least loaded of `candidates` to the step's new hosts, until there are `count`.
+    /// False if too few have room.
+    bool place(std::vector<node_id> candidates, std::size_t count, step& s) {
+        auto& chosen = s.to;
         std::erase_if(candidates, [&](node_id id) {
             return std::ranges::count(chosen, id) != 0 || !why_unfit(id).empty();
         });
         if (chosen.size() + candidates.size() < count) return false;
-        std::ranges::sort(candidates, {}, [&](node_id id) { return std::pair{load_[id], id}; });
+        // A hash breaks ties. By ID, six hosts would form two sets that share no group, and so have
+        // no link by which a later command could discover the other set.
+        std::ranges::sort(candidates, {}, [&](node_id id) {
+            auto state = (s.group.value << 16U) + id.value;
+            return std::pair{load_[id], quorate::codecs::splitmix64(state)};
+        });
         for (std::size_t i = 0; chosen.size() < count; ++i) {
             chosen.push_back(candidates[i]);
             ++load_[candidates[i]];
@@ -230,13 +240,14 @@ private:
         if (!named.empty() && !std::ranges::includes(named, s.to))
             return refuse(
                 g, "its creation has begun on " + hosts_name(s.to) + ": name them too, or drop it");
-        if (place(allowed_hosts(), named.empty() ? replicas_default : named.size(), s.to))
+        if (place(allowed_hosts(), named.empty() ? replicas_default : named.size(), s))
             return add_placed(std::move(s));
         report_no_room(g, allowed_hosts(),
                        "fewer than three hosts were found: add more to --at, or use 'on'");
     }
     void check_existing(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
+        if (group.rival()) return refuse(g, rivalry_text(group));
         if (!guide.leads) return wait(g, "it exists already, but " + why_leaderless(group));
         if (!request_.hosts.empty() && !std::ranges::is_permutation(request_.hosts, guide.members))
             return refuse(g, "it exists already, on " + hosts_name(guide.members));
@@ -251,11 +262,12 @@ private:
         if (is(host_verb::drop)) return drop(g, group);
         auto const& guide = group.guide();
         bool const moves = static_cast<bool>(request_.from);
-        if (moves && !group.on(request_.from) && !guide.has_member(request_.from))
+        if (moves && !group.on(request_.from) && !guide.has_member(request_.from)) {
+            if (guide.members.empty() && !is(host_verb::drain))
+                return wait(g, "its members are unknown, because " + why_leaderless(group));
             return check_moved(g, guide);
-        if (auto const* const rival = group.rival())
-            return refuse(g, hosts_name({guide.host, rival->host}) +
-                                 " lead different groups of this number: drop one of them");
+        }
+        if (group.rival()) return refuse(g, rivalry_text(group));
         if (!guide.runs() || guide.is_abandoned()) return wait(g, why_leaderless(group));
         // A replica that knows no leader is asked too, because that may start an election.
         if (moves) return move(g, group);
@@ -299,7 +311,7 @@ private:
         if (repeat(s)) return;
         auto candidates = allowed_hosts();
         std::erase_if(candidates, [&](node_id id) { return guide.has_member(id); });
-        if (place(candidates, 1, s.to)) return add_placed(std::move(s));
+        if (place(candidates, 1, s)) return add_placed(std::move(s));
         report_no_room(g, candidates,
                        request_.hosts.empty()
                            ? "every host has a replica of it: add a new host to --at"

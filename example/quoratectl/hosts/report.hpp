@@ -106,9 +106,10 @@ inline std::string summary_text(host_request const& r, run_result const& run, st
     if (r.plan || !run.is_complete()) return text;
     if (r.verb == host_verb::drain)
         return text + "; " + host_name(r.from) + " has no replica, and can be stopped";
-    if (r.verb == host_verb::replace)
-        return text + "; no group has " + host_name(r.from) + " as a member";
-    return text;
+    if (r.verb != host_verb::replace) return text;
+    bool const has_seen_all = missing_lines(run.missing, r.from).empty();
+    return text + "; no group has " + host_name(r.from) + " as a member" +
+           (has_seen_all ? "" : ", unless it is only on missing hosts");
 }
 
 inline ending report_of(host_request const& r, run_result const& run) {
@@ -119,6 +120,7 @@ inline ending report_of(host_request const& r, run_result const& run) {
     std::uint64_t done = 0;
     std::string details;
     for (auto const& [group, e] : run.groups.entries()) {
+        if (e.is_unchanged) continue;
         if (e.at != ledger::stage::done) {
             (e.may_have_run ? unknown : failed).add(e.why, group);
         } else if (!r.plan) {
@@ -139,6 +141,9 @@ inline ending report_of(host_request const& r, run_result const& run) {
                  missing_lines(run.missing, r.verb == host_verb::replace ? r.from : node_id{});
     std::vector<std::string> errors;
     if (!run.refusal.empty()) errors.push_back(service::terminal_text(run.refusal));
+    else if (r.verb == host_verb::destroy && !r.force && run.groups.entries().empty() &&
+             !run.missing.empty())
+        errors.emplace_back("no group was found, but a missing host may have one");
     if (!failed.empty()) errors.push_back("these groups failed:" + failed.lines());
     if (!unknown.empty())
         errors.push_back("the outcome is unknown for these groups; you can repeat the command:" +

@@ -80,11 +80,13 @@ struct seen_group {
             return std::tuple{is_current, r.runs(), r.term, r.leads, r.commit};
         });
     }
-    /// A leader of another cluster than the guide's; null unless the group was created twice.
+    /// A replica of another cluster than the guide's, unless it is an orphan; null unless the group
+    /// was created twice. It need not lead: the original may be the one that has no leader now.
     seen_replica const* rival() const {
         auto const cluster = guide().cluster;
-        auto const at = std::ranges::find_if(
-            replicas, [&](seen_replica const& r) { return r.leads && r.cluster != cluster; });
+        auto const at = std::ranges::find_if(replicas, [&](seen_replica const& r) {
+            return cluster && r.cluster && r.cluster != cluster && r.trouble != "orphan";
+        });
         return at == replicas.end() ? nullptr : &*at;
     }
 };
@@ -122,6 +124,12 @@ inline std::string missing_text(survey const& seen) {
     parts.reserve(seen.missing.size());
     for (auto const& m : seen.missing) parts.push_back(missing_text(m));
     return joined(parts, "; ");
+}
+
+/// Precondition: the group has a rival.
+inline std::string rivalry_text(seen_group const& group) {
+    return hosts_name({group.guide().host, group.rival()->host}) +
+           " have different groups of this number: drop the replicas of one";
 }
 
 /// Precondition: it has one.

@@ -64,8 +64,7 @@ inline ending hosts_table(survey const& seen) {
 /// The first thing that is wrong with a group; empty if nothing is.
 inline std::string trouble_of(seen_group const& group, survey const& seen) {
     auto const& guide = group.guide();
-    if (auto const* const rival = group.rival())
-        return host_name(rival->host) + " leads another group of this number";
+    if (group.rival()) return rivalry_text(group);
     if (!guide.trouble.empty()) return trouble_text(guide);
     for (auto const& r : group.replicas)
         if (!r.trouble.empty()) return trouble_text(r);

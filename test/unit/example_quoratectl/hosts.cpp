@@ -6,6 +6,7 @@
 #include <quoratectl/hosts/plan.hpp>
 #include <quoratectl/hosts/report.hpp>
 #include <quoratectl/hosts/tables.hpp>
+#include <set>
 #include <sstream>
 #include <string>
 #include <variant>
@@ -130,8 +131,11 @@ BOOST_AUTO_TEST_CASE(wrong_words_are_refused_with_the_usage) {
 
 BOOST_FIXTURE_TEST_CASE(new_groups_go_to_the_least_loaded_hosts, four_hosts) {
     add(9, {1});
-    BOOST_TEST(plan("create 1-3") ==
-               "1 create on hosts 2,3,4; 2 create on hosts 1,2,3; 3 create on hosts 1,2,4");
+    BOOST_TEST(plan("create 1") == "1 create on hosts 2,3,4");
+    std::multiset<quorate::node_id> chosen;
+    for (auto const& s : ctl::plan_of(request("create 1-5"), seen).steps)
+        chosen.insert(s.to.begin(), s.to.end());
+    BOOST_TEST((chosen.count({1}) == 3 && chosen.count({2}) == 4 && chosen.count({4}) == 4));
     BOOST_TEST(plan("create 1 on 1") == "1 create on host 1");
     BOOST_TEST(has(plan("create 1 on 5"), "host 5 was not found"));
     seen.hosts[{2}].is_full = true;
@@ -139,6 +143,27 @@ BOOST_FIXTURE_TEST_CASE(new_groups_go_to_the_least_loaded_hosts, four_hosts) {
     BOOST_TEST(plan("create 1-2") == "1 create on hosts 1,3,4; 2 fails");
     seen.hosts[{4}].address = "0.0.0.0:1";
     BOOST_TEST(plan("create 1 on 4") == "1 fails");
+}
+
+BOOST_FIXTURE_TEST_CASE(six_hosts_share_groups_so_that_each_leads_to_the_others, four_hosts) {
+    for (std::uint64_t id = 5; id <= 6; ++id)
+        seen.hosts[{id}] = {.id = {id}, .address = "h:" + std::to_string(id), .groups_max = 9};
+    std::set<quorate::node_id> linked;
+    for (auto const& s : ctl::plan_of(request("create 1-18"), seen).steps)
+        if (s.to.front().value == 1) linked.insert(s.to.begin(), s.to.end());
+    BOOST_TEST(linked.size() == 6U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_second_copy_is_not_taken_for_a_group_without_leader, four_hosts) {
+    add(1, {1, 2, 3});
+    replica(1, 0).leads = false;
+    auto& second = add_replica(1, 4, "running");
+    second.leads = true;
+    second.cluster = {9, 9};
+    for (auto const* const line : {"backup d", "destroy 1", "create 1"})
+        BOOST_TEST(plan(line) == "1 fails", line);
+    for (std::size_t i = 0; i < 3; ++i) replica(1, i).trouble = "orphan";
+    BOOST_TEST((asked("backup d") == ids{{4}}));
 }
 
 BOOST_FIXTURE_TEST_CASE(no_group_is_created_twice, four_hosts) {
@@ -180,6 +205,7 @@ BOOST_FIXTURE_TEST_CASE(moves_continue_from_what_the_hosts_report, four_hosts) {
     BOOST_TEST(plan("move 1-9,11 1 4") ==
                "1 move from host 1 to host 4; 3 waits; 5 fails; 11 fails; 1 unchanged");
     BOOST_TEST(plan("move 4 1 4") == "4 fails");
+    ++seen.hosts[{3}].groups;
     BOOST_TEST(plan("drain 1") ==
                "1 move from host 1 to host 4; 5 move from host 1 to host 2; 3 waits");
     BOOST_TEST(has(plan("drain 1", {{{5}, {{3}}}}), "5 move from host 1 to host 3"));
@@ -208,6 +234,20 @@ BOOST_FIXTURE_TEST_CASE(only_a_lost_host_is_replaced, four_hosts) {
     BOOST_TEST((asked("replace 3 4") == ids{{2}}));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_replacement_claims_nothing_about_unknown_members, four_hosts) {
+    lose(3);
+    auto const text = [&] {
+        ctl::run_result run{ctl::ledger{true}, "", seen.missing};
+        begin(run.groups, "replace 3 4");
+        return ctl::report_of(request("replace 3 4"), run).text;
+    };
+    BOOST_TEST(text().ends_with("no group has host 3 as a member"));
+    lose(2);
+    BOOST_TEST(has(text(), "unless it is only on missing hosts"));
+    add_replica(1, 1, "");  // it is starting
+    BOOST_TEST(plan("replace 3 4") == "1 waits");
+}
+
 BOOST_FIXTURE_TEST_CASE(levels_rise_only_when_all_hosts_are_updated, four_hosts) {
     for (std::uint64_t g = 1; g <= 3; ++g) add(g, {1, 2});
     replica(2, 0).level_known = replica(2, 1).level_known = replica(3, 1).level_known = 1;
@@ -215,6 +255,8 @@ BOOST_FIXTURE_TEST_CASE(levels_rise_only_when_all_hosts_are_updated, four_hosts)
 }
 
 BOOST_FIXTURE_TEST_CASE(a_backup_misses_no_group_silently, four_hosts) {
+    BOOST_TEST(plan("backup d").starts_with("no group was found"));
+    BOOST_TEST(plan("backup d force") == "");
     add(1, {1, 2, 3});
     add(2, {2, 3, 4});
     BOOST_TEST((asked("backup d") == ids{{2}, {3}, {1}}));
@@ -222,6 +264,7 @@ BOOST_FIXTURE_TEST_CASE(a_backup_misses_no_group_silently, four_hosts) {
     BOOST_TEST(plan("backup d") == "2 back up; 1 back up");
     auto& second = add_replica(1, 4, "running");
     second.leads = true;
+    second.cluster = {9, 9};
     BOOST_TEST(plan("backup d") == "2 back up; 1 fails");
     lose(4);
     BOOST_TEST(plan("backup d except 1") == "2 back up");
@@ -254,6 +297,29 @@ BOOST_FIXTURE_TEST_CASE(an_unknown_outcome_stays_until_a_survey_decides_it, four
     begin(l, line);
     e = ctl::report_of(request(line), run);
     BOOST_TEST((e.code == ctl::exit_code::refused && has(ctl::json_of(e), R"("partial")")));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_group_that_recovers_by_itself_counts_as_unchanged, four_hosts) {
+    add(1, {1, 2});
+    for (std::string const line : {"create 1", "drop 1-2 force"}) {
+        replica(1, 0).leads = false;
+        replica(1, 0).trouble = "orphan";
+        ctl::run_result run{ctl::ledger{true}};
+        if (begin(run.groups, line) != 0) run.groups.record({1}, {kind::try_again}, false);
+        replica(1, 0).leads = true;
+        replica(1, 0).trouble = "";
+        begin(run.groups, line);
+        auto const e = ctl::report_of(request(line), run);
+        BOOST_TEST(e.text.ends_with("ed 0 groups; 1 needed no change"), e.text);
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_group_on_a_missing_host_is_not_destroyed, four_hosts) {
+    add(1, {1});
+    lose(1);
+    ctl::run_result run{ctl::ledger{true}, "", seen.missing};
+    begin(run.groups, "destroy 1");
+    BOOST_TEST((ctl::report_of(request("destroy 1"), run).code == ctl::exit_code::refused));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_drain_believes_only_surveys_and_does_not_run_for_ever, four_hosts) {
