@@ -174,6 +174,7 @@ BOOST_FIXTURE_TEST_CASE(a_host_that_failed_to_open_calls_no_group_missing, opera
     make_with_port(1, {.outlive_node = true});
     BOOST_REQUIRE(completed([&](auto h) { at(1).async_open(std::move(h)); }));
     BOOST_TEST(is(get(1, at_group(7, "status")), 503, "not_running"));
+    BOOST_TEST(is(get(1, "/v1/groups"), 503, "not_running"));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_creation_that_waits_for_a_full_host_is_not_rejected, operated) {

@@ -83,9 +83,9 @@ private:
         group_paging paging;
         if (auto bad = read_group_paging(call.request.head.query, paging))
             return call.respond(rejection(400, bad));
-        // A tool would take a list that is still filling for complete.
-        if (host_.status().state < run_state::running)
-            return call.respond(rejection(503, {errc::not_running, "this host is starting"}));
+        // A tool would take an incomplete list for complete.
+        if (auto const status = host_.status(); status.state < run_state::running || status.failure)
+            return call.respond(rejection(503, {errc::not_running, why_not_ready(status)}));
         survey_->list(paging, call.respond);
     }
 
