@@ -106,3 +106,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} ahead or behind"
+      - alert: QuorateGroupsInTrouble
+        expr: quorate_host_groups_in_trouble{trouble=~"stopped|stalled|leaderless|orphan"} > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} replicas in trouble: {{ $labels.trouble }}"
+      - alert: QuorateHostFull
+        expr: quorate_host_full == 1
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} has reached live_bytes_max, so its groups reject writes"

@@ -12,11 +12,13 @@
 #include <iostream>
 #include <quorate/backups/restore_host.hpp>
 #include <quorate/host.hpp>
+#include <quorate/hosting/lost_groups.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <string>
+#include <vector>
 #include "shard.hpp"
 
 namespace shard_server {
@@ -30,6 +32,8 @@ struct settings {
     std::uint32_t id = 0;
     std::string directory, peer, listen, backup;
     std::string name = "shards";
+    std::vector<quorate::node_id> lost;
+    bool recovers = false;
 };
 
 service::flag_table flags_of(settings& s) {
@@ -43,7 +47,34 @@ service::flag_table flags_of(settings& s) {
     t.add({"--restore", "BACKUP",
            "first restores a directory from quoratectl backup into an empty DIR",
            text_into(s.backup)});
+    t.add({"--lost", "N",
+           "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
+           "without these hosts, and exits",
+           [&s](std::string const& name, std::string const& value) {
+               std::uint32_t id = 0;
+               auto bad = service::number_into(id)(name, value);
+               s.lost.push_back({id});
+               return bad;
+           }});
+    t.add({"--recover", "",
+           "with --lost: also makes this host the only member of those groups. Committed writes "
+           "may be lost; read doc/groups.md first",
+           service::assign_to(s.recovers, true)});
     return t;
+}
+
+quorate::failure recover(settings const& s, quorate::host_options<> const& options) {
+    auto const [groups, not_found] = quorate::find_lost_groups(options, s.lost);
+    if (not_found) return not_found;
+    quorate::majority const alone{options.id};
+    auto const [reports, bad] = s.recovers ? quorate::recover_lost_groups(options, groups, alone)
+                                           : quorate::look_at_lost_groups(options, groups, alone);
+    if (bad) return bad;
+    for (auto const& [group, report] : reports)
+        std::cout << "group " << group.value << ": the log ends at index "
+                  << report.last.index.value << " of term " << report.last.term.value << '\n';
+    std::cout << reports.size() << (s.recovers ? " groups recovered\n" : " groups to recover\n");
+    return {};
 }
 
 /// Runs until SIGINT or SIGTERM, or until the host fails.
@@ -55,6 +86,7 @@ quorate::failure run(settings const& s) {
                                           .directory = s.directory,
                                           .transport = {.listen = s.peer},
                                           .disk = disk.get_executor()};
+    if (!s.lost.empty()) return recover(s, options);
     if (!s.backup.empty()) {
         quorate::work_progress progress;
         auto const [groups, bad] = quorate::backups::restore_host<machine>(
@@ -101,6 +133,7 @@ int main(int argc, char** argv) try {
     }
     if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
         return fail(2, "give --id (1 or more), --dir, --peer and --listen; --help explains them");
+    if (s.recovers && s.lost.empty()) return fail(2, "--recover needs --lost");
     auto const bad = run(s);
     return bad ? fail(1, bad.text) : 0;
 } catch (std::exception const& e) {

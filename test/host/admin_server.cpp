@@ -137,8 +137,8 @@ BOOST_FIXTURE_TEST_CASE(it_answers_before_the_host_opens_and_closes_when_it_stop
     BOOST_TEST(is(get(1, "/v1/groups?limit=0"), 400, "'limit'"));
     create_group(7, {1});
     auto const scrape = get(1, "/metrics");
-    for (auto const* line :
-         {"\nquorate_host_groups 1\n", "\nquorate_notices_total 7\n", "\nown 1\n"})
+    for (auto const* line : {"\nquorate_host_groups 1\n", "\nquorate_host_full 0\n",
+                             "\nquorate_notices_total 7\n", "\nown 1\n"})
         BOOST_TEST(scrape.has(line), line);
     BOOST_TEST(!stop(1));
     BOOST_TEST(eventually([&] { return !http_test::caller{port(1)}.is_connected(); }));

@@ -180,3 +180,23 @@ tests:
         exp_alerts:
           - exp_labels: {job: quorate, instance: s, severity: ticket}
             exp_annotations: {summary: "s: its clock is 1m 0s ahead or behind"}
+  - name: hosts of many groups
+    interval: 1m
+    input_series:
+      - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="leaderless"}'
+        values: 900 900 0 0 0 0 0 0 3+0x10
+      - series: 'quorate_host_full{job="quorate", instance="a"}'
+        values: 0+0x9 1+0x9
+    alert_rule_test:
+      - {eval_time: 7m, alertname: QuorateGroupsInTrouble}
+      - {eval_time: 7m, alertname: QuorateHostFull}
+      - eval_time: 15m
+        alertname: QuorateGroupsInTrouble
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, trouble: leaderless, severity: page}
+            exp_annotations: {summary: "a has 3 replicas in trouble: leaderless"}
+      - eval_time: 15m
+        alertname: QuorateHostFull
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, severity: page}
+            exp_annotations: {summary: "a has reached live_bytes_max, so its groups reject writes"}
