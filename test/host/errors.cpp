@@ -99,7 +99,7 @@ BOOST_AUTO_TEST_CASE(a_host_with_too_many_groups_refuses_creations_and_moves_fro
     BOOST_TEST(says(create(3, {4}, members({2, 3})), errc::host_full, "groups_max"));
     BOOST_TEST(at(3).groups() == std::vector<group_id>{{3}});
 
-    wanted_membership<majority> wanted{.quorum = majority::of(1, 2)};
+    wanted_membership<majority> wanted{.members = {}, .quorum = majority::of(1, 2)};
     for (auto const& m : members({1, 2})) wanted.members.push_back({m.id, m.address});
     error_code moved;
     BOOST_REQUIRE(eventually([&] {
