@@ -37,7 +37,7 @@ inline sighting look(credentials const& own, service::server_address const& at,
     admin_client client{own, at, patience};
     auto const status = client.get("/v1/status");
     if (is_host_status(status.value))
-        return absence{at.text + " is a host of many groups: name one with --group", true};
+        return absence{at.text + " is a host of many groups: name one with --group", true, true};
     auto server = status.status == 200 ? read_status(status.value) : std::nullopt;
     if (!server) return absence{client.complaint(status), status.is_denied()};
     server->members = read_members(client.get("/v1/members").value);

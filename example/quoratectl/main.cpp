@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // Operates any program that has a quorate::server or admin_server (doc/quoratectl.md).
+#include <atomic>
 #include <cstdlib>
 #include <exception>
 #include <quorate/service/process/own_process.hpp>
@@ -9,6 +10,7 @@
 #include <quorate/version.hpp>
 #include <string>
 #include <utility>
+#include <variant>
 #include "common/commands.hpp"
 #include "hosts/commands.hpp"
 #include "http_link.hpp"
@@ -61,6 +63,7 @@ Hosts of many groups (GROUPS is like 7 or 1-3000,4000; HOST is an ID; add a new 
   hosts                       list the hosts
   groups [GROUPS] [trouble]   list the groups, or only those in trouble
   create GROUPS [on HOST,...] create groups, by default on the three least loaded hosts
+  add GROUPS HOST,...         make hosts voters of the groups, such as after a restore
   move GROUPS FROM TO         move replicas from one host to another
   drain HOST [to HOST,...]    move all replicas away from a host, so that it can be stopped
   replace LOST NEW            give the replicas of a lost host to a host with a new ID
@@ -82,6 +85,7 @@ To restore a backup, use the server program itself (doc/backup_howto.md).
 
 Options:
   --at HOST:PORT,...          the admin ports, or a service's client ports; one is enough to find
+                              the other members, but list every host that shares no group with
                               the others (default: $QUORATE_AT)
   --group ID                  send the command to this group of the hosts
   --token-file FILE           read the token from FILE (default: the value of $QUORATE_TOKEN)
@@ -129,15 +133,7 @@ ending with_outcome(ending e, char const* success) {
     return e;
 }
 
-ending run(options& o, credentials& own) {
-    if (o.is_command("token")) return new_token(o.words);
-    if (auto e = run_host_command(o, own)) return std::move(*e);
-    if (auto const bad = own.group ? locate_group(o, own) : ""; !bad.empty()) {
-        auto const e = fail(exit_code::refused, service::terminal_text(bad));
-        bool const has_outcome = is_change(o) || o.is_command("plan") || o.is_command("propose");
-        return has_outcome ? with_outcome(e, "") : e;
-    }
-    auto const link = http_link(own);
+ending run_node_command(options const& o, credentials const& own, server_link const& link) {
     if (o.is_command("status") || o.is_command("snapshot")) {
         if (o.words.size() != 1)
             return fail(exit_code::wrong_arguments,
@@ -149,6 +145,31 @@ ending run(options& o, credentials& own) {
     auto e = run_command(o, link);
     if (o.is_command("plan")) return with_outcome(e, "planned");
     return is_change(o) ? with_outcome(e, "applied") : e;
+}
+
+ending run(options& o, credentials& own) {
+    if (o.is_command("token")) return new_token(o.words);
+    if (auto e = run_host_command(o, own)) return std::move(*e);
+    if (auto const bad = own.group ? locate_group(o, own) : ""; !bad.empty()) {
+        auto const e = fail(exit_code::refused, service::terminal_text(bad));
+        bool const has_outcome = is_change(o) || o.is_command("plan") || o.is_command("propose");
+        return has_outcome ? with_outcome(e, "") : e;
+    }
+    // If only hosts answer, one line of advice replaces the complaints about each address.
+    std::atomic<bool> met_a_host = false;
+    std::atomic<bool> met_a_node = false;
+    auto link = http_link(own);
+    link.look = [&, inner = link.look](auto const& at, auto patience, bool closely) {
+        auto found = inner(at, patience, closely);
+        auto const* const absent = std::get_if<absence>(&found);
+        if (!absent) met_a_node = true;
+        else if (absent->is_host) met_a_host = true;
+        return found;
+    };
+    auto e = run_node_command(o, own, link);
+    if (e.code == exit_code::refused && met_a_host && !met_a_node)
+        e.error = service::terminal_text(not_for_hosts_text(o.words));
+    return e;
 }
 
 }  // namespace

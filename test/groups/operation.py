@@ -3,9 +3,9 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """quoratectl operates hosts of shard_server, and no acknowledged write is lost.
 
-Under load, a fourth host joins three, the first is drained and stopped, a backup is taken and
-restored elsewhere, and a lost host is replaced. No command of quoratectl is retried, except the
-two that the test interrupts."""
+Under load, a backup is taken and restored on a host that then grows to three, a fourth host joins
+the original three, the first is drained and stopped, and a lost host is replaced. No command of
+quoratectl is retried, except those that the test interrupts."""
 import argparse
 import concurrent.futures
 import contextlib
@@ -32,6 +32,7 @@ from hosts import PATIENCE, Failure, reserved_address, wait_until  # noqa: E402
 
 CLIENTS = 4
 WRITE_PAUSE = 0.01  # seconds; every write is read back, so their number must stay moderate
+DUPLICATE = 33  # the key of a second server with ID 3
 Write = tuple[int, str]  # group and key; the value is the key
 
 
@@ -252,7 +253,9 @@ class Trial:
         for line in ("create 0", "move 1 2", "drain 1 to 1", "--group 1 hosts", "--group x members",
                      "drain 1 --parallel 0", "backup -", "backup"):
             self.ctl(line, [1], 2)
-        self.ctl("members", [1], 1, "name one with --group")
+        self.ctl("members", [1, 2], 1, "quoratectl: --at names hosts of many groups: name a group")
+        self.ctl("replace 3 127.0.0.1:1", [1], 1, "run 'replace 3 NEW'")
+        self.ctl("--group 1 advise", [1], 2, "does not support hosts")
         self.ctl("drain 1", [1], 1, "add a new host to --at")
         self.ctl("move 1 1 4", [1], 1, "host 4 was not found")
         self.ctl("replace 1 4", [1, 4], 1, "use 'drain'")
@@ -268,6 +271,12 @@ class Trial:
         expect(self.servers[4].status()["groups"] == 0, "a dry run has moved a group")
         expect(not (self.root / "backup").exists(), "a dry run has written a backup")
         self.expect_all_on(1, 2, 3)
+
+    def duplicate_id(self) -> None:
+        """An empty process with the ID of host 3 must not hide the real one."""
+        self.servers[DUPLICATE].start()
+        self.ctl("drain 3", [1, DUPLICATE, 4], 1, "are both host 3")
+        self.servers[DUPLICATE].end()
 
     def drain(self) -> None:
         with timed("drain host 1, in two runs"):
@@ -291,10 +300,46 @@ class Trial:
         with timed(f"read {len(before)} writes from the restored host"):
             in_parallel([restored], before, check)
         self.ctl("groups", [2, 9], 1, "different clusters")
-        restored.end()
+        self.grow(before)
+        self.same_name()
         damaged = self.root / "backup" / "group-3.backup"
         os.truncate(damaged, damaged.stat().st_size - 1)
         self.ctl("verify backup", [2], 1, "group 3: ")
+
+    def grow(self, writes: Sequence[Write]) -> None:
+        """The restored host 9 is the only member of each group."""
+        hosts = (7, 8, 9)
+        for number in (7, 8):
+            self.servers[number].start("--name", "restored")
+        line = f"add {self.all} 7,8"
+        self.ctl(f"plan {line}", hosts, 0, f"{self.all}: add hosts 7,8")
+        expect(self.servers[7].status()["groups"] == 0, "a dry run has added a host")
+        with timed("grow the restored host to three, in two runs"):
+            self.interrupt(line, [9, 8, 7], signal.SIGKILL)
+            self.ctl(line, hosts)
+        self.ctl(line, hosts, 0, f"extended 0 groups; {self.groups} needed no change")
+        self.expect_all_on(*hosts)
+
+        def preferred_leaders() -> set[int]:
+            """Empty unless each group is led by its only member with a priority."""
+            groups = self.servers[9].status("/v1/groups")["groups"]
+            are_led = all([m["id"] for m in g["members"] if m["priority"]] == [g["leader"]]
+                          for g in groups)
+            return {g["leader"] for g in groups} if are_led else set()
+        wait_until(lambda: len(preferred_leaders()) >= (3 if self.groups >= 30 else 1),
+                   "the leaders to spread")
+        self.servers[9].end()
+        in_parallel([self.servers[7], self.servers[8]], writes, check)
+        for number in (7, 8):
+            self.servers[number].end()
+
+    def same_name(self) -> None:
+        """A restored host has the name of the original ones."""
+        restored = self.servers[10]
+        restored.start("--restore", str(self.root / "backup"))
+        wait_until(lambda: restored.status()["leading"] == self.groups, "the restored groups")
+        self.ctl(f"create {self.groups + 1}", [2, 10], 1, "restored or recovered")
+        restored.end()
 
     def replace(self) -> None:
         lost = self.servers[2]
@@ -304,9 +349,10 @@ class Trial:
         self.start(5)
         self.ctl("hosts", [3], 0, "MISSING")
         self.ctl(f"create {self.groups + 1} --wait 1", [3, 5], 1, "cannot tell")
+        self.ctl("backup second --wait 1", [3], 1, "the backup would lack")
         with timed("replace host 2, in two runs"):
             self.interrupt("replace 2 5", [3, 5], signal.SIGINT)
-            self.ctl("replace 2 5", [3, 5], 0, "no group has host 2 as a member")
+            self.ctl("replace 2 5", [3, 5], 0, "no group that was seen has host 2 as a member")
         self.expect_all_on(3, 4, 5)
 
     def one_group(self) -> None:
@@ -320,6 +366,11 @@ class Trial:
         self.ctl("--group 2 priority 4 7", [6])
         wait_until(lambda: self.servers[4].status("/v1/groups/2/members")["members"][1]["priority"]
                    == 7, "the new priority")
+        self.ctl("add 2 6", [3, 6], 0, "extended 1 group")
+        members = self.servers[4].status("/v1/groups/2/members")["members"]
+        expect(members[1]["priority"] == 7, "'add' has changed a group's own priorities")
+        self.ctl("--group 2 remove 6", [4])
+        wait_until(lambda: self.servers[6].status()["groups"] == 1, "host 6 to delete group 2")
         self.ctl("--group 2 top --once", [3], 0, "applied/s")
         self.ctl("--group 2 backup one.backup", [6], 0, "bytes of state")
         self.ctl("verify one.backup", [6], 0, "whole")
@@ -335,6 +386,7 @@ class Trial:
         self.servers[6].start()
         wait_until(lambda: self.servers[6].status()["orphans"] == 1, "an orphan")
         self.ctl("groups trouble", [6], 0, "orphan on host 6")
+        self.ctl("destroy 1", [6], 1, "delete them with 'drop 1'")
         self.ctl("drop 1 on 6", [6], 0, "dropped 1 group")
         wait_until(lambda: not self.layout([3, 4, 5, 6]), "all replicas to be deleted")
         self.ctl(f"destroy {self.all} force", [3], 0, "destroyed 0 groups")
@@ -343,8 +395,9 @@ class Trial:
         self.create()
         self.look()
         self.refuse_and_plan()
+        self.duplicate_id()
         with Load(self.running, self.groups, self.writes) as load:
-            for step in (self.drain, self.back_up_and_restore, self.replace):
+            for step in (self.back_up_and_restore, self.drain, self.replace):
                 load.await_writes()
                 step()
             load.await_writes()
@@ -381,7 +434,11 @@ def main() -> None:
         root = pathlib.Path(stack.enter_context(
             tempfile.TemporaryDirectory(prefix="quorate-operation.")))
         servers = {n: Server(given.server, n, root, stack.enter_context(reserved_address()),
-                             stack.enter_context(reserved_address())) for n in (*range(1, 7), 9)}
+                             stack.enter_context(reserved_address())) for n in range(1, 11)}
+        (root / "duplicate").mkdir()
+        servers[DUPLICATE] = Server(given.server, 3, root / "duplicate",
+                                    stack.enter_context(reserved_address()),
+                                    stack.enter_context(reserved_address()))
         follow_the_manual(given.server, given.quoratectl, root)
         try:
             Trial(os.path.abspath(given.quoratectl), servers, root, given.groups).run()

@@ -29,6 +29,7 @@ using json_fields = std::function<void(service::json_writer&)>;
 struct absence {
     std::string text;        ///< begins with the address
     bool is_denied = false;  ///< it refused the credentials, so asking again is of no use
+    bool is_host = false;    ///< it is a host of many groups, and no group was named
 };
 using sighting = std::variant<seen_server, absence>;
 

@@ -54,6 +54,8 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
     auto const whom = parser.meant_for();
     if (whom == addressee::host && own.group)
         return fail(exit_code::wrong_arguments, "this command is for hosts, and takes no --group");
+    if (own.group && o.is_command("advise"))
+        return fail(exit_code::wrong_arguments, not_for_hosts_text(o.words));
     if (whom == addressee::node || own.group ||
         (whom == addressee::either && !is_at_a_host(o, own)))
         return std::nullopt;
@@ -81,6 +83,7 @@ inline std::string locate_group(options& o, credentials& own) {
     of_hosts.group = {};
     auto const seen = surveyor{o, of_hosts}.look(group_set::of({own.group.value, own.group.value}));
     if (seen.hosts.empty()) return missing_text(seen);
+    if (!seen.refusal.empty()) return seen.refusal;
     if (seen.groups.empty())
         return "no host has group " + std::to_string(own.group.value) +
                (seen.missing.empty() ? "" : "; " + missing_text(seen));

@@ -34,7 +34,8 @@ inline std::optional<seen_host> read_host(json::value const& v) {
         h.in_trouble += number(name);
     for (auto const& l : array_in(v, "links"))
         if (node_id const id{number_in(l, "id").value_or(0)})
-            h.links.push_back({id, flag_in(l, "up"), text_in(l, "admin_address")});
+            h.links.push_back(
+                {id, flag_in(l, "up"), text_in(l, "admin_address"), text_in(l, "address")});
     if (!is_host_status(v) || !h.id) return std::nullopt;
     return h;
 }
@@ -57,6 +58,8 @@ inline seen_replica read_replica(json::value const& v, node_id host) {
     for (auto const& m : array_in(v, "members")) {
         r.members.push_back({number_in(m, "id").value_or(0)});
         if (!flag_in(m, "votes")) r.learners.push_back(r.members.back());
+        if (auto const priority = number_in(m, "priority").value_or(0))
+            r.priorities[r.members.back()] = priority;
     }
     return r;
 }
@@ -81,7 +84,7 @@ inline std::optional<replica_page> read_page(json::value const& v, node_id host,
     return page;
 }
 
-/// Below the group's prefix. Precondition: the step is not a backup.
+/// Below the group's prefix. Precondition: the step is neither `backup` nor `add`.
 inline char const* path_of(step_kind kind) {
     return kind == step_kind::create    ? "/v1/create"
            : kind == step_kind::destroy ? "/v1/destroy"

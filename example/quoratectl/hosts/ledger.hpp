@@ -71,7 +71,7 @@ public:
             if (is_dry_run) e.answer = std::move(a.text);
             return succeed(e);
         }
-        e.why = std::move(a.text);
+        e.why = std::move(a.text) + e.last.hint;
         if (a.what == answer::kind::refused) e.at = stage::failed;
         // A later rejection says nothing about this try (rule: no-outcome-means-unknown).
         if (a.what == answer::kind::unknown) e.may_have_run = true;

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <map>
 #include <quorate/codecs/splitmix64.hpp>
-#include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <string>
@@ -16,11 +15,12 @@
 #include <vector>
 #include "request.hpp"
 #include "survey.hpp"
+#include "voters.hpp"
 
 /// Decides what is left to do for a request, from what the hosts report. Pure.
 namespace quoratectl {
 
-enum class step_kind : std::uint8_t { create, destroy, drop, move, upgrade, backup };
+enum class step_kind : std::uint8_t { create, destroy, drop, add, move, upgrade, backup };
 
 /// What is done to one group. Every step may be repeated.
 struct step {
@@ -31,6 +31,8 @@ struct step {
     node_id from{};             ///< for `move`
     std::vector<node_id> to{};  ///< the hosts that get a replica
     bool force = false;
+    std::vector<service::cluster_request> edits{};  ///< for `add`, in order
+    std::string hint{};                             ///< is appended to the reason if the step fails
     friend bool operator==(step const&, step const&) = default;
 };
 
@@ -60,11 +62,13 @@ public:
     planner(host_request const& request, survey const& seen, placements const& earlier)
         : request_{request}, seen_{seen}, earlier_{earlier} {
         for (auto const& [id, host] : seen.hosts) load_[id] = host.groups;
+        for (auto const& each : seen.groups) selected_ += is_selected(each.first) ? 1U : 0U;
     }
 
     /// Precondition: the request is a change or a backup.
     host_plan run() && {
         plan_.refusal = check_hosts();
+        if (plan_.refusal.why.empty()) plan_.refusal = check_leaders();
         if (plan_.refusal.why.empty()) plan_.refusal = check_request();
         if (!plan_.refusal.why.empty()) return std::move(plan_);
         if (is(host_verb::create)) {
@@ -72,8 +76,11 @@ public:
             return std::move(plan_);
         }
         for (auto const& [g, group] : seen_.groups)
-            if (request_.groups.contains(g) && !request_.except.contains(g)) change(g, group);
-        if (is(host_verb::move) || is(host_verb::upgrade)) report_unknown_groups();
+            if (is_selected(g)) change(g, group);
+        if (is(host_verb::add) || is(host_verb::move) || is(host_verb::upgrade))
+            report_unknown_groups();
+        if (!is(host_verb::drop))
+            for (auto& s : plan_.steps) s.hint = quorum_hint(seen_.groups.at(s.group));
         // Requests to groups without a leader may wait, and must not hold up the others.
         std::ranges::sort(plan_.steps, {}, [&](step const& s) {
             return std::pair{!seen_.groups.at(s.group).guide().leader, s.group};
@@ -83,6 +90,9 @@ public:
 
 private:
     bool is(host_verb verb) const { return request_.verb == verb; }
+    bool is_selected(group_id g) const {
+        return request_.groups.contains(g) && !request_.except.contains(g);
+    }
     void wait(group_id g, std::string why) { plan_.obstacles.push_back({g, std::move(why)}); }
     void refuse(group_id g, std::string why) {
         plan_.obstacles.push_back({g, std::move(why), true});
@@ -112,35 +122,39 @@ private:
         }
         return {};
     }
+    /// The hosts may be those of two stores, such as an original and its restored backup.
+    obstacle check_leaders() const {
+        if (!needs_all_groups(request_.verb)) return {};
+        for (auto const& [g, group] : seen_.groups)
+            if (group.has_two_leaders() && group.rival())
+                return {{},
+                        "group " + std::to_string(g.value) + " has two leaders, because " +
+                            rivalry_text(group),
+                        true};
+        return {};
+    }
     obstacle check_request() const {
         if (request_.force) return {};
         auto const lost = seen_.hosts.find(request_.from);
         if (is(host_verb::replace) && lost != seen_.hosts.end() && lost->second.groups != 0)
             return {{}, host_name(request_.from) + " runs and has replicas: use 'drain'", true};
-        if ((is(host_verb::create) && !seen_.missing.empty()) ||
-            (is(host_verb::backup) && may_hide_a_group()))
-            return {{},
-                    "cannot tell which groups exist: " + missing_text(seen_) +
-                        "; start what is missing, or append 'force' if no group exists only there"};
+        if ((is(host_verb::create) || is(host_verb::backup)) && !seen_.missing.empty())
+            return {
+                {},
+                "cannot tell which groups exist: " + missing_text(seen_) +
+                    (is(host_verb::backup) ? "; the backup would lack any group that exists only "
+                                             "there: start what is missing, or append 'force'"
+                                           : "; start what is missing, or append 'force' if no "
+                                             "group exists only there")};
         if (is(host_verb::backup) && seen_.groups.empty())
             return {
                 {}, "no group was found: check --at, or append 'force' for an empty backup", true};
         bool const deletes = is(host_verb::destroy) || is(host_verb::drop);
-        if (!deletes || request_.plan || request_.groups.count() == 1 || seen_.groups.empty())
-            return {};
+        if (!deletes || request_.plan || request_.groups.count() == 1 || selected_ == 0) return {};
         return {{},
-                "this can delete the data of " + count_text(seen_.groups.size()) +
+                "this can delete the data of " + count_text(selected_) +
                     " for ever, so nothing was done; check it with 'plan', then append 'force'",
                 true};
-    }
-    /// Whether enough hosts are missing to hold all replicas of a group like the smallest one seen.
-    bool may_hide_a_group() const {
-        if (seen_.missing.empty()) return false;
-        auto const is_small = [&](auto const& each) {
-            auto const& guide = each.second.guide();
-            return guide.runs() && guide.members.size() <= seen_.missing.size();
-        };
-        return seen_.groups.empty() || std::ranges::any_of(seen_.groups, is_small);
     }
     /// A range selects the groups that exist. A single number must exist.
     void report_unknown_groups() {
@@ -148,7 +162,7 @@ private:
         for (auto const& r : ranges)
             if (r.first == r.last && !seen_.groups.contains({r.first}))
                 plan_.obstacles.push_back(unless_missing({r.first}, "no host has it"));
-        if (seen_.groups.empty() && plan_.obstacles.empty() && is(host_verb::move))
+        if (selected_ == 0 && plan_.obstacles.empty() && !is(host_verb::upgrade))
             plan_.refusal = unless_missing({}, "no host has any of these groups");
     }
 
@@ -194,6 +208,8 @@ private:
     void report_no_room(group_id g, std::vector<node_id> const& candidates, std::string why) {
         for (auto const id : candidates)
             if (auto unfit = why_unfit(id); !unfit.empty()) why = std::move(unfit);
+        // With `force`, a creation does without the missing hosts.
+        if (is(host_verb::create) && request_.force) return refuse(g, std::move(why));
         plan_.obstacles.push_back(unless_missing(g, std::move(why)));
     }
     /// Repeats the choice of an earlier step; false if there was none.
@@ -208,20 +224,9 @@ private:
         return true;
     }
     void add_placed(step s) {
+        // Creating a group at its preferred leader saves a transfer of leadership.
         if (s.kind == step_kind::create) s.at = {preferred_leader(s.group, s.to)};
         plan_.steps.push_back(std::move(s));
-    }
-    /// Creating a group there saves a transfer of its leadership.
-    static node_id preferred_leader(group_id g, std::vector<node_id> const& hosts) {
-        struct voters {
-            std::vector<node_id> const& ids;
-            std::vector<node_id> const& members() const { return ids; }
-        };
-        std::vector<service::member_view> all;
-        all.reserve(hosts.size());
-        for (auto const id : hosts) all.push_back({.id = id});
-        quorate::spread_leader(g, all, voters{hosts});
-        return std::ranges::max_element(all, {}, &service::member_view::priority)->id;
     }
 
     // ---- one group
@@ -254,8 +259,26 @@ private:
         ++plan_.unchanged;
     }
     static std::string why_leaderless(seen_group const& group) {
-        auto const& guide = group.guide();
-        return "it has no leader" + (guide.trouble.empty() ? "" : "; " + trouble_text(guide));
+        auto const& worst = group.worst();
+        return "it has no leader" + (worst.trouble.empty() ? "" : "; " + trouble_text(worst)) +
+               quorum_hint(group);
+    }
+    /// Advice to append if half of the voters were not seen; otherwise empty. Hosts do not list the
+    /// quorum system, so this assumes a majority, and must decide nothing.
+    static std::string quorum_hint(seen_group const& group) {
+        auto absent = group.guide().voters();
+        auto const voters = absent.size();
+        std::erase_if(absent, [&](node_id id) { return group.on(id); });
+        if (absent.empty() || 2 * absent.size() < voters || group.guide().is_abandoned()) return "";
+        return "; it may have no quorum without " + hosts_name(absent) +
+               ": if that is permanent, see \"Backup and recovery\" in doc/groups.md";
+    }
+    /// Whether all replicas are orphans, and too few to elect a leader.
+    static bool has_only_orphans(seen_group const& group) {
+        auto const voters = group.guide().voters().size();
+        return std::ranges::all_of(group.replicas,
+                                   [](auto const& r) { return r.trouble == "orphan"; }) &&
+               (voters == 0 || 2 * group.replicas.size() <= voters);
     }
 
     void change(group_id g, seen_group const& group) {
@@ -268,9 +291,14 @@ private:
             return check_moved(g, guide);
         }
         if (group.rival()) return refuse(g, rivalry_text(group));
+        if (is(host_verb::destroy) && has_only_orphans(group))
+            return refuse(g, "only orphans remain: delete them with 'drop " +
+                                 request_.groups.text() +
+                                 (request_.groups.count() == 1 ? "'" : " force'"));
         if (!guide.runs() || guide.is_abandoned()) return wait(g, why_leaderless(group));
         // A replica that knows no leader is asked too, because that may start an election.
         if (moves) return move(g, group);
+        if (is(host_verb::add)) return add(g, guide);
         if (is(host_verb::upgrade)) return upgrade(g, group);
         if (is(host_verb::backup)) return back_up(g, group);
         plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
@@ -292,6 +320,30 @@ private:
         if (keeps_one && request_.groups.count() == 1)
             return refuse(g, "no replica is an orphan, stopped or empty: use 'destroy' or 'move'");
         ++plan_.unchanged;
+    }
+
+    void add(group_id g, seen_replica const& guide) {
+        if (guide.is_changing && guide.leads) return wait(g, "a membership change is unfinished");
+        step s{.kind = step_kind::add,
+               .group = g,
+               .at = {guide.host},
+               .to = request_.hosts,
+               .edits = edits_to_add(g, guide, request_.hosts)};
+        if (s.edits.empty()) {
+            if (guide.is_changing) wait(g, "a membership change is unfinished");
+            else ++plan_.unchanged;
+            return;
+        }
+        for (auto const id : s.to)
+            if (auto why = why_unfit(id); !why.empty() && !guide.has_member(id))
+                return refuse(g, std::move(why));
+        for (auto& edit : s.edits) {
+            edit.force = request_.force;
+            if (edit.verb != service::cluster_verb::add) continue;
+            edit.address = seen_.hosts.at(edit.id).address;
+            ++load_[edit.id];
+        }
+        plan_.steps.push_back(std::move(s));
     }
 
     /// The old host has no replica, and is no member.
@@ -362,6 +414,7 @@ private:
     survey const& seen_;
     placements const& earlier_;
     std::map<node_id, std::uint64_t> load_;  ///< replicas, including the planned ones
+    std::uint64_t selected_ = 0;             ///< groups that were seen, and that the request names
     host_plan plan_;
 };
 
@@ -376,6 +429,7 @@ inline std::string action_text(step const& s) {
         case step_kind::create: return "create on " + hosts_name(s.to);
         case step_kind::destroy: return "destroy";
         case step_kind::drop: return "drop from " + hosts_name(s.at);
+        case step_kind::add: return "add " + hosts_name(s.to);
         case step_kind::move: return "move from " + host_name(s.from) + " to " + hosts_name(s.to);
         case step_kind::upgrade: return "upgrade";
         case step_kind::backup: break;

@@ -103,13 +103,19 @@ inline std::string summary_text(host_request const& r, run_result const& run, st
                        : verb + " " + count_text(done);
     if (auto const same = run.groups.unchanged())
         text += "; " + std::to_string(same) + " needed no change";
+    if (r.verb == host_verb::destroy && run.groups.entries().empty() && run.missing.empty())
+        return text + "; no host has " + r.groups.name();
     if (r.plan || !run.is_complete()) return text;
     if (r.verb == host_verb::drain)
-        return text + "; " + host_name(r.from) + " has no replica, and can be stopped";
+        return text + "; " + host_name(r.from) +
+               " has no replica, and can be stopped; then remove it from --at";
     if (r.verb != host_verb::replace) return text;
-    bool const has_seen_all = missing_lines(run.missing, r.from).empty();
-    return text + "; no group has " + host_name(r.from) + " as a member" +
-           (has_seen_all ? "" : ", unless it is only on missing hosts");
+    text += "; no group that was seen has " + host_name(r.from) + " as a member";
+    if (run.groups.entries().empty())
+        text += "\n" + host_name(r.from) +
+                " is unknown to all groups on the hosts that answer: check its ID, unless it was "
+                "replaced already";
+    return text + "\na group that had replicas only on lost hosts must be restored from a backup";
 }
 
 inline ending report_of(host_request const& r, run_result const& run) {

@@ -26,6 +26,7 @@ enum class host_verb : std::uint8_t {
     create,
     destroy,
     drop,
+    add,
     move,
     drain,
     replace,
@@ -58,6 +59,7 @@ inline constexpr host_syntax host_words[] = {
     {"create", " GROUPS [on HOST,...] [force]", "created"},
     {"destroy", " GROUPS [force]", "destroyed"},
     {"drop", " GROUPS [on HOST,...] [force]", "dropped"},
+    {"add", " GROUPS HOST,... [force]", "extended"},
     {"move", " GROUPS FROM TO [force]", "moved"},
     {"drain", " HOST [to HOST,...] [force]", "moved"},
     {"replace", " LOST NEW [force]", "moved"},
@@ -66,6 +68,31 @@ inline constexpr host_syntax host_words[] = {
 };
 inline host_syntax const& syntax_of(host_verb verb) {
     return host_words[static_cast<std::size_t>(verb)];
+}
+
+/// What to do instead of replacing a host under its own ID.
+inline std::string new_id_advice(std::string const& lost) {
+    return "a lost host is replaced by one with a new ID: start that with an empty directory, add "
+           "it to --at, and run 'replace " +
+           lost + " NEW'";
+}
+
+/// Why hosts do not take this command of a node.
+inline std::string not_for_hosts_text(std::span<std::string const> words) {
+    if (!words.empty() && service::same_word(words.front(), "plan")) words = words.subspan(1);
+    auto const is = [&](char const* verb) {
+        return !words.empty() && service::same_word(words.front(), verb);
+    };
+    if (is("advise")) return "'advise' does not support hosts of many groups";
+    std::string const text = "--at names hosts of many groups: ";
+    if (is("replace") && words.size() > 1) return text + new_id_advice(words[1]);
+    return text + (is("add") ? "use 'add GROUPS HOST,...', or " : "") + "name a group with --group";
+}
+
+/// Whether the command is refused while any group, even one that it does not name, has leaders of
+/// two clusters. `drop` is the remedy, and `backup` changes nothing.
+inline bool needs_all_groups(host_verb verb) {
+    return verb != host_verb::drop && verb != host_verb::backup;
 }
 
 /// Whom a command is for, judging by its words.
@@ -82,13 +109,21 @@ public:
         if (is_known_) request_.verb = static_cast<host_verb>(found - std::begin(host_words));
     }
 
-    /// Nodes also have `replace`, `upgrade` and `backup`. Precondition: `parse` was not called.
+    /// Nodes also have `add`, `replace`, `upgrade` and `backup`.
+    /// Precondition: `parse` was not called.
     addressee meant_for() const {
         using enum addressee;
         auto const is_number = [&](std::size_t i) {
             return i < words_.size() && group_set::parse(words_[i]);
         };
         if (!is_known_) return node;
+        if (request_.verb == host_verb::add) {
+            // `add 4 7479` may also be a node's command with a mistyped address.
+            auto const is_list = [&](std::size_t i) {
+                return is_number(i) && !parse_group(words_[i]);
+            };
+            return is_list(at_) || is_list(at_ + 1) ? host : is_number(at_ + 1) ? either : node;
+        }
         if (request_.verb == host_verb::replace) return is_number(at_ + 1) ? host : node;
         if (request_.verb == host_verb::upgrade) return is_number(at_) ? host : either;
         return request_.verb == host_verb::backup ? either : host;
@@ -102,7 +137,9 @@ public:
         request_.force = !only_lists && take("force");
         if (at_ != words_.size()) fail(service::in_quotes(words_[at_]) + " is one word too many");
         if (std::ranges::count(request_.hosts, request_.from) != 0)
-            fail("replicas cannot move to the host that they leave");
+            fail(request_.verb == host_verb::replace
+                     ? new_id_advice(std::to_string(request_.from.value))
+                     : "replicas cannot move to the host that they leave");
         if (error_.empty()) return request_;
         auto const& syntax = syntax_of(request_.verb);
         return error_.append("; usage: ").append(syntax.word).append(syntax.arguments);
@@ -114,13 +151,14 @@ private:
         using enum host_verb;
         auto const is = [&](auto... verbs) { return ((r.verb == verbs) || ...); };
         bool const has_more = at_ < words_.size() && !is_next("trouble") && !is_next("force");
-        if (is(create, destroy, drop, move) || (is(groups, upgrade) && has_more))
+        if (is(create, destroy, drop, add, move) || (is(groups, upgrade) && has_more))
             r.groups = read_groups();
         if (is(create) && r.groups.count() > created_max)
             fail("create at most " + count_text(created_max) + " at a time");
         if (is(move, drain, replace)) r.from = read_host(word("a host"));
         if (is(move, replace)) r.hosts = {read_host(word("the new host"))};
-        if ((is(create, drop) && take("on")) || (is(drain) && take("to"))) r.hosts = read_hosts();
+        if (is(add) || (is(create, drop) && take("on")) || (is(drain) && take("to")))
+            r.hosts = read_hosts();
         if (is(groups)) r.only_trouble = take("trouble");
         if (!is(backup)) return;
         r.directory = word("the directory");

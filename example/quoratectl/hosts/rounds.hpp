@@ -44,7 +44,8 @@ public:
         auto& groups = result_.groups;
         for (;;) {
             auto const began = steady::now();
-            auto const seen = hosts_.look(request_.groups);
+            bool const lists_all = groups.rounds() == 0 && needs_all_groups(request_.verb);
+            auto const seen = hosts_.look(lists_all ? group_set::all() : request_.groups);
             // Surveys take at most half of the hosts' time.
             auto const pause = std::max<steady::duration>(200ms, steady::now() - began);
             auto plan = plan_of(request_, seen, groups.placed());

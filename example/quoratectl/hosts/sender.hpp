@@ -3,6 +3,7 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_SENDER_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_HOSTS_SENDER_HPP
 
+#include <algorithm>
 #include <chrono>
 #include <map>
 #include <mutex>
@@ -61,25 +62,65 @@ public:
 
     /// Precondition: the step is not a backup.
     answer send(step const& s, bool is_dry_run) {
+        if (s.kind == step_kind::add) return send_edits(s, is_dry_run);
+        auto const body = body_of(s, round_.seen, is_dry_run);
         answer worst{answer::kind::done};
-        for (auto const host : s.at) {
-            auto a = send_to(host, s, is_dry_run);
+        for (auto host : s.at) {
+            auto a = send_to(host, s.group, path_of(s.kind), body, is_dry_run);
             if (worst.what <= a.what) worst = std::move(a);
         }
         return worst;
     }
 
 private:
-    /// Follows a redirection, and waits a little for a busy host. Whatever else may pass is left to
-    /// the next round, which knows more.
-    answer send_to(node_id host, step const& s, bool is_dry_run) {
+    /// Stops at the first edit that fails. A dry run checks each edit against the present members,
+    /// so the hosts' texts would mislead, and are left out.
+    answer send_edits(step const& s, bool is_dry_run) {
+        auto host = s.at.front();
+        if (auto a = check_majority(host, s); a.what != answer::kind::done) return a;
+        for (auto edit : s.edits) {
+            // A priority may be that of a host that an earlier edit would have added.
+            if (is_dry_run && edit.verb == service::cluster_verb::priority) continue;
+            edit.plan = is_dry_run;
+            auto a = send_to(host, s.group, path_of(edit.verb), body_of(edit), is_dry_run);
+            // A request of an interrupted run may have taken effect since the survey.
+            if (a.what == answer::kind::refused && is_obsolete(edit, host, s.group))
+                a.what = answer::kind::try_again;
+            if (a.what != answer::kind::done) return a;
+        }
+        return {answer::kind::done};
+    }
+    bool is_obsolete(service::cluster_request const& edit, node_id host, group_id group) {
+        if (edit.verb == service::cluster_verb::priority) return false;
+        auto const view = ask_members(client_for(host, group)).members;
+        return view && std::ranges::any_of(view->members, [&](auto const& m) {
+                   return m.id == edit.id && (m.votes || edit.verb == service::cluster_verb::add);
+               });
+    }
+    /// Under any other quorum system, the leader would add a learner and report success.
+    answer check_majority(node_id host, step const& s) {
+        if (auto why = round_.why_silent(host); !why.empty())
+            return {answer::kind::try_again, std::move(why)};
+        auto& client = client_for(host, s.group);
+        auto const a = client.get("/v1/members");
+        if (a.status == 0) round_.note_silence(host, client.complaint(a));
+        auto const view = a.status == 200 ? read_members(a.value) : std::nullopt;
+        if (!view) return {answer::kind::try_again, client.reason(a)};
+        if (is_plain_majority(view->system)) return {answer::kind::done};
+        return {answer::kind::refused,
+                "its quorum system is not a plain majority: use 'add' and 'system' with --group"};
+    }
+
+    /// Follows a redirection, which changes `host`, and waits a little for a busy host. Whatever
+    /// else may pass is left to the next round, which knows more.
+    answer send_to(node_id& host, group_id group, std::string const& path, std::string const& body,
+                   bool is_dry_run) {
         constexpr int tries_max = 4;
-        auto const body = body_of(s, round_.seen, is_dry_run);
         for (int tries = 1;; ++tries) {
             if (auto why = round_.why_silent(host); !why.empty())
                 return {answer::kind::try_again, std::move(why)};
-            auto& client = client_for(host, s.group);
-            auto const a = client.post(path_of(s.kind), body);
+            auto& client = client_for(host, group);
+            auto const a = client.post(path, body);
             if (a.status == 0) round_.note_silence(host, client.complaint(a));
             auto const code = text_in(a.value, "error");
             auto what = answer_of(client, a, is_dry_run).what;

@@ -6,10 +6,13 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <quorate/hosting/status.hpp>
 #include <quorate/service/client/address_book.hpp>
 #include <quorate/types.hpp>
+#include <set>
 #include <string>
 #include <tuple>
+#include <utility>
 #include <vector>
 #include "../common/seen_server.hpp"
 #include "group_set.hpp"
@@ -21,6 +24,7 @@ struct seen_link {
     node_id id{};
     bool is_up = false;
     std::string admin_address{};
+    std::string address{};  ///< the peer address that the reporting host dials
 };
 
 struct seen_host {
@@ -52,15 +56,31 @@ struct seen_replica {
     std::uint32_t level = 0;
     std::uint32_t level_known = 0;
     std::vector<node_id> members{};
-    std::vector<node_id> learners{};  ///< the members that do not vote
-    std::string trouble{};            ///< the name of a `quorate::trouble`, or empty
-    std::string text{};               ///< about the trouble
+    std::vector<node_id> learners{};                ///< the members that do not vote
+    std::map<node_id, std::uint64_t> priorities{};  ///< those that are not 0
+    std::string trouble{};                          ///< the name of a `quorate::trouble`, or empty
+    std::string text{};                             ///< about the trouble
 
     bool runs() const { return state == "running"; }
     /// It waits for its group to be created, or to admit it.
     bool is_empty() const { return state == "waiting"; }
     bool is_abandoned() const { return trouble == "orphan" || trouble == "stopped"; }
     bool has_member(node_id id) const { return std::ranges::count(members, id) != 0; }
+    bool has_voter(node_id id) const {
+        return has_member(id) && std::ranges::count(learners, id) == 0;
+    }
+    std::vector<node_id> voters() const {
+        auto ids = members;
+        std::erase_if(ids, [&](node_id id) { return !has_voter(id); });
+        return ids;
+    }
+    /// Greater for a worse trouble; 0 for none.
+    int severity() const {
+        constexpr int mildest = static_cast<int>(quorate::trouble::degraded);
+        for (int i = 0; i <= mildest; ++i)
+            if (trouble == to_string(static_cast<quorate::trouble>(i))) return 2 + mildest - i;
+        return trouble.empty() ? 0 : 1;
+    }
 };
 
 /// The replicas of one group, ascending by host.
@@ -88,6 +108,18 @@ struct seen_group {
             return cluster && r.cluster && r.cluster != cluster && r.trouble != "orphan";
         });
         return at == replicas.end() ? nullptr : &*at;
+    }
+    /// Whether replicas of different clusters lead.
+    bool has_two_leaders() const {
+        auto const first = std::ranges::find_if(replicas, &seen_replica::leads);
+        return std::any_of(first, replicas.end(), [&](seen_replica const& r) {
+            return r.leads && r.cluster != first->cluster;
+        });
+    }
+    /// The replica with the worst trouble; the guide unless another one is worse.
+    seen_replica const& worst() const {
+        auto const& other = *std::ranges::max_element(replicas, {}, &seen_replica::severity);
+        return other.severity() > guide().severity() ? other : guide();
     }
 };
 
@@ -129,7 +161,22 @@ inline std::string missing_text(survey const& seen) {
 /// Precondition: the group has a rival.
 inline std::string rivalry_text(seen_group const& group) {
     return hosts_name({group.guide().host, group.rival()->host}) +
-           " have different groups of this number: drop the replicas of one";
+           " have different groups of this number: one may be restored or recovered, so check "
+           "--at; only if it was created twice, drop the replicas of one";
+}
+
+/// The admin addresses that hosts report for an ID whose host was found at another peer address.
+/// A second process with that ID may answer there.
+inline std::set<std::pair<node_id, std::string>> conflicting_addresses(survey const& seen) {
+    std::set<std::pair<node_id, std::string>> all;
+    for (auto const& each : seen.hosts)
+        for (auto const& l : each.second.links) {
+            auto const found = seen.hosts.find(l.id);
+            if (found != seen.hosts.end() && !l.admin_address.empty() &&
+                l.address != found->second.address && l.admin_address != found->second.at.text)
+                all.emplace(l.id, l.admin_address);
+        }
+    return all;
 }
 
 /// Precondition: it has one.

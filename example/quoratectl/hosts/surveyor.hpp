@@ -13,6 +13,7 @@
 #include <mutex>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 #include "../admin_client.hpp"
 #include "../common/arguments.hpp"
@@ -99,10 +100,19 @@ private:
         for (auto const& server : found.servers) {
             auto host = reports_.at(server.at.text).host;
             host.at = server.at;
-            auto const& first = seen.hosts.emplace(host.id, host).first->second;
-            if (first.address != host.address)
-                seen.refusal = first.at.text + " and " + host.at.text + " are both " +
-                               host_name(host.id) + ": each host needs its own ID";
+            seen.hosts.emplace(host.id, host);
+            refuse_duplicate(seen, host);
+        }
+        for (auto const& [id, address] : conflicting_addresses(seen)) {
+            service::server_address const at{address, id};
+            auto const asked = ask(at);
+            if (auto const* const absent = std::get_if<absence>(&asked);
+                absent && absent->is_denied)
+                seen.refusal = absent->text;
+            auto other = reports_.at(address).host;
+            other.at = at;
+            if (other.id == id && other.name == seen.hosts.at(id).name)
+                refuse_duplicate(seen, other);
         }
         std::map<node_id, std::string> linked;
         for (auto const& each : seen.hosts)
@@ -117,6 +127,13 @@ private:
                 seen.missing.push_back({{}, error});
         }
         return seen;
+    }
+    /// Precondition: the survey has a host with this ID.
+    static void refuse_duplicate(survey& seen, seen_host const& host) {
+        auto const& first = seen.hosts.at(host.id);
+        if (first.address != host.address)
+            seen.refusal = first.at.text + " and " + host.at.text + " are both " +
+                           host_name(host.id) + ": each host needs its own ID; check --at";
     }
     std::string why_missing(std::string const& address) const {
         auto const at = reports_.find(address);

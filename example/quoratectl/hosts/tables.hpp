@@ -61,13 +61,11 @@ inline ending hosts_table(survey const& seen) {
     return {.text = aligned(std::move(rows), is_number), .fields = fields, .is_table = true};
 }
 
-/// The first thing that is wrong with a group; empty if nothing is.
+/// The worst thing that is wrong with a group; empty if nothing is.
 inline std::string trouble_of(seen_group const& group, survey const& seen) {
     auto const& guide = group.guide();
     if (group.rival()) return rivalry_text(group);
-    if (!guide.trouble.empty()) return trouble_text(guide);
-    for (auto const& r : group.replicas)
-        if (!r.trouble.empty()) return trouble_text(r);
+    if (auto const& r = group.worst(); !r.trouble.empty()) return trouble_text(r);
     for (auto const id : guide.members)
         if (!seen.hosts.contains(id)) return host_name(id) + " is missing";
     return "";

@@ -111,11 +111,13 @@ BOOST_AUTO_TEST_CASE(commands_of_nodes_keep_their_meaning) {
         auto const words = split(line);
         return ctl::host_parser{words}.meant_for();
     };
-    for (auto const* const line : {"members", "plan", "replace 3 h:1", "replace 3", "plan add 4"})
+    for (auto const* const line :
+         {"members", "plan", "replace 3 h:1", "replace 3", "plan add 4", "add 4 h:1"})
         BOOST_TEST((whom(line) == node), line);
-    for (auto const* const line : {"upgrade", "plan upgrade force", "backup x"})
+    for (auto const* const line : {"upgrade", "plan upgrade force", "backup x", "add 4 5"})
         BOOST_TEST((whom(line) == either), line);
-    for (auto const* const line : {"replace 3 4", "upgrade 1-9", "plan drain", "HOSTS"})
+    for (auto const* const line :
+         {"replace 3 4", "upgrade 1-9", "plan drain", "HOSTS", "add 1-9", "add 1 2,3"})
         BOOST_TEST((whom(line) == host), line);
 }
 
@@ -123,7 +125,7 @@ BOOST_AUTO_TEST_CASE(wrong_words_are_refused_with_the_usage) {
     for (auto const* const line :
          {"hosts force", "plan groups", "groups 0", "create", "create 1 on", "create 1 on 2,2",
           "create 1-1000001", "move 1 2 2", "move 1 2", "drain 1 to 1,2", "drain h:1",
-          "destroy 1 2", "backup -", "backup d except"})
+          "destroy 1 2", "backup -", "backup d except", "add 1-9", "add 1 2,2"})
         BOOST_TEST(has(std::get<std::string>(parse(line)), "; usage: "), line);
     auto const r = request("plan drain 1 to 4,2 force");
     BOOST_TEST((r.plan && r.force && r.from.value == 1 && r.hosts == ids{{2}, {4}}));
@@ -160,7 +162,7 @@ BOOST_FIXTURE_TEST_CASE(a_second_copy_is_not_taken_for_a_group_without_leader, f
     auto& second = add_replica(1, 4, "running");
     second.leads = true;
     second.cluster = {9, 9};
-    for (auto const* const line : {"backup d", "destroy 1", "create 1"})
+    for (auto const* const line : {"backup d", "destroy 1", "create 1", "add 1 2"})
         BOOST_TEST(plan(line) == "1 fails", line);
     for (std::size_t i = 0; i < 3; ++i) replica(1, i).trouble = "orphan";
     BOOST_TEST((asked("backup d") == ids{{4}}));
@@ -177,6 +179,8 @@ BOOST_FIXTURE_TEST_CASE(no_group_is_created_twice, four_hosts) {
     BOOST_TEST(plan("create 1").starts_with("cannot tell which groups exist: host 1: down"));
     BOOST_TEST(plan("create 1 force") == "1 create on hosts 2,3,4");
     BOOST_TEST(plan("create 4 force", {{{4}, {{1}, {2}, {4}}}}) == "4 waits");
+    lose(2);
+    BOOST_TEST(plan("create 4 force") == "4 fails");
 }
 
 BOOST_FIXTURE_TEST_CASE(deleting_several_groups_needs_force, four_hosts) {
@@ -186,7 +190,7 @@ BOOST_FIXTURE_TEST_CASE(deleting_several_groups_needs_force, four_hosts) {
     add_replica(3, 3, "running").trouble = "orphan";
     BOOST_TEST(has(plan("destroy 1-9"), "the data of 3 groups"));
     BOOST_TEST(has(plan("drop 1-9"), "append 'force'"));
-    BOOST_TEST(plan("plan destroy 1-9") == "1 destroy; 2 destroy; 3 waits");
+    BOOST_TEST(plan("plan destroy 1-9") == "1 destroy; 2 destroy; 3 fails");
     BOOST_TEST((asked("destroy 1") == ids{{2}}));
     BOOST_TEST(plan("destroy 4") == "");
     BOOST_TEST(plan("drop 1-9 force") == "2 drop from host 2; 3 drop from host 3; 1 unchanged");
@@ -241,9 +245,8 @@ BOOST_FIXTURE_TEST_CASE(a_replacement_claims_nothing_about_unknown_members, four
         begin(run.groups, "replace 3 4");
         return ctl::report_of(request("replace 3 4"), run).text;
     };
-    BOOST_TEST(text().ends_with("no group has host 3 as a member"));
-    lose(2);
-    BOOST_TEST(has(text(), "unless it is only on missing hosts"));
+    BOOST_TEST(has(text(), "no group that was seen has host 3 as a member"));
+    BOOST_TEST(has(text(), "host 3 is unknown to all groups"));
     add_replica(1, 1, "");  // it is starting
     BOOST_TEST(plan("replace 3 4") == "1 waits");
 }
@@ -267,9 +270,8 @@ BOOST_FIXTURE_TEST_CASE(a_backup_misses_no_group_silently, four_hosts) {
     second.cluster = {9, 9};
     BOOST_TEST(plan("backup d") == "2 back up; 1 fails");
     lose(4);
-    BOOST_TEST(plan("backup d except 1") == "2 back up");
-    add(3, {1});
-    BOOST_TEST(plan("backup d").starts_with("cannot tell"));
+    BOOST_TEST(has(plan("backup d except 1"), "would lack any group that exists only there"));
+    BOOST_TEST(plan("backup d except 1 force") == "2 back up");
 }
 
 BOOST_FIXTURE_TEST_CASE(an_unknown_outcome_stays_until_a_survey_decides_it, four_hosts) {
@@ -362,6 +364,95 @@ BOOST_FIXTURE_TEST_CASE(the_list_of_troubles_has_groups_with_a_missing_host, fou
                "    2       1  1,3         0       0  host 3 is missing\n"
                "    3       1  1,2         0       0  stalled on host 2: disk\n"
                "2 groups in trouble\nwarning: replicas were not seen: host 3: down");
+}
+
+BOOST_FIXTURE_TEST_CASE(the_worst_trouble_of_any_replica_is_shown, four_hosts) {
+    add(1, {1, 2, 3});
+    replica(1, 0).trouble = replica(1, 1).trouble = "degraded";
+    replica(1, 2).trouble = "stopped";
+    BOOST_TEST(has(ctl::groups_table(seen, true).text, "stopped on host 3"));
+}
+
+BOOST_FIXTURE_TEST_CASE(added_voters_get_their_share_of_leaders_after_any_interruption,
+                        four_hosts) {
+    using enum quorate::service::cluster_verb;
+    std::set<quorate::node_id> preferred;
+    for (std::uint64_t g = 1; g <= 20; ++g) {
+        ctl::seen_replica now{.members = {{1}, {2}}, .learners = {{2}}, .priorities = {{{1}, 1}}};
+        for (int i = 0; i < 4; ++i) {  // each run ends after its first request
+            auto const edits = ctl::edits_to_add({g}, now, {{2}, {3}});
+            if (edits.empty()) break;
+            auto const& e = edits.front();
+            if (e.verb == promote) std::erase(now.learners, e.id);
+            else if (e.verb != priority) now.members.push_back(e.id);
+            else if (e.priority == 0) now.priorities.erase(e.id);
+            else now.priorities[e.id] = e.priority.value_or(0);
+        }
+        BOOST_TEST(ctl::edits_to_add({g}, now, {{2}, {3}}).empty());
+        BOOST_TEST((now.voters() == ids{{1}, {2}, {3}} && !ctl::has_own_priorities({g}, now)));
+        BOOST_TEST_REQUIRE(now.priorities.size() == 1U);
+        preferred.insert(now.priorities.begin()->first);
+        now.priorities = {{{1}, 7}};
+        BOOST_TEST(ctl::edits_to_add({g}, now, {{4}}).size() == 1U);
+    }
+    BOOST_TEST(preferred.size() == 3U);
+}
+
+BOOST_FIXTURE_TEST_CASE(hosts_are_added_where_they_are_no_voters, four_hosts) {
+    add(1, {1});
+    add(2, {1, 2, 3});
+    add(3, {1});
+    replica(2, 0).priorities = {{{1}, 7}};
+    replica(3, 0).is_changing = true;
+    BOOST_TEST(plan("add 1-3,9 2,3") == "1 add hosts 2,3; 3 waits; 9 fails; 1 unchanged");
+    seen.hosts[{3}].is_full = true;
+    BOOST_TEST(plan("add 1-2 2,3") == "1 fails; 1 unchanged");
+    BOOST_TEST(ctl::is_plain_majority("majority of (1,2,3)"));
+    BOOST_TEST((!ctl::is_plain_majority("3 of (4:2,5,6)") && !ctl::is_plain_majority("")));
+}
+
+BOOST_FIXTURE_TEST_CASE(nothing_changes_while_any_group_has_two_leaders, four_hosts) {
+    add(1, {1, 2, 3});
+    add(2, {1, 2, 3});
+    auto& restored = add_replica(1, 4, "running");
+    restored.leads = true;
+    restored.cluster = {9, 9};
+    for (auto const* const line : {"create 7", "create 7 force", "add 2 4", "destroy 2", "drain 1"})
+        BOOST_TEST(has(plan(line), "restored or recovered, so check --at"), line);
+    BOOST_TEST(plan("drop 1 on 4 force") == "1 drop from host 4 by force");
+    restored.cluster = {1, 1};  // a deposed leader
+    BOOST_TEST(plan("destroy 2") == "2 destroy");
+    BOOST_TEST(plan("destroy 5-9") == "");
+}
+
+BOOST_FIXTURE_TEST_CASE(another_address_of_a_host_is_checked, four_hosts) {
+    seen.hosts[{1}].links = {{{2}, true, "admin:2", "h:2"}, {{3}, true, "admin:3", "real:3"}};
+    auto const found = ctl::conflicting_addresses(seen);
+    BOOST_TEST((found.size() == 1 && found.contains({{3}, "admin:3"})));
+}
+
+BOOST_FIXTURE_TEST_CASE(failures_name_what_to_do, four_hosts) {
+    auto const report = [&](std::string const& line) {
+        ctl::run_result run{ctl::ledger{true}};
+        if (begin(run.groups, line) != 0) run.groups.record({1}, {kind::try_again, "no"}, false);
+        auto const e = ctl::report_of(request(line), run);
+        return e.text + e.error;
+    };
+    BOOST_TEST(has(report("destroy 999"), "no host has group 999"));
+    BOOST_TEST(has(report("drain 1"), "remove it from --at"));
+    BOOST_TEST(has(std::get<std::string>(parse("replace 3 3")), "run 'replace 3 NEW'"));
+    BOOST_TEST(has(ctl::not_for_hosts_text(split("plan replace 3 h:1")), "run 'replace 3 NEW'"));
+    BOOST_TEST(!has(ctl::not_for_hosts_text(split("advise")), "--group"));
+    add(1, {3, 2, 1});
+    lose(3);
+    BOOST_TEST(!has(report("replace 3 4"), "doc/groups.md"));
+    replica(1, 0).trouble = replica(1, 1).trouble = "orphan";  // they may yet elect a leader
+    BOOST_TEST(plan("destroy 1") == "1 waits");
+    lose(2);
+    BOOST_TEST(has(report("destroy 1-5 force"), "'drop 1-5 force'"));
+    replica(1, 0).trouble = "leaderless";
+    for (auto const* const line : {"replace 3 4", "backup d force"})
+        BOOST_TEST(has(report(line), "doc/groups.md"), line);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

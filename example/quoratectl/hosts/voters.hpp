@@ -1,0 +1,73 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_VOTERS_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_VOTERS_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <quorate/hosting/preferred_leader.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/admin/system_text.hpp>
+#include <string_view>
+#include <vector>
+#include "survey.hpp"
+
+/// The membership changes that add voters to a group, and keep leaders spread over the hosts. Pure.
+namespace quoratectl {
+
+/// The voter that `spread_leader` prefers. Precondition: there is one.
+inline node_id preferred_leader(group_id g, std::vector<node_id> const& hosts) {
+    struct voters {
+        std::vector<node_id> const& ids;
+        std::vector<node_id> const& members() const { return ids; }
+    };
+    std::vector<service::member_view> all;
+    all.reserve(hosts.size());
+    for (auto const id : hosts) all.push_back({.id = id});
+    quorate::spread_leader(g, all, voters{hosts});
+    return std::ranges::max_element(all, {}, &service::member_view::priority)->id;
+}
+
+/// Whether this text of a quorum system is a majority without weights.
+inline bool is_plain_majority(std::string_view system) {
+    quorate::threshold_tree tree;
+    quorate::letter_names names;
+    return quorate::threshold_tree::parse(system, names, tree).fault == quorate::tree_fault::none &&
+           service::is_majority(tree);
+}
+
+/// Whether the priorities are neither all 0, nor those of `spread_leader`.
+inline bool has_own_priorities(group_id g, seen_replica const& now) {
+    if (now.priorities.empty()) return false;
+    auto const voters = now.voters();
+    return voters.empty() ||
+           now.priorities != std::map<node_id, std::uint64_t>{{preferred_leader(g, voters), 1}};
+}
+
+/// The requests, without addresses, that make `hosts` voters. Precondition: `hosts` is not empty.
+///
+/// If the preferred leader changes, the first request clears the old priority and the last one sets
+/// the new. So an interrupted run never looks like a group with its own priorities, and leadership
+/// moves only at the end.
+inline std::vector<service::cluster_request> edits_to_add(group_id g, seen_replica const& now,
+                                                          std::vector<node_id> hosts) {
+    using enum service::cluster_verb;
+    std::erase_if(hosts, [&](node_id id) { return now.has_voter(id); });
+    auto voters = now.voters();
+    voters.insert(voters.end(), hosts.begin(), hosts.end());
+    auto const best = preferred_leader(g, voters);
+    bool const spreads = !has_own_priorities(g, now) && !now.priorities.contains(best);
+    std::vector<service::cluster_request> edits;
+    if (spreads && !now.priorities.empty())
+        edits.push_back({.verb = priority, .id = now.priorities.begin()->first, .priority = 0});
+    for (auto const id : hosts)
+        edits.push_back({.verb = now.has_member(id) ? promote : add, .id = id});
+    if (spreads) edits.push_back({.verb = priority, .id = best, .priority = 1});
+    return edits;
+}
+
+}  // namespace quoratectl
+
+#endif
