@@ -107,7 +107,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} ahead or behind"
       - alert: QuorateGroupsInTrouble
-        expr: quorate_host_groups_in_trouble{trouble=~"stopped|stalled|leaderless|orphan"} > 0
+        expr: quorate_host_groups_in_trouble{trouble!="degraded"} > 0
         for: 5m
         labels: {severity: page}
         annotations:

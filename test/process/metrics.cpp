@@ -4,6 +4,7 @@
 // What a server tells monitors: over HTTP, in its trace, and to `kv_ctl top`.
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <quorate/observers/host_metrics.hpp>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -85,10 +86,13 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
     has("quorate_kv_command_seconds_count{kind=\"write\"} 1");
     has("quorate_kv_clients 1");
     BOOST_TEST(scrape.find("\nprocess_start_time_seconds ") != scrape.npos);
+    quorate::observers::exposition of_host;
+    quorate::observers::put_host(of_host, {});
+    auto const all = scrape + of_host.take();
     for (auto const* file : {"dashboard.json", "alerts.yml"}) {
         auto const text = file_text(std::string{QUORATE_TEST_DIR "/../doc/monitoring/"} + file);
         BOOST_TEST(text.find("quorate_leader_id") != text.npos);
-        BOOST_TEST(missing(text, scrape) == "", file << " names: " << missing(text, scrape));
+        BOOST_TEST(missing(text, all) == "", file << " names: " << missing(text, all));
     }
 
     auto const trace = file_text(c.path("trace"));
