@@ -289,7 +289,7 @@ class Trial:
 
     def back_up_and_restore(self) -> None:
         before = list(self.writes)
-        with timed("backup"):
+        with timed("backup, which first waits until the stopped host is forgotten"):
             self.ctl("backup backup", [2], 0, f"backup: {self.groups} groups")
         self.ctl("backup backup", [2], 1, "name a new directory")
         with timed("verify"):
@@ -301,6 +301,7 @@ class Trial:
             in_parallel([restored], before, check)
         self.ctl("groups", [2, 9], 1, "different clusters")
         self.grow(before)
+        self.recover(before)
         self.same_name()
         damaged = self.root / "backup" / "group-3.backup"
         os.truncate(damaged, damaged.stat().st_size - 1)
@@ -332,6 +333,19 @@ class Trial:
         in_parallel([self.servers[7], self.servers[8]], writes, check)
         for number in (7, 8):
             self.servers[number].end()
+
+    def recover(self, writes: Sequence[Write]) -> None:
+        """Of the hosts 7, 8 and 9, only the first is left."""
+        survivor = self.servers[7]
+        for flags, text in (("--lost 9", "0 groups to recover"),
+                            ("--lost 8 --lost 9", f"{self.groups} groups to recover"),
+                            ("--lost 8 --lost 9 --recover", f"{self.groups} groups recovered")):
+            done = subprocess.run([*survivor.command, "--name", "restored", *flags.split()],
+                                  capture_output=True, text=True, check=False, timeout=PATIENCE)
+            expect(done.stdout.splitlines()[-1:] == [text], done.stdout + done.stderr)
+        survivor.start("--name", "restored")
+        in_parallel([survivor], writes, check)
+        survivor.end()
 
     def same_name(self) -> None:
         """A restored host has the name of the original ones."""
@@ -397,7 +411,7 @@ class Trial:
         self.refuse_and_plan()
         self.duplicate_id()
         with Load(self.running, self.groups, self.writes) as load:
-            for step in (self.back_up_and_restore, self.drain, self.replace):
+            for step in (self.drain, self.back_up_and_restore, self.replace):
                 load.await_writes()
                 step()
             load.await_writes()
