@@ -3,9 +3,9 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """quoratectl operates hosts of shard_server, and no acknowledged write is lost.
 
-Under load, a backup is taken and restored on a host that then grows to three, a fourth host joins
-the original three, the first is drained and stopped, and a lost host is replaced. No command of
-quoratectl is retried, except those that the test interrupts."""
+Under load, a fourth host joins three, the first is drained and stopped, a backup is taken and
+restored on a host that then grows to three, and a lost host is replaced. No command of quoratectl
+is retried, except those that the test interrupts."""
 import argparse
 import concurrent.futures
 import contextlib
