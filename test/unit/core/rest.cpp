@@ -156,6 +156,12 @@ BOOST_AUTO_TEST_CASE(a_late_heartbeat_that_wakes_a_follower_causes_no_campaign) 
 BOOST_AUTO_TEST_CASE(the_preferred_member_leads_before_the_group_rests) {
     for (id preferred = 1; preferred <= 3; ++preferred) {
         resting_group g{{.preferred = preferred}};
+        g.drops = [&](message const& m) {  // another member is elected first
+            return m.from.id.value == preferred &&
+                   std::holds_alternative<messages::pre_vote>(m.body);
+        };
+        BOOST_TEST(g.until(5 * timeout, [&] { return g.leader() != 0; }));
+        g.drops = {};
         BOOST_TEST(g.until(5 * timeout, [&] { return g.rests(); }));
         BOOST_TEST(g.leader() == preferred);
         g.kill(preferred);
