@@ -91,7 +91,7 @@ private:
     }
     bool is_stalled() const { return advanced_at_ + wait_ <= steady::now(); }
     bool is_tired_of_looking(survey const& seen) const {
-        if (result_.groups.rounds() != 0) return is_stalled();
+        if (result_.groups.rounds() != 0 || seen.misses_only_unused_hosts()) return is_stalled();
         // If no host is there at all, a wrong address is more likely than a restart of all.
         auto const limit = seen.hosts.empty() ? std::chrono::seconds{2} : search_time;
         return advanced_at_ + std::min(wait_, limit) <= steady::now();

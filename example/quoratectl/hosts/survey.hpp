@@ -135,6 +135,18 @@ struct survey {
     std::map<group_id, seen_group> groups{};  ///< only those that were asked for
     /// Why this survey must not be used, and another one would be no better; usually empty.
     std::string refusal{};
+
+    /// Whether hosts are missing, and no replica has any of them as a member. The others soon
+    /// forget such a host, which was probably drained and stopped.
+    bool misses_only_unused_hosts() const {
+        auto const is_unused = [&](missing_host const& m) {
+            auto const names_it = [&](seen_replica const& r) { return r.has_member(m.id); };
+            return m.id && std::ranges::none_of(groups, [&](auto const& each) {
+                       return std::ranges::any_of(each.second.replicas, names_it);
+                   });
+        };
+        return !hosts.empty() && !missing.empty() && std::ranges::all_of(missing, is_unused);
+    }
 };
 
 inline std::string host_name(node_id id) { return "host " + std::to_string(id.value); }

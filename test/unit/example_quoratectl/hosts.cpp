@@ -316,6 +316,15 @@ BOOST_FIXTURE_TEST_CASE(a_group_that_recovers_by_itself_counts_as_unchanged, fou
     }
 }
 
+BOOST_FIXTURE_TEST_CASE(only_a_missing_host_without_groups_is_waited_for, four_hosts) {
+    add(1, {2, 3, 4});
+    BOOST_TEST(!seen.misses_only_unused_hosts());
+    lose(1);
+    BOOST_TEST(seen.misses_only_unused_hosts());
+    lose(2);
+    BOOST_TEST(!seen.misses_only_unused_hosts());
+}
+
 BOOST_FIXTURE_TEST_CASE(a_group_on_a_missing_host_is_not_destroyed, four_hosts) {
     add(1, {1});
     lose(1);
