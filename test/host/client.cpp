@@ -51,7 +51,7 @@ struct served_hosts : fleet<default_policies, sessions<tally>> {
         return count;
     }
 
-    std::map<std::uint64_t, server> servers;
+    std::map<std::uint64_t, quorate::server> servers;
 };
 
 /// Keeps four writes in flight for each group. Each adds 1, so the n-th must return n.

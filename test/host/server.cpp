@@ -81,7 +81,7 @@ struct served_fleet : fleet<default_policies, sessions<tally>> {
         });
     }
 
-    std::map<std::uint64_t, server> servers;
+    std::map<std::uint64_t, quorate::server> servers;
 };
 
 /// A stream with a watch of a group whose total is 0.

@@ -33,10 +33,14 @@ LEFT_OUT |= {"quorate/host_src.hpp"}
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
+# The plain values of hosts, which the service layer names too.
+HOST_VALUES = r"(status|log_figures|preferred_leader)\.hpp"
 # A header belongs to a part if it matches, or includes one that does.
 PARTS = {
     "QUORATE_WITH_TESTING": re.compile(r"quorate/(sim|testing)/"),
-    "QUORATE_WITH_HOST": re.compile(r"quorate/(hosting/|\w+/shared\.hpp|\w+/lazy_files\.hpp)"),
+    "QUORATE_WITH_HOST": re.compile(
+        rf"quorate/(hosting/(?!{HOST_VALUES})|\w+/shared\.hpp|\w+/lazy_files\.hpp)"),
+    "QUORATE_WITH_HOST_VALUES": re.compile(rf"quorate/hosting/{HOST_VALUES}"),
     "QUORATE_WITH_ROCKSDB": re.compile(r"rocksdb/"),
     "QUORATE_WITH_TLS": re.compile(r"openssl/|boost/asio/ssl"),
     "QUORATE_WITH_SERVICE": re.compile(r"quorate/service/"),
@@ -151,7 +155,9 @@ def amalgamate():
            "// Written by test/tools/amalgamate.py. To get a part that few programs need, define\n"
            f"// its macro before this is included:\n// {', '.join(sorted(PARTS))}.\n\n"
            "#if defined(QUORATE_WITH_SERVE) && !defined(QUORATE_WITH_SERVICE)\n"
-           "#define QUORATE_WITH_SERVICE\n#endif\n\n"
+           "#define QUORATE_WITH_SERVICE\n#endif\n"
+           "#if defined(QUORATE_WITH_HOST) || defined(QUORATE_WITH_SERVICE)\n"
+           "#undef QUORATE_WITH_HOST_VALUES\n#define QUORATE_WITH_HOST_VALUES\n#endif\n\n"
            f"{umbrella.text}\n{section([name for name in names if name in calls], headers, always)}"
            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
            f"{section(behind, headers, set(always))}\n#endif\n"
