@@ -283,7 +283,9 @@ BOOST_AUTO_TEST_CASE(groups_that_write_in_one_round_share_a_sync) {
         r.run();
         BOOST_TEST(r.resumed == 20);
         BOOST_TEST(r.log->figures().syncs == before + 1);
+#ifndef _WIN32  // it has no descriptor that signals the end of a direct write
         BOOST_TEST(r.seen.direct_writes > 0);
+#endif
         for (auto& [group, store] : r.stores) BOOST_TEST(!store.sync());
     }
     lose_power(disk);
