@@ -31,7 +31,7 @@ enum class host_step : std::uint8_t {
     ask,
     bind,
     link_up,
-    link_down,
+    link_breaks,
     link_dead,
     wait,
     count,
@@ -59,7 +59,7 @@ public:
             check();
         }
         bool const has_met = has_met_;
-        act(host_step::link_down, {2});
+        act(host_step::link_breaks, {2});
         act(host_step::link_up, {2});
         check();
         auto const peer = hosting_test::replica_identity(2);
@@ -92,7 +92,7 @@ private:
             case host_step::connect: return sessions_.connect(id, "there:1", context_);
             case host_step::ask: return sessions_.ask(id, "there:1", context_);
             case host_step::link_up: return hosting_test::bring_up(links_, id.value);
-            case host_step::link_down: return links_.on_lost(id, true);
+            case host_step::link_breaks: return links_.on_lost(id, true);
             case host_step::link_dead: return links_.on_down(id);
             case host_step::wait: return links_.advance(std::chrono::milliseconds{700});
             case host_step::bind:
@@ -156,7 +156,7 @@ inline std::map<std::string, quorate::writer> recorded_introductions() {
         auto const p = to_parcel(peer.self, {}, i);
         auto const* const r = std::get_if<messages::forward_reply>(&p.message.body);
         out.u8(3);  // introductions, whose lengths and checksums are made right
-        for (auto const step : {link_up, connect, ask, bind, wait, link_down, link_dead}) {
+        for (auto const step : {link_up, connect, ask, bind, wait, link_breaks, link_dead}) {
             put(step);
             put(!r ? forward : r->error == errc::ok ? forward_reply : failed_forward_reply);
             out.u8(group);

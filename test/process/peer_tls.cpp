@@ -102,9 +102,17 @@ BOOST_AUTO_TEST_CASE(certificates_that_are_not_valid_yet_are_used_in_time) {
 // Z113: an operator who looks at either of the two sees the certificate and the reason.
 BOOST_AUTO_TEST_CASE(a_refusal_is_told_on_both_sides_by_certificate_and_reason) {
     secure_cluster c;
-    auto const wrong = c.nodes.leader() == 3 ? std::size_t{2} : std::size_t{3};
-    // Before it has an entry, a node calls nobody, and so nobody tells it the reason.
-    BOOST_REQUIRE(eventually([&] { return std::stoul("0" + c.nodes.field(wrong, "commit")) > 0; }));
+    auto const leader = c.nodes.leader();
+    auto const wrong = leader == 3 ? std::size_t{2} : std::size_t{3};
+    auto const third = leader == 1 ? std::size_t{2} : std::size_t{1};
+    // Before it has stored an entry, a node calls nobody, and so nobody tells it the reason. Its
+    // commit index may be ahead of its disk, but a write without the third node needs that disk.
+    c.nodes[third].signal(SIGSTOP);
+    BOOST_REQUIRE(eventually([&] {
+        auto const set = c.nodes.connect(wrong).call({"SET", "key", "value"});
+        return set && set->text == "OK";
+    }));
+    c.nodes[third].signal(SIGCONT);
     c.nodes[wrong].kill();
     c.start(wrong, 1);
     for (auto const id : {wrong, std::size_t{1}})
