@@ -360,7 +360,7 @@ private:
     disk_call what_ = disk_call::none;  ///< of `call_`
     bool unmarked_ = false;             ///< something was synced since the last mark
     bool mark_wanted_ = false;
-    core::on_demand<disk_answer> call_;  ///< the one under way, if any
+    core::on_demand<disk_answer> call_;  ///< the one in flight, if any
     shortage_pause pause_;               ///< before that one is made again
     core::on_demand<open_request> opening_;
     bool open_wanted_ = false;

@@ -152,7 +152,7 @@ public:
         host_.board.note_presence(group, at, is_present);
         auto* const r = find(group);
         if (!r) return;
-        if (!is_present && r->node && !r->node->status().cluster)
+        if (!is_present && !r->creators.empty() && r->node && !r->node->status().cluster)
             if (auto bad = refuse_replica(at, host_.over->table().limits_of(at)))
                 end_creations(*r, bad);
         if (r->destruction) finish_if_alone(group, *r);
