@@ -112,6 +112,12 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} replicas in trouble: {{ $labels.trouble }}"
+      - alert: QuorateGroupsDegraded
+        expr: quorate_host_groups_in_trouble{trouble="degraded"} > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} groups that a member's host lacks"
       - alert: QuorateHostFull
         expr: quorate_host_full == 1
         labels: {severity: page}

@@ -184,17 +184,25 @@ tests:
     interval: 1m
     input_series:
       - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="leaderless"}'
-        values: 900 900 0 0 0 0 0 0 3+0x10
+        values: 0 0 0 0 0 0 900 900 0 3+0x20
+      - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="degraded"}'
+        values: 2+0x29
       - series: 'quorate_host_full{job="quorate", instance="a"}'
         values: 0+0x9 1+0x9
     alert_rule_test:
       - {eval_time: 7m, alertname: QuorateGroupsInTrouble}
+      - {eval_time: 7m, alertname: QuorateGroupsDegraded}
       - {eval_time: 7m, alertname: QuorateHostFull}
       - eval_time: 15m
         alertname: QuorateGroupsInTrouble
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, trouble: leaderless, severity: page}
             exp_annotations: {summary: "a has 3 replicas in trouble: leaderless"}
+      - eval_time: 25m
+        alertname: QuorateGroupsDegraded
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, trouble: degraded, severity: ticket}
+            exp_annotations: {summary: "a has 2 groups that a member's host lacks"}
       - eval_time: 15m
         alertname: QuorateHostFull
         exp_alerts:
