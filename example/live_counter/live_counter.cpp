@@ -39,7 +39,7 @@ struct counter {
     using command = std::variant<Commands...>;
     using result = std::uint64_t;
     result apply(command const& c) {
-        return std::visit([this](auto const& each) { return run(each); }, c);
+        return std::visit([&](auto const& each) { return run(each); }, c);
     }
     result run(add a) { return total += a.amount; }
     result run(clear) { return total = 0; }
