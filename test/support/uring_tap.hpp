@@ -3,6 +3,10 @@
 #ifndef QUORATE_TEST_SUPPORT_URING_TAP_HPP
 #define QUORATE_TEST_SUPPORT_URING_TAP_HPP
 
+// Other tests of the same unit need <sys/mount.h>, which must come first before glibc 2.36.
+// clang-format off
+#include <sys/mount.h>
+// clang-format on
 #include <linux/io_uring.h>
 #include <sys/mman.h>
 #include <array>
