@@ -180,6 +180,17 @@ def check_edges(problems):
     check_cycles(graph, problems)
 
 
+def check_port(problems: list[str]) -> None:
+    """vcpkg installs only the Boost libraries that the port names."""
+    port = "packaging/vcpkg/quorate/vcpkg.json"
+    text = (ROOT / port).read_text()
+    used = {target.split("/")[1].removesuffix(".hpp").replace("_", "-")
+            for *_, target in edges() if target.startswith("boost/")}
+    for library in sorted(used - {"version"}):  # that header is part of Boost.Config
+        if f'"boost-{library}"' not in text:
+            problems.append(f"{port}: add boost-{library}, which the headers include")
+
+
 def check_cycles(graph, problems):
     done, path = set(), []
 
@@ -296,6 +307,7 @@ def main():
     arguments.add_argument("--compiler", default="g++")
     problems = []
     check_edges(problems)
+    check_port(problems)
     check_reach(problems)
     compiler = arguments.parse_args().compiler
     check_purity(compiler, problems)
