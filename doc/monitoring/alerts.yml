@@ -47,8 +47,10 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: commands of clients have been failing for minutes"
       - alert: QuorateManyElections
-        # To restart five nodes takes up to five.
-        expr: sum by (job) (increase(quorate_elections_won_total[1h])) > 6
+        # To restart five nodes takes up to five. A host counts the elections of all its groups.
+        expr: >
+          sum by (job) (increase(quorate_elections_won_total[1h])) > 6
+          unless on (job) quorate_host_groups
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: leaders change again and again"

@@ -25,6 +25,8 @@ tests:
         values: '0x13 7x17'
       - {series: 'quorate_elections_won_total{job="quorate", instance="a"}', values: '1x30'}
       - {series: 'quorate_elections_won_total{job="quorate", instance="b"}', values: '0x9 1 2 3 4 5x17'}
+      - {series: 'quorate_elections_won_total{job="quorate-hosts"}', values: '0x9 1000x20'}
+      - {series: 'quorate_host_groups{job="quorate-hosts"}', values: '3000x30'}
       - series: 'quorate_disk_call_seconds_bucket{instance="a", call="sync", le="0.01"}'
         values: '0+6000x30'
       - series: 'quorate_disk_call_seconds_bucket{instance="a", call="sync", le="+Inf"}'
