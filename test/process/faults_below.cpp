@@ -7,7 +7,11 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <future>
+#include <optional>
 #include <string>
+#include <thread>
+#include <vector>
 #include "servers.hpp"
 
 BOOST_AUTO_TEST_SUITE(process_faults_below)
@@ -90,6 +94,37 @@ BOOST_AUTO_TEST_CASE(a_request_waits_for_the_end_of_a_start) {
     std::filesystem::remove(hangs);
     BOOST_TEST(client.receive().value().text == "OK");
     BOOST_TEST(client.receive().value().text == "v");
+}
+
+// The writes exceed the memory for clients, so some clients wait in the middle of their requests.
+// The disk hangs for longer than the time that a client has to finish one.
+BOOST_AUTO_TEST_CASE(clients_that_wait_for_memory_outlast_a_hanging_disk) {
+    cluster nodes{1};
+    preload(nodes);
+    std::string const hangs = nodes.path("hangs");
+    ::setenv("QUORATE_DISK_HANGS", hangs.c_str(), 1);
+    nodes.start_all();
+    ::unsetenv("LD_PRELOAD");
+    ::unsetenv("QUORATE_DISK_HANGS");
+    BOOST_REQUIRE(eventually([&] {
+        auto const r = nodes.connect(1).call({"SET", "k", "v"});
+        return r && r->text == "OK";
+    }));
+    std::vector<redis_connection> clients(160);
+    for (auto& c : clients)
+        BOOST_REQUIRE(c.connect(nodes.client_address(1), std::chrono::minutes{5}));
+    std::ofstream{hangs} << "";
+    auto const request = redis_connection::encode({"SET", "k", std::string(1U << 20U, 'x')});
+    std::vector<std::future<std::string>> replies;
+    for (auto& c : clients)
+        replies.push_back(std::async(std::launch::async, [&] {
+            auto const r = c.send_raw(request) ? c.receive() : std::nullopt;
+            return r ? r->text : "disconnected";
+        }));
+    BOOST_TEST(eventually([&] { return !file_text(hangs).empty(); }));
+    std::this_thread::sleep_for(std::chrono::seconds{14});  // the length of the fault
+    std::filesystem::remove(hangs);
+    for (auto& reply : replies) BOOST_TEST(reply.get() == "OK");
 }
 
 // Z69, Z70: node 1 restarts while the name server of node 2 hangs. It finds node 3 all the same, at

@@ -130,12 +130,19 @@ private:
     void tick() {
         watch_certificate();
         clients_.end_slow_strangers();
+        auto const now = steady::now();
+        auto const elapsed = now - std::exchange(ticked_at_, now);
+        bool is_store_slow = false;
         clients_.for_each([&](session& s) {
+            if (s.delays_others_for_the_store()) is_store_slow = true;
+        });
+        clients_.for_each([&](session& s) {
+            if (is_store_slow) s.excuse_wait(elapsed);
             s.end_if_disconnected();
             s.end_if_idle(std::chrono::seconds{options_.client_timeout});
         });
         sweeper_.look();
-        backend_.numbers.rate.update(backend_.numbers.commands(), steady::now());
+        backend_.numbers.rate.update(backend_.numbers.commands(), now);
     }
 
     asio::io_context& network_;
@@ -153,6 +160,7 @@ private:
     backend backend_;
     key_sweeper sweeper_{backend_};
     operator_ports operators_;
+    steady::time_point ticked_at_ = steady::now();
 };
 
 }  // namespace kv

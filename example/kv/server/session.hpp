@@ -91,6 +91,15 @@ public:
         if (is_idle || (held != 0 && patience <= steady::now() - moved_on_at_)) leave();
     }
 
+    /// Whether others wait for memory that this client can free only after the store has answered.
+    bool delays_others_for_the_store() const {
+        return request_bytes_ != 0 && memory_.in_the_way() != 0;
+    }
+    /// If the client waits for memory, `end_if_idle` does not count this time against it.
+    void excuse_wait(steady::duration time) {
+        if (is_.waiting) moved_on_at_ += time;
+    }
+
     /// Frees what a client holds that has disconnected while its requests wait. Nothing may be
     /// reading from the socket then, so this is called periodically.
     ///
