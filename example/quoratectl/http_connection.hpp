@@ -170,12 +170,20 @@ private:
         if (parsed_ < input_.size()) parsed_ += p.put(boost::asio::buffer(input_) + parsed_, ec);
         if (!ec || ec == http::error::need_buffer) return true;
         if (ec == http::error::need_more) return receive(p);
-        return fail(ec == http::error::header_limit ? trouble::too_large : trouble::not_http);
+        return fail(is_limit(ec) ? trouble::too_large : trouble::not_http);
+    }
+    /// Whether the parser failed at one of its limits. Newer versions of Beast limit the line that
+    /// starts a chunk, and report a line that has not ended by then as a bad extension.
+    bool is_limit(error_code const& ec) const {
+        namespace http = boost::beast::http;
+        auto const line = parsed_ + 2;  // after the CRLF of the previous chunk, if there is one
+        return ec == http::error::header_limit || (ec == http::error::bad_chunk_extension &&
+                                                   input_.find('\n', line) == std::string::npos);
     }
     bool receive(parser& p) {
         input_.erase(0, parsed_);
         parsed_ = 0;
-        // The parser would wait for ever for the end of a chunk's extension, or of a trailer.
+        // Older parsers would wait for ever for the end of a chunk's extension, or of a trailer.
         if (head_bytes_max < input_.size()) return fail(trouble::too_large);
         if (!limit_wait()) return false;
         auto const have = input_.size();
