@@ -127,7 +127,7 @@ if(NOT QUORATE_SANITIZE)  # with ASan, what OpenSSL frees counts as memory for a
     # A client for which there is no room cannot read the reason through TLS.
     quorate_check(process_limits_over_tls 1200 <process> ${quorate_report}
         --run_test=process_client_limits,process_redis_protocol
-        --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*
+        --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*,*was_idle*
         ENVIRONMENT QUORATE_CLIENT_TLS=1)
     quorate_check(released_commands 150 "${here}/released/commands"
         "${here}/released/2dab5b9/membership_howto.md" <kv> <kv_ctl> <kv_client>)

@@ -238,6 +238,36 @@ BOOST_AUTO_TEST_CASE(clients_that_never_end_a_large_request_make_room_for_others
     for (auto& s : senders) s.join();
 }
 
+// The ten seconds start with the request, and not at the end of the previous one.
+BOOST_AUTO_TEST_CASE(a_client_that_was_idle_has_the_full_time_for_a_large_request) {
+    server_with server{{}};
+    server.wait_for_leader();
+    auto client = server.admitted();
+    std::this_thread::sleep_for(std::chrono::seconds{11});  // the idle time
+    auto const request = redis_connection::encode({"SET", "k", std::string(1'000'000, 'z')});
+    BOOST_REQUIRE(client.send_raw(request.substr(0, 500'000)));
+
+    auto const most = "*2\r\n$3\r\nDEL\r\n$8000000\r\n" + std::string(7'000'000, 'x');
+    std::promise<void> end_of_shortage;
+    std::vector<std::future<void>> others(20);
+    for (auto const end = end_of_shortage.get_future().share(); auto& other : others)
+        other = std::async(std::launch::async, [&, end] {
+            redis_connection c;
+            if (c.connect(server.nodes.client_address(1), std::chrono::seconds{20}))
+                c.send_raw(most);
+            end.wait();
+        });
+    BOOST_TEST(eventually([&] {  // no room is left for two seconds
+        redis_connection c;
+        return c.connect(server.nodes.client_address(1), std::chrono::seconds{2}) &&
+               !c.call({"SET", "k", std::string(1'000'000, 'z')});
+    }));
+    end_of_shortage.set_value();
+
+    auto const r = client.send_raw(request.substr(500'000)) ? client.receive() : std::nullopt;
+    BOOST_TEST((r ? r->text : "disconnected") == "OK");
+}
+
 // A PING now and then must not save them either.
 BOOST_AUTO_TEST_CASE(clients_that_watch_large_keys_make_room_too) {
     server_with server{{}};

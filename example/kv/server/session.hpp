@@ -193,6 +193,8 @@ private:
         advance();
     }
     void take(std::size_t size) {
+        // The time since the previous request does not count against a client that held little.
+        if (held() <= memory_share::free_bytes && memory_.in_the_way() == 0) move_on();
         auto const feed = [this](std::string_view bytes) { parser_.feed(bytes); };
         if (!stream_.open(size, feed)) is_.ended = true;
     }
