@@ -241,6 +241,21 @@ BOOST_AUTO_TEST_CASE(it_stops_after_its_answers_and_leaves_the_node_running) {
     BOOST_TEST(s.runs_out_of_work());
 }
 
+BOOST_AUTO_TEST_CASE(a_server_that_outlives_its_node_refuses_requests) {
+    served_node s{{.outlive_node = true}};
+    stream_caller c{s.address};
+    s.node.reset();
+    BOOST_REQUIRE(eventually(
+        [&] { return ask(s.address, "GET", "/v1/status").has(R"("state":"stopped")"); }));
+    BOOST_TEST(s.post("commands/add", R"({"amount":2})").has(R"("error":"not_running")"));
+    BOOST_TEST(s.post("queries/total", "").has(R"("error":"not_running")"));
+    BOOST_TEST((c.call(write_frame(1, tally::add{1})).error == errc::not_running));
+    BOOST_TEST((c.call(read_frame(2, tally::total{})).error == errc::not_running));
+    BOOST_TEST((c.call(watch_frame(3, 0)).error == errc::not_running));
+    s.server.reset();
+    BOOST_TEST(s.runs_out_of_work());
+}
+
 BOOST_AUTO_TEST_CASE(it_closes_with_its_node_and_may_be_destroyed_at_any_time) {
     for (int first = 0; first < 3; ++first) {
         served_node s;

@@ -206,7 +206,8 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
     replica_.end_batch();
     if constexpr (rules_of<Policies>::rests)
         if (!scheduled_ && replica_.is_idle()) release_memory();
-    if (replica_.is_over()) link_.release();
+    // A server may still submit requests after the node is gone, and no batch would answer them.
+    if (replica_.is_over() && inbox_.try_close()) link_.release();
 }
 
 template <class Policies>

@@ -50,13 +50,14 @@ struct gathered {
 /// its handler may own the node.
 class inbox {
 public:
-    /// Takes an encoded command. After an error (command_too_large, queue_full) the caller still
-    /// owns `write`.
+    /// Takes an encoded command. After an error (command_too_large, queue_full, not_running) the
+    /// caller still owns `write`.
     template <class First>
     errc push(bytes_view command, pending_write& write, write_budget& budget,
               std::uint64_t bytes_max, First notice_first) {
         if (command.size() > bytes_max) return errc::command_too_large;
         std::lock_guard const lock{guard_};
+        if (is_closed_) return errc::not_running;
         auto& waiting = waiting_.get_or_make();
         if (!budget.take_for_caller(command.size())) return errc::queue_full;
         if (!std::exchange(has_requests_, true)) notice_first();
@@ -69,6 +70,7 @@ public:
     template <class First>
     errc push(pending_read& read, std::size_t reads_max, First notice_first) {
         std::lock_guard const lock{guard_};
+        if (is_closed_) return errc::not_running;
         auto& waiting = waiting_.get_or_make();
         if (waiting.reads.size() >= reads_max) return errc::queue_full;
         if (!std::exchange(has_requests_, true)) notice_first();
@@ -95,6 +97,13 @@ public:
         waiting_.swap(taken_);
         return &*taken_;
     }
+    /// Refuses all later writes and reads. Returns false and stays open if requests wait: the first
+    /// of them wakes the strand, which must answer them.
+    bool try_close() {
+        std::lock_guard const lock{guard_};
+        if (!has_requests_) is_closed_ = true;
+        return is_closed_;
+    }
     /// Called on the strand. It ends the life of what `take` gave.
     void release_memory() {
         is_taken_ = false;
@@ -104,9 +113,10 @@ public:
     }
 
 private:
-    std::mutex guard_;  ///< protects the next two
+    std::mutex guard_;  ///< protects the next three
     core::on_demand<gathered> waiting_;
     bool has_requests_ = false;
+    bool is_closed_ = false;
     // Used on the strand only.
     bool is_taken_ = false;  ///< the last `take` gave `taken_`
     core::on_demand<gathered> taken_;

@@ -81,4 +81,20 @@ BOOST_AUTO_TEST_CASE(only_the_first_of_many_is_noticed) {
     BOOST_TEST(noticed == 2);
 }
 
+BOOST_AUTO_TEST_CASE(it_closes_only_when_empty_and_then_refuses_requests) {
+    driver::inbox inbox;
+    driver::write_budget budget{10, 1000};
+    driver::pending_write write;
+    driver::pending_read read;
+    BOOST_TEST((inbox.push(read, 10, [] {}) == errc::ok));
+    BOOST_TEST(!inbox.try_close());
+    BOOST_TEST((inbox.push({}, write, budget, 100, [] {}) == errc::ok));
+    inbox.take();
+    BOOST_TEST(inbox.try_close());
+    BOOST_TEST((inbox.push(read, 10, [] {}) == errc::not_running));
+    BOOST_TEST((inbox.push({}, write, budget, 100, [] {}) == errc::not_running));
+    BOOST_TEST(budget.count() == 1U);
+    BOOST_TEST(!inbox.take());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
