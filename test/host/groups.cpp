@@ -174,6 +174,7 @@ BOOST_AUTO_TEST_CASE(a_removed_member_that_repeats_the_creation_is_told_so) {
     configure = [](auto& o) { o.node.forward_timeout = 1s; };
     open_all(3);
     BOOST_REQUIRE(!create(1, {7}, members()));
+    static_cast<void>(read(2, {7}));  // a replica without entries cannot learn of its removal
     BOOST_REQUIRE(change({7}, {1, 3}));
     BOOST_REQUIRE(eventually([&] { return at(2).groups().empty(); }));
     BOOST_TEST(create(2, {7}, members()) == error_code{errc::wrong_cluster});

@@ -149,6 +149,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         if (s.state != run_state::running)
             return "its creation or move is not finished; check the links, and repeat the call or "
                    "drop it";
+        if (s.members.empty())
+            return "it has received no entry; check the links, and drop it if it is no member";
         if (!unreachable) return "it knows no leader";
         auto text =
             codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});

@@ -43,6 +43,16 @@ BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
                "may be an orphan");
 }
 
+// It knows no member to ask, so it never learns that it was removed.
+BOOST_AUTO_TEST_CASE(a_replica_without_entries_is_listed_with_advice) {
+    host_status all;
+    node_status s;
+    s.state = run_state::running;
+    hosting::count_replica(all, {{1}, s, {}, {}});
+    BOOST_TEST(all.leaderless == 1U);
+    BOOST_TEST(all.troubles.at(0).text.starts_with("it has received no entry"));
+}
+
 BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
     host_status all;
     auto s = member_of_two();
