@@ -82,6 +82,7 @@ public:
     template <class First>
     void cancel(cancellation c, First notice_first) {
         std::lock_guard const lock{guard_};
+        if (is_closed_) return;
         auto& waiting = waiting_.get_or_make();
         if (!std::exchange(has_requests_, true)) notice_first();
         waiting.cancelled.push_back(c);

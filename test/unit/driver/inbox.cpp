@@ -94,6 +94,7 @@ BOOST_AUTO_TEST_CASE(it_closes_only_when_empty_and_then_refuses_requests) {
     BOOST_TEST((inbox.push(read, 10, [] {}) == errc::not_running));
     BOOST_TEST((inbox.push({}, write, budget, 100, [] {}) == errc::not_running));
     BOOST_TEST(budget.count() == 1U);
+    inbox.cancel({1, false}, [] {});
     BOOST_TEST(!inbox.take());
 }
 
