@@ -380,6 +380,11 @@ private:
             return refuse(g, host_name(old.host) + " has another group of this number: drop it");
         if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
             return plan_.steps.push_back({step_kind::drop, g, {old.host}});
+        // Only `force` drops this one, and that could hit a host that was added again meanwhile.
+        if (!guide.is_changing && old.runs() && old.members.empty())
+            return wait(g, host_name(old.host) + " has a replica without entries: use 'drop " +
+                               std::to_string(g.value) + " on " + std::to_string(old.host.value) +
+                               " force'");
         wait(g, host_name(old.host) + " has not yet deleted its replica");
     }
 

@@ -150,7 +150,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
             return "its creation or move is not finished; check the links, and repeat the call or "
                    "drop it";
         if (s.members.empty())
-            return "it has received no entry; check the links, and drop it if it is no member";
+            return "it has received no entry; check the links, or drop it with force if it is not "
+                   "a member";
         if (!unreachable) return "it knows no leader";
         auto text =
             codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});

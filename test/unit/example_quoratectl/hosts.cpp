@@ -219,6 +219,11 @@ BOOST_FIXTURE_TEST_CASE(a_drain_lasts_until_the_replicas_are_gone, four_hosts) {
     add(1, {2, 3, 4});
     auto& old = add_replica(1, 1, "running");
     BOOST_TEST(plan("drain 1") == "1 waits");
+    auto const why = [&] { return ctl::plan_of(request("drain 1"), seen).obstacles.at(0).why; };
+    BOOST_TEST(has(why(), "without entries: use 'drop 1 on 1 force'"));
+    BOOST_TEST(plan("drop 1 on 1 force") == "1 drop from host 1");
+    old.members = {{1}, {2}};
+    BOOST_TEST(has(why(), "has not yet deleted its replica"));
     old.trouble = "stopped";
     BOOST_TEST(plan("drain 1") == "1 drop from host 1");
     replica(1, 0).is_changing = true;
