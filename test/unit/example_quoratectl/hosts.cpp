@@ -221,7 +221,7 @@ BOOST_FIXTURE_TEST_CASE(a_drain_lasts_until_the_replicas_are_gone, four_hosts) {
     BOOST_TEST(plan("drain 1") == "1 waits");
     auto const why = [&] { return ctl::plan_of(request("drain 1"), seen).obstacles.at(0).why; };
     BOOST_TEST(has(why(), "without entries: use 'drop 1 on 1 force'"));
-    BOOST_TEST(plan("drop 1 on 1 force") == "1 drop from host 1");
+    BOOST_TEST(plan("drop 1 on 1 force") == "1 drop from host 1 by force");
     old.members = {{1}, {2}};
     BOOST_TEST(has(why(), "has not yet deleted its replica"));
     old.trouble = "stopped";
