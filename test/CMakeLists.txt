@@ -124,10 +124,11 @@ elseif((NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL) AND NOT WIN32)
 endif()
 
 if(NOT QUORATE_SANITIZE)  # with ASan, what OpenSSL frees counts as memory for a while
-    # A client for which there is no room cannot read the reason through TLS.
+    # Through TLS, a client cannot read why it is refused, or connect to a paused server.
     quorate_check(process_limits_over_tls 1200 <process> ${quorate_report}
         --run_test=process_client_limits,process_redis_protocol
         --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*,*was_idle*
+        --run_test=!process_client_limits/a_pipeline_of_reports*
         ENVIRONMENT QUORATE_CLIENT_TLS=1)
     quorate_check(released_commands 150 "${here}/released/commands"
         "${here}/released/2dab5b9/membership_howto.md" <kv> <kv_ctl> <kv_client>)

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <algorithm>
 #include <atomic>
 #include <boost/test/unit_test.hpp>
@@ -209,6 +210,29 @@ BOOST_AUTO_TEST_CASE(short_requests_for_long_answers_share_the_budget) {
     BOOST_TEST_MESSAGE(more / 1024 << " MiB more");
     BOOST_TEST(more < (128 + 64) * 1024);
     for (int i = 0; i < 1000; ++i) BOOST_REQUIRE(clients[0].receive());
+}
+
+// The server finds all requests of one client, and after them the connection of another client.
+BOOST_AUTO_TEST_CASE(a_pipeline_of_reports_lets_other_clients_in) {
+    server_with server{{}};
+    server.wait_for_leader();
+    for (auto const* report : {"INFO clients\r\n", "CLUSTER.METRICS\r\n"}) {
+        auto first = server.admitted();
+        auto const clients = [&] {
+            return kv_client::info_field(first.receive().value().text, "connected_clients");
+        };
+        BOOST_REQUIRE(eventually([&] { return first.send({"INFO"}) && clients() == "1"; }));
+        server.nodes[1].signal(SIGSTOP);
+        BOOST_REQUIRE(::waitpid(server.nodes[1].pid(), nullptr, WUNTRACED) > 0);
+        std::string requests;
+        for (int i = 0; i < 30; ++i) requests += report;
+        BOOST_TEST(first.send_raw(requests + "INFO clients\r\n"));
+        redis_connection second;
+        BOOST_TEST(second.connect(server.nodes.client_address(1)));
+        server.nodes[1].signal(SIGCONT);
+        for (int i = 0; i < 30; ++i) BOOST_REQUIRE(first.receive());
+        BOOST_TEST(clients() == "2", report);
+    }
 }
 
 // They would hold the budget for ever, if a byte now and then were a sign of life.

@@ -149,7 +149,7 @@ public:
     void advance_later() {
         if (std::exchange(is_.advancing, true)) return;
         asio::post(stream_.socket().get_executor(), [self = shared_from_this()] {
-            self->is_.advancing = false;
+            self->is_.advancing = self->is_.yielding = false;
             self->advance();
         });
     }
@@ -200,7 +200,7 @@ private:
     }
 
     bool has_room() const {
-        return !is_.finishing && !is_.logging_in && !is_.watching &&
+        return !is_.finishing && !is_.logging_in && !is_.watching && !is_.yielding &&
                replies_.size() < limits_.replies_max &&
                request_bytes_ < limits_.request_bytes_max &&
                replies_.bytes() + output_.size() < limits_.output_bytes_max;
@@ -266,6 +266,11 @@ private:
     }
     void begin(ticket t, std::size_t, node_request&& r) {
         if (r.what == node_command::changes) return begin_changes(t, r.words);
+        // These reports take long to format, so other clients and the node run between two of them.
+        if (r.what == node_command::info || r.what == node_command::metrics) {
+            is_.yielding = true;
+            advance_later();
+        }
         // A client could else ask for a large state at once, and read nothing.
         auto const bytes = r.what == node_command::backup ? backup_bytes_max : 0;
         if (bytes != 0) memory_.hold(held());
@@ -387,6 +392,7 @@ private:
         bool logging_in = false;
         bool watching = false;   // a CHANGES is not answered yet
         bool advancing = false;  // a call of advance() is posted
+        bool yielding = false;   // no request is taken before that call
         bool closed = false;
         bool waiting = false;  // for memory that others hold
         bool gone = false;     // nobody takes an answer any more
