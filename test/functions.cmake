@@ -158,11 +158,13 @@ function(quorate_suite name seconds)
 endfunction()
 
 # quorate_beside(program name seconds suite...): these suites of a Boost.Test program are a test of
-# their own, which runs beside the others.
+# their own, which runs beside the others. With sanitizers, they run only if all tests do.
 function(quorate_beside program name seconds)
     if(TARGET ${program})
         list(JOIN ARGN "," suites)
-        quorate_check(${name} ${seconds} <${program}> ${quorate_report} --run_test=${suites})
+        if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
+            quorate_check(${name} ${seconds} <${program}> ${quorate_report} --run_test=${suites})
+        endif()
         list(TRANSFORM ARGN PREPEND "--run_test=!" OUTPUT_VARIABLE others)
         set_property(TARGET ${program} APPEND PROPERTY QUORATE_ARGUMENTS ${others})
     endif()

@@ -46,8 +46,8 @@ endfunction()
 
 include(../boost_test.cmake)
 
-# The tests that kill mutants. CI builds them, so list a file only if matrix.txt needs a case of it,
-# and prefer a file that instantiates no further engine.
+# The tests that kill mutants. CI compiles them, so list a file only if matrix.txt needs a case of
+# it, and prefer a file that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
     sim/steady_load.cpp sim/store.cpp)
 set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp

@@ -37,6 +37,6 @@ check_builds() {
             test/fuzz/run build/clang-asan-ubsan/bin 5 frame handshake http resp stream
     fi
     built clang-tsan && run_tests clang-tsan
-    built mutants noticing scripts &&
-        check "mutants: each is noticed" test/mutants/run build/mutants --quick
+    built mutants scripts &&
+        check "mutants: the scripts kill theirs" test/mutants/run build/mutants --scripts
 }

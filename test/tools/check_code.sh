@@ -25,10 +25,6 @@ queue_code_checks() {
     later "lint: the usual linters and mypy, on new files" compiling python3 test/tools/lint.py
     later "budget: what it costs to compile" test/budget/run
     later "install: the ways of doc/vendoring.md that take seconds" test/install/run
-    later "install: the program of doc/vendoring.md, with the one header" \
-        test/install/run "One header"
-    later "headers: each one with a name of namespace quorate compiles alone" \
-        compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
     later "must_not_compile: misuse is refused in our words" \
         compiling python3 test/tools/must_not_compile.py g++ clang++-16
 }

@@ -12,6 +12,7 @@ exhaustive    checks all interleavings within larger bounds
 sanitizers    runs all tests and examples with ASan and UBSan
 bench         checks that the benchmarks build
 fuzz          fuzzes each target for a minute, and checks that the corpora are current
+killers       checks that a test detects each mutant
 mutants       checks that the simulator, exhaustive search and crash tests find known bugs unaided
 servers       tests with a Go client, Redis, Prometheus, a slow host and more file systems
 clients       sends a million exactly-once writes while servers are killed, paused or disconnected
@@ -114,6 +115,12 @@ run_fuzz() {
         check "fuzz: 60 s of each target" test/fuzz/run build/clang-asan-ubsan/bin 60
 }
 
+start_killers() { compiles mutants noticing; } # CI runs the killers that are scripts
+run_killers() {
+    built mutants noticing scripts &&
+        check "mutants: each is noticed" test/mutants/run build/mutants --quick
+}
+
 start_mutants() { compiles mutants searching; }
 run_mutants() {
     built mutants searching && check "mutants: the tools that find bugs find them" \
@@ -197,6 +204,8 @@ run_manual() {
 
 start_install() { packages_exist ways; } # CI takes the ways that need no bare machine
 run_install() {
+    check "install: the program of doc/vendoring.md, with the one header" \
+        test/install/run "One header"
     check "packages: a bare Debian and libc++" packages_install ways sqlite &&
         check "install: all ways, from a bare machine" test/install/run --long
 }
@@ -210,6 +219,8 @@ run_service() {
 
 start_headers() { python3 test/tools/headers.py --all --compiler true; }
 run_headers() {
+    check "headers: each one with a name of namespace quorate compiles alone with clang" \
+        compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
     check "headers: each compiles alone" \
         python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
     check "budget: what each public header costs" test/budget/run --headers
