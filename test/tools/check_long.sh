@@ -202,7 +202,11 @@ run_manual() {
     finish
 }
 
-start_install() { packages_exist ways; } # CI takes the ways that need no bare machine
+start_install() { # CI tests the quick methods, with a smaller program
+    mkdir -p build/one_header && test/tools/amalgamate.py build/one_header/quorate.hpp &&
+        clang++-16 -std=c++20 -fsyntax-only -Ibuild/one_header test/install/main.cpp &&
+        grep -x '## One header' doc/vendoring.md && packages_exist ways
+}
 run_install() {
     check "install: the program of doc/vendoring.md, with the one header" \
         test/install/run "One header"
