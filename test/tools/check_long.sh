@@ -2,9 +2,9 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
 # Sourced by test/run: the parts of --long. A part has a line in this table and two functions:
-# run_NAME builds what it needs and runs in at most 30 minutes on two cores; start_NAME runs in CI
-# after its builds, and proves as much as seconds can: that the part's files compile, that its
-# programs start, and that the pages and packages that it needs exist.
+# run_NAME builds what it needs and aims at 30 minutes on two cores; start_NAME runs in CI after its
+# builds, and proves as much as seconds can: that the part's files compile, that its programs start,
+# and that the pages and packages that it needs exist.
 
 long_table="\
 simulation    simulates twenty times as many seeds, all different from those of CI
