@@ -99,6 +99,9 @@ function(quorate_check name seconds)
         endif()
         list(APPEND command "${word}")
     endforeach()
+    if(QUORATE_SANITIZE AND QUORATE_SANITIZE_ALL)  # sanitizers slow some tests down ten times
+        math(EXPR seconds "${seconds} * 3")
+    endif()
     add_test(NAME ${name} COMMAND ${command} COMMAND_EXPAND_LISTS)
     set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds} LABELS ${name}
         SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
