@@ -6,6 +6,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/thread_pool.hpp>
+#include <charconv>
 #include <csignal>
 #include <cstdint>
 #include <exception>
@@ -18,6 +19,7 @@
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <string>
+#include <system_error>
 #include <vector>
 #include "shard.hpp"
 
@@ -33,6 +35,7 @@ struct settings {
     std::string directory, peer, listen, backup;
     std::string name = "shards";
     std::vector<quorate::node_id> lost;
+    std::vector<quorate::group_id> except;
     bool recovers = false;
 };
 
@@ -56,6 +59,15 @@ service::flag_table flags_of(settings& s) {
                s.lost.push_back({id});
                return bad;
            }});
+    t.add({"--except", "GROUP",
+           "with --lost: leaves out a group that was destroyed, or that another host serves or "
+           "recovers; may be repeated",
+           [&s](std::string const& name, std::string const& value) {
+               char const* const end = value.data() + value.size();
+               auto const read = std::from_chars(value.data(), end, s.except.emplace_back().value);
+               bool const is_number = read.ec == std::errc{} && read.ptr == end;
+               return is_number ? std::string{} : name + ": give the number of one group";
+           }});
     t.add({"--recover", "",
            "with --lost: also makes this host the only member of those groups. Committed writes "
            "may be lost; read doc/groups.md first",
@@ -64,8 +76,13 @@ service::flag_table flags_of(settings& s) {
 }
 
 quorate::failure recover(settings const& s, quorate::host_options<> const& options) {
-    auto const [groups, not_found] = quorate::find_lost_groups(options, s.lost);
+    auto [groups, not_found] = quorate::find_lost_groups(options, s.lost);
     if (not_found) return not_found;
+    for (auto const group : s.except)  // a mistyped number must not let the intended group through
+        if (std::erase(groups, group) == 0)
+            return {quorate::errc::wrong_group,
+                    "--except " + std::to_string(group.value) +
+                        ": this group is named twice or is not lost here; --lost alone lists them"};
     quorate::majority const alone{options.id};
     auto const [reports, bad] = s.recovers ? quorate::recover_lost_groups(options, groups, alone)
                                            : quorate::look_at_lost_groups(options, groups, alone);
@@ -134,6 +151,7 @@ int main(int argc, char** argv) try {
     if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
         return fail(2, "give --id (1 or more), --dir, --peer and --listen; --help explains them");
     if (s.recovers && s.lost.empty()) return fail(2, "--recover needs --lost");
+    if (!s.except.empty() && s.lost.empty()) return fail(2, "--except needs --lost");
     auto const bad = run(s);
     return bad ? fail(1, bad.text) : 0;
 } catch (std::exception const& e) {

@@ -337,12 +337,20 @@ class Trial:
     def recover(self, writes: Sequence[Write]) -> None:
         """Of the hosts 7, 8 and 9, only the first is left."""
         survivor = self.servers[7]
-        for flags, text in (("--lost 9", "0 groups to recover"),
-                            ("--lost 8 --lost 9", f"{self.groups} groups to recover"),
-                            ("--lost 8 --lost 9 --recover", f"{self.groups} groups recovered")):
+        both = "--lost 8 --lost 9"
+        for flags, text in (
+                ("--lost 9", "0 groups to recover"),
+                ("--except 1", "shard_server: --except needs --lost"),
+                (f"{both} --except {self.groups + 1} --recover", "--lost alone lists them"),
+                (f"{both} --except 2,4 --recover", "give the number of one group"),
+                (both, f"{self.groups} groups to recover"),
+                (f"{both} --except 2 --except 4 --recover", f"{self.groups - 2} groups recovered"),
+                (f"{both} --except 4", "group 2: the log ends"),
+                (f"{both} --recover", "2 groups recovered")):
             done = subprocess.run([*survivor.command, "--name", "restored", *flags.split()],
                                   capture_output=True, text=True, check=False, timeout=PATIENCE)
-            expect(done.stdout.splitlines()[-1:] == [text], done.stdout + done.stderr)
+            output = done.stdout + done.stderr
+            expect(re.search(rf"(?<!\d){text}", output), output)
         survivor.start("--name", "restored")
         in_parallel([survivor], writes, check)
         survivor.end()
