@@ -25,7 +25,7 @@ from collections.abc import Callable, Sequence
 
 sys.dont_write_bytecode = True
 from hosts import (  # noqa: E402
-    Failure, Host, ask_all, each, start_all, three_hosts, wait_for_rest, wait_until)
+    Failure, Host, ask_all, check_writes, each, start_all, three_hosts, wait_for_rest, wait_until)
 
 WRITES_IN_FLIGHT = 64  # at each host
 EXT4_IOC_SHUTDOWN = 0x8004587D
@@ -135,32 +135,9 @@ class Trial:
         ask_all(self.hosts, "finish")
         # A write with an unknown outcome is committed by now, or never will be.
         wait_for_rest(self.hosts, self.groups)
-        self.check()
-
-    def check(self) -> None:
-        positions = {}
-        for group in range(1, self.groups + 1):
-            ids, *others = ask_all(self.hosts, "ids", group)
-            if any(other != ids for other in others):
-                raise Failure(f"the replicas of group {group} differ")
-            if len(set(ids)) != len(ids):
-                raise Failure(f"group {group} has a write twice")
-            positions[group] = {write: at for at, write in enumerate(ids, 1)}
-        outcomes = [tuple(map(int, line.split())) for host in self.hosts
-                    for line in host.outcomes.read_text().split("\n")[:-1]]
-        wrong = [(group, write, at) for group, write, at in outcomes
-                 if positions[group].get(write, 0) != at]
-        lost = sum(at != 0 for _, _, at in wrong)
-        if wrong:
-            raise Failure(f"{lost} acknowledged writes are lost or moved, and {len(wrong) - lost} "
-                          f"rejected ones were applied; first (group, id, position): {wrong[0]}")
-        saved = sum(len(list(host.disk.glob("data/snapshots/*"))) for host in self.hosts)
-        if saved == 0:
+        check_writes(self.hosts, self.groups)
+        if not any(any(host.disk.glob("data/snapshots/*")) for host in self.hosts):
             raise Failure("no replica has saved a snapshot file")
-        acknowledged = sum(at != 0 for _, _, at in outcomes)
-        print(f"{acknowledged} acknowledged writes are in all replicas of {self.groups} groups, "
-              f"and none of {len(outcomes) - acknowledged} rejected ones; "
-              f"{saved} replicas have snapshot files")
 
 
 def can_mount() -> bool:

@@ -1,6 +1,6 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Starts and drives three processes of server.cpp, for faults.py and test/bench/groups.py."""
+"""Starts and drives three processes of server.cpp, for the tests and benchmarks of groups."""
 import contextlib
 import json
 import os
@@ -116,6 +116,29 @@ def start_all(hosts: Sequence[Host]) -> None:
 def wait_for_rest(hosts: Sequence[Host], groups: int, patience: float = PATIENCE) -> None:
     wait_until(lambda: total(hosts, "resting") == len(hosts) * groups, "all groups to rest",
                patience)
+
+
+def check_writes(hosts: Sequence[Host], groups: int) -> None:
+    """Compares all replicas with the outcomes that the hosts have recorded."""
+    positions = {}
+    for group in range(1, groups + 1):
+        ids, *others = ask_all(hosts, "ids", group)
+        if any(other != ids for other in others):
+            raise Failure(f"the replicas of group {group} differ")
+        if len(set(ids)) != len(ids):
+            raise Failure(f"group {group} has a write twice")
+        positions[group] = {write: at for at, write in enumerate(ids, 1)}
+    outcomes = [tuple(map(int, line.split())) for host in hosts
+                for line in host.outcomes.read_text().split("\n")[:-1]]
+    wrong = [(group, write, at) for group, write, at in outcomes
+             if positions[group].get(write, 0) != at]
+    lost = sum(at != 0 for _, _, at in wrong)
+    if wrong:
+        raise Failure(f"{lost} acknowledged writes are lost or moved, and {len(wrong) - lost} "
+                      f"rejected ones were applied; first (group, id, position): {wrong[0]}")
+    acknowledged = sum(at != 0 for _, _, at in outcomes)
+    print(f"{acknowledged} acknowledged writes are in all replicas of {groups} groups, "
+          f"and none of {len(outcomes) - acknowledged} rejected ones")
 
 
 @contextlib.contextmanager

@@ -154,13 +154,14 @@ public:
     std::string run(std::string const& name, std::uint64_t first, std::uint64_t second) {
         if (name == "status") return status();
         if (name == "terms") return terms();
+        if (name == "compacted") return compacted();
         if (name == "led") return json(led());
         if (name == "ids") return ids({first});
         if (name == "finish") return finish();
         if (name == "latencies") return latencies();
         if (name == "create") create(first);
         else if (name == "write") write_until_acknowledged({first});
-        else if (name == "write_all") write_all();
+        else if (name == "write_all") write_all(first);
         else if (name == "burst") burst(first);
         else if (name == "offer") offer(first, std::chrono::seconds{second});
         else if (name == "load_all") load(all(), first);
@@ -219,6 +220,13 @@ private:
             if (auto const node = host_.find(group)) sum += node->status().term.value;
         return std::to_string(sum);
     }
+    /// The number of replicas that have cut their log after a snapshot.
+    std::string compacted() const {
+        return std::to_string(std::ranges::count_if(host_.groups(), [this](auto group) {
+            auto const node = host_.find(group);
+            return node && node->status().base;
+        }));
+    }
     /// The state of this host's replica, by a linearizable read.
     std::string ids(quorate::group_id group) {
         numbers found;
@@ -253,9 +261,11 @@ private:
             return wait_for([&](auto const& done) { write(group.value, done); });
         });
     }
-    /// Returns when each group has acknowledged a write.
-    void write_all() {
+    /// Returns when each group has acknowledged a write. A `width` other than 0 limits the writes
+    /// in flight. Rejected writes are retried on the host's thread, so thousands would starve it.
+    void write_all(std::uint64_t width) {
         for (auto const group : all()) {
+            while (width != 0 && width <= in_flight_) std::this_thread::sleep_for(1ms);
             ++in_flight_;
             write_and_retry(group);
         }

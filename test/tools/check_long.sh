@@ -160,9 +160,9 @@ run_clients() {
             build/gcc/bin/client '--run_test=client_faults/counted_writes*' "${boost_test[@]}"
 }
 
-start_groups() { # CI runs both with few groups
+start_groups() { # CI runs all but levels.py with few groups
     [ -x build/gcc/bin/group_server ] && test/groups/faults.py --help &&
-        test/groups/operation.py --help
+        test/groups/operation.py --help && test/groups/levels.py --help
 }
 run_groups() {
     built demo shard_server quoratectl &&
@@ -170,6 +170,11 @@ run_groups() {
             test/groups/operation.py build/demo/bin/{shard_server,quoratectl} --groups 3000
     built gcc group_server && check "groups: 1,000 lose no acknowledged write in ten minutes" \
         test/groups/faults.py build/gcc/bin/group_server --groups 1000 --seconds 600
+    check "groups: 10,000 with small states create no file but segments" \
+        test/groups/small_states.py build/gcc/bin/group_server --groups 10000
+    built gcc newer_shard_server && check "groups: a rolling upgrade of hosts adds a command" \
+        test/groups/levels.py build/demo/bin/shard_server build/gcc/bin/newer_shard_server \
+        build/demo/bin/quoratectl
 }
 
 start_policies() {

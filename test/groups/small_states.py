@@ -1,0 +1,58 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Busy groups with small states take snapshots without creating any file but log segments.
+
+After every replica has cut its log, all hosts are killed, and no acknowledged write is lost."""
+import argparse
+import pathlib
+import sys
+import tempfile
+
+sys.dont_write_bytecode = True
+from hosts import (  # noqa: E402
+    Failure, Host, ask_all, check_writes, start_all, three_hosts, wait_for_rest, wait_until)
+
+WRITES_IN_FLIGHT = 256
+
+
+def files_but_segments(hosts: list[Host]) -> set[pathlib.Path]:
+    return {path for host in hosts for path in host.disk.rglob("*") if path.suffix != ".wal"}
+
+
+def run(hosts: list[Host], groups: int) -> None:
+    start_all(hosts)
+    before = files_but_segments(hosts)
+    hosts[0].ask("create", groups)
+    wait_for_rest(hosts, groups)
+
+    def are_compacted_after_a_write() -> bool:
+        hosts[0].ask("write_all", WRITES_IN_FLIGHT)
+        return all(count == groups for count in ask_all(hosts, "compacted"))
+    wait_until(are_compacted_after_a_write, "every replica to cut its log")
+    wait_for_rest(hosts, groups)
+    for host in hosts:
+        host.kill()
+    if created := sorted(map(str, files_but_segments(hosts) - before)):
+        raise Failure(f"the groups have created {len(created)} files, such as {created[:3]}")
+    start_all(hosts)
+    check_writes(hosts, groups)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("server", help="the program group_server")
+    parser.add_argument("--groups", type=int, default=20)
+    given = parser.parse_args()
+    with (tempfile.TemporaryDirectory(prefix="quorate-small-states.") as root,
+          three_hosts(given.server, pathlib.Path(root), snapshot_log_bytes=512) as hosts):
+        for host in hosts:
+            host.command.append(f"outcomes={host.outcomes}")
+        run(hosts, given.groups)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except Failure as failure:
+        sys.exit(f"FAILED: {failure}")
