@@ -134,8 +134,10 @@ inline server_link http_link(credentials const& own) {
              .leader_unseen = ", but its admin port could not be used (--at takes its address)",
              .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
                            "member, or bootstrap one of them",
-             .second_cluster = "If one of them began a cluster by mistake, let it join with an "
-                               "empty directory"},
+             .second_cluster =
+                 own.group ? "The command 'groups trouble', without --group, says what to do"
+                           : "If one of them began a cluster by mistake, let it join with an "
+                             "empty directory"},
             {{"applied/s", rate, "quorate_applied_index"},
              {"pending writes", value, "quorate_pending_writes"},
              {"pending reads", value, "quorate_pending_reads"}},

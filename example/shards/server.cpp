@@ -77,12 +77,16 @@ service::flag_table flags_of(settings& s) {
 
 quorate::failure recover(settings const& s, quorate::host_options<> const& options) {
     auto [groups, not_found] = quorate::find_lost_groups(options, s.lost);
+    if (not_found.code == quorate::errc::store_locked) not_found.text += "; stop the host first";
     if (not_found) return not_found;
     for (auto const group : s.except)  // a mistyped number must not let the intended group through
         if (std::erase(groups, group) == 0)
             return {quorate::errc::wrong_group,
                     "--except " + std::to_string(group.value) +
                         ": this group is named twice or is not lost here; --lost alone lists them"};
+    if (s.recovers && groups.empty())
+        return {quorate::errc::wrong_group,
+                "there is no group to recover: check that --lost names every lost host"};
     quorate::majority const alone{options.id};
     auto const [reports, bad] = s.recovers ? quorate::recover_lost_groups(options, groups, alone)
                                            : quorate::look_at_lost_groups(options, groups, alone);

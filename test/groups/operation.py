@@ -337,9 +337,17 @@ class Trial:
     def recover(self, writes: Sequence[Write]) -> None:
         """Of the hosts 7, 8 and 9, only the first is left."""
         survivor = self.servers[7]
+
+        def expect_output(flags: str, text: str) -> None:
+            done = subprocess.run([*survivor.command, "--name", "restored", *flags.split()],
+                                  capture_output=True, text=True, check=False, timeout=PATIENCE)
+            output = done.stdout + done.stderr
+            expect(re.search(rf"(?<!\d){text}", output), output)
+
         both = "--lost 8 --lost 9"
         for flags, text in (
                 ("--lost 9", "0 groups to recover"),
+                ("--lost 8 --lost 99 --recover", "shard_server: there is no group to recover"),
                 ("--except 1", "shard_server: --except needs --lost"),
                 (f"{both} --except {self.groups + 1} --recover", "--lost alone lists them"),
                 (f"{both} --except 2,4 --recover", "give the number of one group"),
@@ -347,11 +355,9 @@ class Trial:
                 (f"{both} --except 2 --except 4 --recover", f"{self.groups - 2} groups recovered"),
                 (f"{both} --except 4", "group 2: the log ends"),
                 (f"{both} --recover", "2 groups recovered")):
-            done = subprocess.run([*survivor.command, "--name", "restored", *flags.split()],
-                                  capture_output=True, text=True, check=False, timeout=PATIENCE)
-            output = done.stdout + done.stderr
-            expect(re.search(rf"(?<!\d){text}", output), output)
+            expect_output(flags, text)
         survivor.start("--name", "restored")
+        expect_output(both, "stop the host first")
         in_parallel([survivor], writes, check)
         survivor.end()
 
@@ -361,6 +367,9 @@ class Trial:
         restored.start("--restore", str(self.root / "backup"))
         wait_until(lambda: restored.status()["leading"] == self.groups, "the restored groups")
         self.ctl(f"create {self.groups + 1}", [2, 10], 1, "restored or recovered")
+        self.ctl("--group 1 members", [2, 10], 1, "'groups trouble', without --group")
+        self.ctl("groups trouble", [2, 10], 0, "'drop ID on HOST force'")
+        self.ctl("drop 1-2 on 10 force", [10], 0, "2 had no orphan, stopped or empty replica; to")
         restored.end()
 
     def replace(self) -> None:
@@ -440,7 +449,7 @@ def follow_the_manual(server: str, tool: str, root: pathlib.Path) -> None:
         script = f"trap 'kill $(jobs -p); wait' EXIT\n{script}"
         done = subprocess.run(["timeout", str(PATIENCE), "bash", "-ec", script],
                               capture_output=True, text=True, check=False)
-    expect('"outcome":"applied"' in done.stdout, done.stdout + done.stderr)
+    expect('"result":"b"' in done.stdout, done.stdout + done.stderr)
 
 
 def main() -> None:

@@ -318,7 +318,10 @@ private:
         }
         if (!s.at.empty()) return plan_.steps.push_back(std::move(s));
         if (keeps_one && request_.groups.count() == 1)
-            return refuse(g, "no replica is an orphan, stopped or empty: use 'destroy' or 'move'");
+            return refuse(g,
+                          "no replica is an orphan, stopped or empty: use 'destroy' or 'move'; "
+                          "if the group has lost its quorum for good and was recovered elsewhere "
+                          "or given up, use 'drop ID on HOST force'");
         ++plan_.unchanged;
     }
 

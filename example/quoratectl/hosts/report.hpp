@@ -96,13 +96,21 @@ inline void add_warnings(groups_by_text& all, std::string_view text, group_id gr
     }
 }
 
+/// Follows the number of groups that were left as they were.
+inline std::string unchanged_text(host_request const& r) {
+    if (r.verb != host_verb::drop) return " needed no change";
+    std::string const text = " had no orphan, stopped or empty replica";
+    if (r.hosts.empty() || r.groups.count() == 1) return text;
+    return text + "; to delete another replica, name only its group: 'drop ID on HOST force'";
+}
+
 /// `done` is the number of groups that were changed.
 inline std::string summary_text(host_request const& r, run_result const& run, std::uint64_t done) {
     std::string const verb{syntax_of(r.verb).participle};
     auto text = r.plan ? "dry run: " + count_text(done) + " would be " + verb
                        : verb + " " + count_text(done);
     if (auto const same = run.groups.unchanged())
-        text += "; " + std::to_string(same) + " needed no change";
+        text += "; " + std::to_string(same) + unchanged_text(r);
     if (r.verb == host_verb::destroy && run.groups.entries().empty() && run.missing.empty())
         return text + "; no host has " + r.groups.name();
     if (r.plan || !run.is_complete()) return text;

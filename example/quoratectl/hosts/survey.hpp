@@ -174,7 +174,8 @@ inline std::string missing_text(survey const& seen) {
 inline std::string rivalry_text(seen_group const& group) {
     return hosts_name({group.guide().host, group.rival()->host}) +
            " have different groups of this number: one may be restored or recovered, so check "
-           "--at; only if it was created twice, drop the replicas of one";
+           "--at; if it was created twice, or a recovery has left an old replica, delete each "
+           "unwanted replica with 'drop ID on HOST force'";
 }
 
 /// The admin addresses that hosts report for an ID whose host was found at another peer address.

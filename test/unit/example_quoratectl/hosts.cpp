@@ -317,7 +317,9 @@ BOOST_FIXTURE_TEST_CASE(a_group_that_recovers_by_itself_counts_as_unchanged, fou
         replica(1, 0).trouble = "";
         begin(run.groups, line);
         auto const e = ctl::report_of(request(line), run);
-        BOOST_TEST(e.text.ends_with("ed 0 groups; 1 needed no change"), e.text);
+        BOOST_TEST(e.text == (line == "create 1"
+                                  ? "created 0 groups; 1 needed no change"
+                                  : "dropped 0 groups; 1 had no orphan, stopped or empty replica"));
     }
 }
 
