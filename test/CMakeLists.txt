@@ -111,6 +111,7 @@ if(NOT QUORATE_SANITIZE AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
     quorate_calls_only(group_server quorate_hosted)
     quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
     quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
+    quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
     quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
     quorate_program(newer_shard_server EXCLUDE_FROM_ALL groups/newer_server.cpp)  # for levels.py
     quorate_calls_only(newer_shard_server quorate_hosted quorate::service)

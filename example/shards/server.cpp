@@ -83,7 +83,7 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
         if (std::erase(groups, group) == 0)
             return {quorate::errc::wrong_group,
                     "--except " + std::to_string(group.value) +
-                        ": this group is named twice or is not lost here; --lost alone lists them"};
+                        ": it is named twice or not lost here; --lost alone lists the lost groups"};
     if (s.recovers && groups.empty())
         return {quorate::errc::wrong_group,
                 "there is no group to recover: check that --lost names every lost host"};

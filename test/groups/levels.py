@@ -6,15 +6,13 @@
 quoratectl raises the levels of the groups only after every host runs the new program. Then the new
 command works, and no acknowledged write is lost."""
 import argparse
-import contextlib
-import pathlib
 import signal
 import sys
-import tempfile
 
 sys.dont_write_bytecode = True
-from hosts import Failure, reserved_address, wait_until  # noqa: E402
-from operation import Client, Load, Server, Trial, check, expect, in_parallel  # noqa: E402
+from hosts import Failure, wait_until  # noqa: E402
+from operation import (  # noqa: E402
+    Client, Load, Server, Trial, check, expect, in_parallel, new_trial)
 
 GROUPS = 100
 ALL = (1, 2, 3)
@@ -48,6 +46,7 @@ def upgrade(trial: Trial, newer: str) -> set[int]:
     expect(of_groups(first, "level") == before, "a level rose while a host ran the old program")
 
     restart(trial.servers[3], newer)
+    trial.ctl('--group 1 propose erase {"key":"first"}', ALL, 1, "level")
     trial.ctl("plan upgrade", ALL, 0, f"{GROUPS} groups would be upgraded")
     expect(of_groups(first, "level") == before, "a dry run has raised a level")
     trial.ctl("upgrade", ALL, 0, f"upgraded {GROUPS} groups")
@@ -80,21 +79,10 @@ def run(trial: Trial, newer: str) -> None:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     for program in ("shard_server", "newer_shard_server", "quoratectl"):
-        parser.add_argument(program, type=lambda path: str(pathlib.Path(path).absolute()))
+        parser.add_argument(program)
     given = parser.parse_args()
-    with contextlib.ExitStack() as stack:
-        root = pathlib.Path(stack.enter_context(
-            tempfile.TemporaryDirectory(prefix="quorate-levels.")))
-        servers = {number: Server(given.shard_server, number, root,
-                                  stack.enter_context(reserved_address()),
-                                  stack.enter_context(reserved_address())) for number in ALL}
-        trial = Trial(given.quoratectl, servers, root, GROUPS)
-        try:
-            run(trial, given.newer_shard_server)
-        finally:
-            for server in servers.values():
-                if hasattr(server, "process"):
-                    server.end()
+    with new_trial(given.shard_server, given.quoratectl, len(ALL), GROUPS) as trial:
+        run(trial, given.newer_shard_server)
 
 
 if __name__ == "__main__":

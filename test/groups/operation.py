@@ -59,6 +59,12 @@ class Server:
             return "listening on" in self.output.read_text()
         wait_until(listens, f"host {self.number} to open")
 
+    def output_of(self, flags: str) -> str:
+        """Runs the program with flags that make it exit."""
+        done = subprocess.run([*self.command, *flags.split()], capture_output=True, text=True,
+                              check=False, timeout=PATIENCE)
+        return done.stdout + done.stderr
+
     def end(self, how: signal.Signals = signal.SIGKILL) -> int:
         self.process.send_signal(how)
         return self.process.wait(PATIENCE)
@@ -339,9 +345,7 @@ class Trial:
         survivor = self.servers[7]
 
         def expect_output(flags: str, text: str) -> None:
-            done = subprocess.run([*survivor.command, "--name", "restored", *flags.split()],
-                                  capture_output=True, text=True, check=False, timeout=PATIENCE)
-            output = done.stdout + done.stderr
+            output = survivor.output_of(f"--name restored {flags}")
             expect(re.search(rf"(?<!\d){text}", output), output)
 
         both = "--lost 8 --lost 9"
@@ -349,7 +353,7 @@ class Trial:
                 ("--lost 9", "0 groups to recover"),
                 ("--lost 8 --lost 99 --recover", "shard_server: there is no group to recover"),
                 ("--except 1", "shard_server: --except needs --lost"),
-                (f"{both} --except {self.groups + 1} --recover", "--lost alone lists them"),
+                (f"{both} --except {self.groups + 1} --recover", "lists the lost groups"),
                 (f"{both} --except 2,4 --recover", "give the number of one group"),
                 (both, f"{self.groups} groups to recover"),
                 (f"{both} --except 2 --except 4 --recover", f"{self.groups - 2} groups recovered"),
@@ -367,9 +371,6 @@ class Trial:
         restored.start("--restore", str(self.root / "backup"))
         wait_until(lambda: restored.status()["leading"] == self.groups, "the restored groups")
         self.ctl(f"create {self.groups + 1}", [2, 10], 1, "restored or recovered")
-        self.ctl("--group 1 members", [2, 10], 1, "'groups trouble', without --group")
-        self.ctl("groups trouble", [2, 10], 0, "'drop ID on HOST force'")
-        self.ctl("drop 1-2 on 10 force", [10], 0, "2 had no orphan, stopped or empty replica; to")
         restored.end()
 
     def replace(self) -> None:
@@ -438,6 +439,27 @@ class Trial:
         self.destroy()
 
 
+@contextlib.contextmanager
+def new_trial(server: str, tool: str, hosts: int, groups: int) -> Iterator[Trial]:
+    """No host is started yet. Ends them all, and prints their output after a failure."""
+    with contextlib.ExitStack() as stack:
+        root = pathlib.Path(stack.enter_context(
+            tempfile.TemporaryDirectory(prefix="quorate-operation.")))
+        servers = {n: Server(server, n, root, stack.enter_context(reserved_address()),
+                             stack.enter_context(reserved_address())) for n in range(1, hosts + 1)}
+        try:
+            yield Trial(os.path.abspath(tool), servers, root, groups)
+        except Failure:
+            for each in servers.values():
+                if each.output.exists():
+                    print(f"host {each.number}:\n{each.output.read_text()[-2000:]}")
+            raise
+        finally:
+            for each in servers.values():
+                if hasattr(each, "process"):
+                    each.end()
+
+
 def follow_the_manual(server: str, tool: str, root: pathlib.Path) -> None:
     page = (pathlib.Path(__file__).resolve().parents[2] / "doc/groups.md").read_text()
     script = re.findall(r"(?s)<!-- run by test/groups/operation.py -->\n```sh\n(.*?)```", page)[0]
@@ -461,27 +483,12 @@ def main() -> None:
     os.environ.pop("QUORATE_TOKEN", None)
     # A background job ignores SIGINT, and quoratectl would inherit that.
     signal.signal(signal.SIGINT, signal.default_int_handler)
-    with contextlib.ExitStack() as stack:
-        root = pathlib.Path(stack.enter_context(
-            tempfile.TemporaryDirectory(prefix="quorate-operation.")))
-        servers = {n: Server(given.server, n, root, stack.enter_context(reserved_address()),
-                             stack.enter_context(reserved_address())) for n in range(1, 11)}
-        (root / "duplicate").mkdir()
-        servers[DUPLICATE] = Server(given.server, 3, root / "duplicate",
-                                    stack.enter_context(reserved_address()),
-                                    stack.enter_context(reserved_address()))
-        follow_the_manual(given.server, given.quoratectl, root)
-        try:
-            Trial(os.path.abspath(given.quoratectl), servers, root, given.groups).run()
-        except Failure:
-            for server in servers.values():
-                if server.output.exists():
-                    print(f"host {server.number}:\n{server.output.read_text()[-2000:]}")
-            raise
-        finally:
-            for server in servers.values():
-                if hasattr(server, "process"):
-                    server.end()
+    with (new_trial(given.server, given.quoratectl, 10, given.groups) as trial,
+          reserved_address() as peer, reserved_address() as at):
+        (trial.root / "duplicate").mkdir()
+        trial.servers[DUPLICATE] = Server(given.server, 3, trial.root / "duplicate", peer, at)
+        follow_the_manual(given.server, given.quoratectl, trial.root)
+        trial.run()
 
 
 if __name__ == "__main__":

@@ -99,9 +99,10 @@ inline void add_warnings(groups_by_text& all, std::string_view text, group_id gr
 /// Follows the number of groups that were left as they were.
 inline std::string unchanged_text(host_request const& r) {
     if (r.verb != host_verb::drop) return " needed no change";
-    std::string const text = " had no orphan, stopped or empty replica";
-    if (r.hosts.empty() || r.groups.count() == 1) return text;
-    return text + "; to delete another replica, name only its group: 'drop ID on HOST force'";
+    if (r.hosts.empty()) return " had no orphan, stopped or empty replica";
+    if (r.force && r.groups.count() == 1) return " had no replica on " + hosts_name(r.hosts);
+    return " had no orphan, stopped or empty replica on " + hosts_name(r.hosts) +
+           "; only 'drop ID on HOST force', for a single group, deletes any other replica";
 }
 
 /// `done` is the number of groups that were changed.

@@ -172,10 +172,13 @@ inline std::string missing_text(survey const& seen) {
 
 /// Precondition: the group has a rival.
 inline std::string rivalry_text(seen_group const& group) {
-    return hosts_name({group.guide().host, group.rival()->host}) +
+    auto const side = [](seen_replica const& r) {
+        return host_name(r.host) + " (members " + ids_text(r.members) + ")";
+    };
+    return side(group.guide()) + " and " + side(*group.rival()) +
            " have different groups of this number: one may be restored or recovered, so check "
-           "--at; if it was created twice, or a recovery has left an old replica, delete each "
-           "unwanted replica with 'drop ID on HOST force'";
+           "--at; if it was created twice, or a recovery has left a replica with the old members, "
+           "delete each unwanted replica with 'drop ID on HOST force'";
 }
 
 /// The admin addresses that hosts report for an ID whose host was found at another peer address.

@@ -1,0 +1,80 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Follows the recovery steps of doc/groups.md: hosts 3 and 4 are lost, and 1 and 2 survive.
+
+Groups 1 and 2 are on all four hosts, and each survivor recovers one. Group 3 keeps its quorum."""
+import argparse
+import re
+import signal
+import sys
+
+sys.dont_write_bytecode = True
+from hosts import Failure, wait_until  # noqa: E402
+from operation import Server, Trial, Write, check, expect, in_parallel, new_trial, put  # noqa: E402
+
+LOST = "--lost 3 --lost 4"
+SURVIVORS = (1, 2)
+
+
+def lose_two_hosts(trial: Trial) -> list[Write]:
+    """Returns the acknowledged writes. Host 1 has missed the last one, which is of group 2."""
+    for number in trial.servers:
+        trial.start(number)
+    trial.ctl("create 1-2 on 1,2,3,4", [1, 2, 3, 4])
+    trial.ctl("create 3 on 1,2,3", [1])
+    writes = [(group, "first") for group in (1, 2, 3)]
+    in_parallel(trial.running, writes, put)
+    for number in SURVIVORS:  # a linearizable read waits until the replica has the write
+        in_parallel([trial.servers[number]], writes, check)
+    trial.running.pop(0).end(signal.SIGTERM)
+    in_parallel(trial.running, [(2, "late")], put)
+    while trial.running:
+        trial.running.pop().end()
+    return [*writes, (2, "late")]
+
+
+def log_ends(server: Server) -> dict[int, tuple[int, int]]:
+    """The term and index for each group that has no quorum."""
+    found = re.findall(r"group (\d+): the log ends at index (\d+) of term (\d+)",
+                       server.output_of(LOST))
+    return {int(group): (int(term), int(index)) for group, index, term in found}
+
+
+def run(trial: Trial) -> None:
+    writes = lose_two_hosts(trial)
+    first, second = (log_ends(trial.servers[number]) for number in SURVIVORS)
+    expect(set(first) == set(second) == {1, 2} and first[2] < second[2], (first, second))
+    for number, other in (SURVIVORS, SURVIVORS[::-1]):
+        output = trial.servers[number].output_of(f"{LOST} --except {other} --recover")
+        expect(output.endswith("\n1 groups recovered\n"), output)
+        trial.start(number)
+
+    advice = "host 1 (members 1) and host 2 (members 1,2,3,4) have different groups"
+    wait_until(lambda: advice in trial.ctl("groups trouble", SURVIVORS), "the old replica")
+    trial.ctl("--group 1 members", SURVIVORS, 1, "'groups trouble', without --group")
+    trial.ctl("drop 1 on 1", SURVIVORS, 1, "use 'drop ID on HOST force'")
+    trial.ctl("drop 1-2 on 1 force", SURVIVORS, 0, "for a single group, deletes any other replica")
+    trial.ctl("drop 1 on 2 force", SURVIVORS, 0, "dropped 1 group")
+    trial.ctl("drop 1 on 2 force", SURVIVORS, 0, "1 had no replica on host 2")
+    trial.ctl("drop 2 on 1 force", SURVIVORS, 0, "dropped 1 group")
+    trial.ctl("add 1-2 1,2", SURVIVORS)
+    expect(trial.layout(SURVIVORS)[:2] == [(g, [1, 2], [1, 2]) for g in (1, 2)], "the members")
+    for server in trial.running:
+        in_parallel([server], writes, check)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("server", help="the program shard_server")
+    parser.add_argument("quoratectl")
+    given = parser.parse_args()
+    with new_trial(given.server, given.quoratectl, hosts=4, groups=3) as trial:
+        run(trial)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except Failure as failure:
+        sys.exit(f"FAILED: {failure}")
