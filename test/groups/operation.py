@@ -59,11 +59,10 @@ class Server:
             return "listening on" in self.output.read_text()
         wait_until(listens, f"host {self.number} to open")
 
-    def output_of(self, flags: str) -> str:
+    def run(self, flags: str) -> subprocess.CompletedProcess[str]:
         """Runs the program with flags that make it exit."""
-        done = subprocess.run([*self.command, *flags.split()], capture_output=True, text=True,
+        return subprocess.run([*self.command, *flags.split()], capture_output=True, text=True,
                               check=False, timeout=PATIENCE)
-        return done.stdout + done.stderr
 
     def end(self, how: signal.Signals = signal.SIGKILL) -> int:
         self.process.send_signal(how)
@@ -344,24 +343,29 @@ class Trial:
         """Of the hosts 7, 8 and 9, only the first is left."""
         survivor = self.servers[7]
 
-        def expect_output(flags: str, text: str) -> None:
-            output = survivor.output_of(f"--name restored {flags}")
-            expect(re.search(rf"(?<!\d){text}", output), output)
+        def run(flags: str) -> subprocess.CompletedProcess[str]:
+            return survivor.run(f"--name restored {flags}")
+
+        def expect_refusal(flags: str, text: str) -> None:
+            done = run(flags)
+            expect(done.returncode != 0 and text in done.stderr, done)
 
         both = "--lost 8 --lost 9"
+        expect_refusal("--lost 8 --lost 99 --recover", "shard_server: there is no group to recover")
+        expect_refusal("--except 1", "shard_server: --except needs --lost")
+        expect_refusal(f"{both} --except {self.groups + 1} --recover", "lists the lost groups")
+        expect_refusal(f"{both} --except 2,4 --recover", "give the number of one group")
         for flags, text in (
                 ("--lost 9", "0 groups to recover"),
-                ("--lost 8 --lost 99 --recover", "shard_server: there is no group to recover"),
-                ("--except 1", "shard_server: --except needs --lost"),
-                (f"{both} --except {self.groups + 1} --recover", "lists the lost groups"),
-                (f"{both} --except 2,4 --recover", "give the number of one group"),
                 (both, f"{self.groups} groups to recover"),
-                (f"{both} --except 2 --except 4 --recover", f"{self.groups - 2} groups recovered"),
-                (f"{both} --except 4", "group 2: the log ends"),
-                (f"{both} --recover", "2 groups recovered")):
-            expect_output(flags, text)
+                (f"{both} --except 2 --except 4 --recover", f"{self.groups - 2} groups recovered")):
+            done = run(flags)
+            expect(done.stdout.splitlines()[-1:] == [text], done)
+        expect(run(f"{both} --except 4").stdout.startswith("group 2: the log ends"), "group 2")
+        done = run(f"{both} --recover")
+        expect(done.stdout.splitlines()[-1:] == ["2 groups recovered"], done)
         survivor.start("--name", "restored")
-        expect_output(both, "stop the host first")
+        expect_refusal(both, "stop the host first")
         in_parallel([survivor], writes, check)
         survivor.end()
 
@@ -471,7 +475,8 @@ def follow_the_manual(server: str, tool: str, root: pathlib.Path) -> None:
         script = f"trap 'kill $(jobs -p); wait' EXIT\n{script}"
         done = subprocess.run(["timeout", str(PATIENCE), "bash", "-ec", script],
                               capture_output=True, text=True, check=False)
-    expect('"result":"b"' in done.stdout, done.stdout + done.stderr)
+    for text in ('"outcome":"applied"', '"result":"b"'):
+        expect(text in done.stdout, done.stdout + done.stderr)
 
 
 def main() -> None:

@@ -37,7 +37,7 @@ def lose_two_hosts(trial: Trial) -> list[Write]:
 def log_ends(server: Server) -> dict[int, tuple[int, int]]:
     """The term and index for each group that has no quorum."""
     found = re.findall(r"group (\d+): the log ends at index (\d+) of term (\d+)",
-                       server.output_of(LOST))
+                       server.run(LOST).stdout)
     return {int(group): (int(term), int(index)) for group, index, term in found}
 
 
@@ -46,8 +46,8 @@ def run(trial: Trial) -> None:
     first, second = (log_ends(trial.servers[number]) for number in SURVIVORS)
     expect(set(first) == set(second) == {1, 2} and first[2] < second[2], (first, second))
     for number, other in (SURVIVORS, SURVIVORS[::-1]):
-        output = trial.servers[number].output_of(f"{LOST} --except {other} --recover")
-        expect(output.endswith("\n1 groups recovered\n"), output)
+        done = trial.servers[number].run(f"{LOST} --except {other} --recover")
+        expect(done.stdout.endswith("\n1 groups recovered\n"), done)
         trial.start(number)
 
     advice = "host 1 (members 1) and host 2 (members 1,2,3,4) have different groups"

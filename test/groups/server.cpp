@@ -244,10 +244,13 @@ private:
 
     // ---- writing
 
+    void wait_until_in_flight_below(std::uint64_t limit) const {
+        while (limit <= in_flight_) std::this_thread::sleep_for(1ms);
+    }
     void create(std::uint64_t groups) {
         for (std::uint64_t group = 1; group <= groups; ++group) {
             // Calls that only wait for their turn would count as memory of the replicas.
-            while (creations_max <= in_flight_) std::this_thread::sleep_for(1ms);
+            wait_until_in_flight_below(creations_max);
             ++in_flight_;
             host_.async_create({group}, members_, [this](error_code ec) {
                 require(ec);
@@ -265,7 +268,7 @@ private:
     /// in flight. Rejected writes are retried on the host's thread, so thousands would starve it.
     void write_all(std::uint64_t width) {
         for (auto const group : all()) {
-            while (width != 0 && width <= in_flight_) std::this_thread::sleep_for(1ms);
+            if (width != 0) wait_until_in_flight_below(width);
             ++in_flight_;
             write_and_retry(group);
         }

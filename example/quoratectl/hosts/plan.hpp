@@ -305,9 +305,7 @@ private:
     }
 
     void drop(group_id g, seen_group const& group) {
-        // Only for one group on named hosts does `force` extend to replicas that work.
-        bool const drops_any =
-            request_.force && !request_.hosts.empty() && request_.groups.count() == 1;
+        bool const drops_any = drops_working_replicas(request_);
         step s{.kind = step_kind::drop, .group = g, .force = drops_any};
         bool keeps_one = false;
         for (auto const& r : group.replicas) {

@@ -100,7 +100,7 @@ inline void add_warnings(groups_by_text& all, std::string_view text, group_id gr
 inline std::string unchanged_text(host_request const& r) {
     if (r.verb != host_verb::drop) return " needed no change";
     if (r.hosts.empty()) return " had no orphan, stopped or empty replica";
-    if (r.force && r.groups.count() == 1) return " had no replica on " + hosts_name(r.hosts);
+    if (drops_working_replicas(r)) return " had no replica on " + hosts_name(r.hosts);
     return " had no orphan, stopped or empty replica on " + hosts_name(r.hosts) +
            "; only 'drop ID on HOST force', for a single group, deletes any other replica";
 }

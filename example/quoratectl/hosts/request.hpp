@@ -95,6 +95,11 @@ inline bool needs_all_groups(host_verb verb) {
     return verb != host_verb::drop && verb != host_verb::backup;
 }
 
+/// For `drop`: only for one group on named hosts does `force` extend to replicas that work.
+inline bool drops_working_replicas(host_request const& r) {
+    return r.force && !r.hosts.empty() && r.groups.count() == 1;
+}
+
 /// Whom a command is for, judging by its words.
 enum class addressee : std::uint8_t { node, host, either };
 
