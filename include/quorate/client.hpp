@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <boost/asio/any_io_executor.hpp>
-#include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
 #include <chrono>
@@ -18,14 +17,19 @@
 #include <quorate/failure.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/node/retry.hpp>
+#include <quorate/service/client/call.hpp>
+#include <quorate/service/client/client_engine.hpp>
 #include <quorate/service/client/initiations.hpp>
 #include <quorate/service/client/options.hpp>
-#include <quorate/service/client/runner.hpp>
 #include <quorate/service/machine/interface.hpp>
-#include <quorate/service/stream/messages.hpp>
+#include <quorate/service/stream/read_mode.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
+// A program may compile the protocol and the sockets in one file instead (client_src.hpp).
+#ifndef QUORATE_SEPARATE_CLIENT
+#include <quorate/service/client/runner.hpp>
+#endif
 
 namespace quorate::inline v1 {
 
@@ -36,6 +40,8 @@ namespace quorate::inline v1 {
 ///
 /// It finds the other members, follows the leader, gets past dead and hung servers, and repeats
 /// requests until their deadline. `M` needs only the declarations of service/machine/interface.hpp.
+///
+/// With QUORATE_SEPARATE_CLIENT, the program compiles most of it once (client_src.hpp).
 ///
 /// It runs on its own strand of the executor. It has no thread, except while a host name is looked
 /// up. Every function may be called from any thread. It connects at the first call, and from then
@@ -69,15 +75,15 @@ public:
     /// address_invalid, or certificate_invalid.
     client(executor_type const& executor, client_options const& options) {
         failure bad;
-        runner_ = service::client_runner::make(executor, options, service::interface_of<M>, bad);
+        engine_ = service::client_engine::make(executor, options, service::interface_of<M>, bad);
         if (!bad) return;
         auto const why = driver::as_error_code(bad.code, bad.text);
         boost::throw_exception(boost::system::system_error{why});
     }
     /// The same without an exception. After an error in `why_not`, every call fails with it.
     client(executor_type const& executor, client_options const& options, failure& why_not)
-        : runner_{
-              service::client_runner::make(executor, options, service::interface_of<M>, why_not)} {}
+        : engine_{
+              service::client_engine::make(executor, options, service::interface_of<M>, why_not)} {}
     /// `other` may only be destroyed afterwards.
     client(client&& other) noexcept = default;
     client(client const&) = delete;
@@ -85,10 +91,10 @@ public:
     client& operator=(client&&) = delete;
     /// Closes the client in the background, as `async_close` does.
     ~client() {
-        if (runner_) runner_->release(handle_);
+        if (engine_) engine_->release(handle_);
     }
 
-    executor_type get_executor() const { return runner_->executor(); }
+    executor_type get_executor() const { return engine_->executor(); }
 
     /// Returns a client of one group of hosts (doc/groups.md), with its own session, `seen()` and
     /// limits. It shares this client's strand, addresses and connections, one for each host. It
@@ -102,7 +108,7 @@ public:
     /// Further errors of its calls: wrong_group, once all reachable hosts have lacked the group for
     /// a second, unless most of its last known members are unreachable; the next call searches
     /// again. wrong_cluster: the group was restored or created again, so make another client.
-    client for_group(group_id group) const& { return client{runner_, group}; }
+    client for_group(group_id group) const& { return client{engine_, group}; }
     /// A temporary parent would close the new client at once.
     client for_group(group_id) const&& = delete;
 
@@ -123,7 +129,7 @@ public:
     }
     template <class Token>
     auto async_propose(command const& c, Token&& token) {
-        return async_propose(c, runner_->default_timeout(), std::forward<Token>(token));
+        return async_propose(c, engine_->default_timeout(), std::forward<Token>(token));
     }
 
     /// Asks one of the queries of `M`, linearizably: the answer reflects every write that was
@@ -139,7 +145,7 @@ public:
     }
     template <service::query_of<M> Query, class Token>
     auto async_read(Query query, Token&& token) {
-        return read(std::move(query), {}, runner_->default_timeout(), std::forward<Token>(token));
+        return read(std::move(query), {}, engine_->default_timeout(), std::forward<Token>(token));
     }
 
     /// The same on a state that includes a position, such as `seen()` of any client. The server
@@ -151,7 +157,7 @@ public:
     }
     template <service::query_of<M> Query, class Token>
     auto async_read(Query query, at_least state, Token&& token) {
-        return async_read(std::move(query), state, runner_->default_timeout(),
+        return async_read(std::move(query), state, engine_->default_timeout(),
                           std::forward<Token>(token));
     }
 
@@ -166,7 +172,7 @@ public:
     }
     template <service::query_of<M> Query, class Token>
     auto async_read(Query query, within state, Token&& token) {
-        return async_read(std::move(query), state, runner_->default_timeout(),
+        return async_read(std::move(query), state, engine_->default_timeout(),
                           std::forward<Token>(token));
     }
 
@@ -186,7 +192,7 @@ public:
 
     /// A position that includes every write and read that this client has completed: for
     /// `at_least`, at this or any other client of the cluster or group.
-    log_position seen() const { return runner_->seen(handle_); }
+    log_position seen() const { return engine_->seen(handle_); }
 
     /// Fails the pending calls with not_running, or with outcome_unknown if a write may be
     /// executed. Then it closes the session, if a server answers within `client_options::silence`.
@@ -197,12 +203,12 @@ public:
     template <class Token>
     auto async_close(Token&& token) {
         return driver::initiate<Token, void(error_code)>(
-            service::initiate_client_close{{runner_}, handle_}, token);
+            service::initiate_client_close{{engine_}, handle_}, token);
     }
 
 private:
-    client(boost::intrusive_ptr<service::client_runner> runner, group_id group)
-        : runner_{std::move(runner)}, handle_{runner_->add_group(group)} {}
+    client(service::client_engine::pointer engine, group_id group)
+        : engine_{std::move(engine)}, handle_{engine_->add_group(group)} {}
 
     template <class Value, errc IfMalformed, class Payload, class Token>
     auto start(service::client_call call, std::optional<duration> timeout, Payload&& payload,
@@ -210,7 +216,7 @@ private:
         call.client = handle_;
         using signature = typename driver::propose_signature<Value>::type;
         return driver::initiate<Token, signature>(
-            service::initiate_client_call<Value, IfMalformed>{{runner_}, call, timeout}, token,
+            service::initiate_client_call<Value, IfMalformed>{{engine_}, call, timeout}, token,
             std::forward<Payload>(payload));
     }
     template <class Query, class Token>
@@ -227,7 +233,7 @@ private:
             timeout, static_cast<typename M::query>(std::move(query)), std::forward<Token>(token));
     }
 
-    boost::intrusive_ptr<service::client_runner> runner_;
+    service::client_engine::pointer engine_;
     service::client_handle handle_ = service::parent_client;
 };
 

@@ -29,8 +29,8 @@ NODE_VALUES = {"node/announced_address",
                "node/quorum_of", "node/start", "node/until"}
 NODE = {"node", "src"}
 # What a user names of service/. No other layer includes it, and quorate.hpp does not.
-SERVICE = {"admin_server", "client", "client_tls", "json", "right", "serve", "serve_tls", "server",
-           "threaded_node", "with_tls"}
+SERVICE = {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
+           "serve_tls", "server", "threaded_node", "with_tls"}
 
 # Many groups in one process. quorate.hpp includes none of it.
 HOSTING = {"host", "host_src"}
@@ -291,15 +291,21 @@ def check_json(compiler, problems):
             problems.append(f"quorate/json.hpp: includes {word}, though the parser is elsewhere")
 
 
-def check_client(compiler, problems):
-    """A file that only uses a client reads nothing of a node, a server or OpenSSL."""
-    command = [compiler, "-std=c++20", "-I", str(INCLUDE), "-M", "-x", "c++",
-               str(INCLUDE / "quorate/client.hpp")]
-    run = subprocess.run(command, capture_output=True, text=True, check=True)
-    for word in ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
-                 "quorate/service/http/", "boost/beast", "boost/json", "openssl/"):
-        if word in run.stdout:
-            problems.append(f"quorate/client.hpp: includes {word}, which a client does not need")
+def check_client(compiler: str, problems: list[str]) -> None:
+    """A client reads nothing of a node, a server or OpenSSL. If it is compiled elsewhere, a file
+    that uses it reads neither its protocol nor its sockets."""
+    never = ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
+             "quorate/service/http/", "boost/beast", "boost/json", "openssl/")
+    elsewhere = ("client/protocol.hpp", "stream/messages.hpp", "asio/ip/tcp.hpp")
+    separate = ["-DQUORATE_SEPARATE_CLIENT"]
+    for header, macros, words in (("client", [], never), ("client_src", separate, never),
+                                  ("client", separate, elsewhere)):
+        name = f"quorate/{header}.hpp"
+        command = [compiler, "-std=c++20", *macros, "-I", str(INCLUDE), "-M", "-x", "c++",
+                   str(INCLUDE / name)]
+        run = subprocess.run(command, capture_output=True, text=True, check=True)
+        problems.extend(f"{' '.join([name, *macros])}: includes {word}, which it does not need"
+                        for word in words if word in run.stdout)
 
 
 def main():

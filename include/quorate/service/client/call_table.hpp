@@ -8,6 +8,7 @@
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/service/client/call.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/slot_table.hpp>
 #include <quorate/service/stream/messages.hpp>
@@ -20,25 +21,6 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service {
-
-/// Names a call among those of a client and its groups' clients. Never 0.
-using call_id = std::uint64_t;
-
-/// Names a client among those that share their connections.
-using client_handle = std::uint64_t;
-/// The client that was made from the options. Its group is 0.
-inline constexpr client_handle parent_client = 0;
-
-enum class call_kind : std::uint8_t { write, read, watch };
-
-struct client_call {
-    call_kind kind = call_kind::write;
-    bytes_view payload{};      ///< the encoded command or query; not empty
-    read_mode mode{};          ///< of a read
-    std::uint64_t unlike = 0;  ///< of a watch
-    instant deadline = instant::max();
-    client_handle client = parent_client;
-};
 
 /// Calls that have ended, in that order.
 class call_results {

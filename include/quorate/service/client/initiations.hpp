@@ -6,7 +6,6 @@
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/cancellation_type.hpp>
 #include <boost/core/no_exceptions_support.hpp>
-#include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/driver/calls/encoding_buffer.hpp>
@@ -16,8 +15,8 @@
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/service/client/call_table.hpp>
-#include <quorate/service/client/runner.hpp>
+#include <quorate/service/client/call.hpp>
+#include <quorate/service/client/client_engine.hpp>
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
@@ -60,19 +59,19 @@ struct reply_map {
 
 /// The handler of a call's cancellation slot.
 struct call_canceller {
-    boost::intrusive_ptr<client_runner> runner;
+    client_engine::pointer engine;
     call_id id = 0;
 
     void operator()(boost::asio::cancellation_type type) const {
         using kind = boost::asio::cancellation_type;
         if (type == kind::none) return;
-        runner->cancel(id, (type & (kind::terminal | kind::partial)) == kind::none);
+        engine->cancel(id, (type & (kind::terminal | kind::partial)) == kind::none);
     }
 };
 
 /// Sends a command or a query, and completes with a `Value`.
 template <class Value, errc IfMalformed>
-struct initiate_client_call : driver::initiation<client_runner> {
+struct initiate_client_call : driver::initiation<client_engine> {
     client_call call;                 ///< without payload and deadline
     std::optional<duration> timeout;  ///< counts from the initiation
 
@@ -94,7 +93,7 @@ struct initiate_client_call : driver::initiation<client_runner> {
     }
 };
 
-struct initiate_client_close : driver::initiation<client_runner> {
+struct initiate_client_close : driver::initiation<client_engine> {
     client_handle client = parent_client;
 
     template <class Handler>

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
-#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -19,6 +18,7 @@
 #include <quorate/driver/context_link.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/client/client_engine.hpp>
 #include <quorate/service/client/connection.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/protocol.hpp>
@@ -34,16 +34,12 @@ namespace quorate::inline v1::service {
 
 /// Runs a `client_protocol` with sockets, a timer and handlers. It does not know the user's types.
 ///
-/// The public functions may be called from any thread. They change the protocol under a lock, and
-/// post one step for all changes until then, so the frames of a batch leave in one write. Sockets,
-/// the timer and the decoding of results belong to the strand, and are used without the lock.
-class client_runner : public boost::intrusive_ref_counter<client_runner> {
+/// The public functions are described in client_engine.hpp. They change the protocol under a lock,
+/// and post one step for all changes until then, so the frames of a batch leave in one write.
+/// Sockets, the timer and the decoding of results belong to the strand, and are used without the
+/// lock.
+class client_runner : public client_engine {
 public:
-    using executor_type = boost::asio::any_io_executor;
-    using call_operation = driver::operation_ptr<error_code, bytes_view>;
-    using close_operation = driver::operation_ptr<error_code>;
-
-    /// After a failure in `why_not`, every call fails with it.
     static boost::intrusive_ptr<client_runner> make(executor_type const& executor,
                                                     client_options const& o,
                                                     interface_types const& types,
@@ -59,26 +55,22 @@ public:
     }
 
     executor_type const& executor() const { return link_.executor(); }
-    /// The deadline of a call that begins now.
     instant deadline_after(duration timeout) const { return clock_.now() + timeout; }
     duration default_timeout() const { return timeout_; }
     log_position seen(client_handle client) const {
         std::lock_guard const lock{guard_};
         return protocol_.seen(client);
     }
-    /// Makes a client of a group, which exists until `release`.
     client_handle add_group(group_id group) {
         std::lock_guard const lock{guard_};
         return protocol_.add_group(group);
     }
-    /// Closes a client that is being destroyed.
     void release(client_handle client) {
         if (client == parent_client) return close(client, {});
         std::unique_lock lock{guard_};
         if (protocol_.release(client, clock_.now())) post_step(lock);
     }
 
-    /// Stores the id of the call in `*id`, unless that is null, before the call can complete.
     void begin(client_call const& call, call_operation op, call_id* id) {
         std::unique_lock lock{guard_};
         if (is_context_gone_) return lock.unlock();
@@ -98,7 +90,6 @@ public:
         protocol_.cancel(id, only_if_unsent);
         post_step(lock);
     }
-    /// `op` may be null.
     void close(client_handle client, close_operation op) {
         std::unique_lock lock{guard_};
         if (is_finished_ || !protocol_.close(clock_.now(), client)) {
@@ -240,6 +231,61 @@ private:
     std::vector<std::shared_ptr<connection>> connections_;
     driver::alarm<clocks::steady::timer<link_type::strand_type>> alarm_;
 };
+
+// The same tag as in client_engine.hpp. Clang needs it at the definitions, too.
+#define QUORATE_OF_CLIENT [[gnu::abi_tag("if_undefined_link_quorate_client_or_client_src_hpp")]]
+
+template <class Unused>
+QUORATE_OF_CLIENT auto basic_client_engine<Unused>::make(executor_type const& executor,
+                                                         client_options const& options,
+                                                         interface_types const& types,
+                                                         failure& why_not) -> pointer {
+    return client_runner::make(executor, options, types, why_not);
+}
+template <class Unused>
+QUORATE_OF_CLIENT void basic_client_engine<Unused>::destroy(basic_client_engine const* e) noexcept {
+    delete static_cast<client_runner const*>(e);
+}
+template <class Unused>
+QUORATE_OF_CLIENT auto basic_client_engine<Unused>::executor() const -> executor_type const& {
+    return static_cast<client_runner const*>(this)->executor();
+}
+template <class Unused>
+QUORATE_OF_CLIENT instant basic_client_engine<Unused>::deadline_after(duration timeout) const {
+    return static_cast<client_runner const*>(this)->deadline_after(timeout);
+}
+template <class Unused>
+QUORATE_OF_CLIENT duration basic_client_engine<Unused>::default_timeout() const {
+    return static_cast<client_runner const*>(this)->default_timeout();
+}
+template <class Unused>
+QUORATE_OF_CLIENT log_position basic_client_engine<Unused>::seen(client_handle client) const {
+    return static_cast<client_runner const*>(this)->seen(client);
+}
+template <class Unused>
+QUORATE_OF_CLIENT client_handle basic_client_engine<Unused>::add_group(group_id group) {
+    return static_cast<client_runner*>(this)->add_group(group);
+}
+template <class Unused>
+QUORATE_OF_CLIENT void basic_client_engine<Unused>::release(client_handle client) {
+    static_cast<client_runner*>(this)->release(client);
+}
+template <class Unused>
+QUORATE_OF_CLIENT void basic_client_engine<Unused>::begin(client_call const& call,
+                                                          call_operation op, call_id* id) {
+    static_cast<client_runner*>(this)->begin(call, std::move(op), id);
+}
+template <class Unused>
+QUORATE_OF_CLIENT void basic_client_engine<Unused>::cancel(call_id id, bool only_if_unsent) {
+    static_cast<client_runner*>(this)->cancel(id, only_if_unsent);
+}
+template <class Unused>
+QUORATE_OF_CLIENT void basic_client_engine<Unused>::close(client_handle client,
+                                                          close_operation op) {
+    static_cast<client_runner*>(this)->close(client, std::move(op));
+}
+
+#undef QUORATE_OF_CLIENT
 
 }  // namespace quorate::inline v1::service
 

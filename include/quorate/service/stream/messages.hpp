@@ -11,6 +11,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/service/stream/frames.hpp>
+#include <quorate/service/stream/read_mode.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -77,15 +78,6 @@ struct write_message {
     }
 };
 
-/// Which state a read may see.
-struct read_mode {
-    enum class kind : std::uint8_t { linearizable, at_least, within };
-    kind is = kind::linearizable;
-    log_position seen{};       ///< for at_least
-    std::uint32_t age_ms = 0;  ///< for within
-    friend bool operator==(read_mode const&, read_mode const&) = default;
-};
-
 struct read_message {
     static constexpr auto kind = frame_kind::read;
     read_mode mode{};
@@ -102,13 +94,6 @@ struct read_message {
         query = in.bytes(in.remaining());
     }
 };
-
-/// Identifies an encoded answer.
-inline std::uint64_t tag_of(bytes_view answer) {
-    codecs::fnv hash;
-    for (auto const b : answer) hash.byte(std::to_integer<std::uint8_t>(b));
-    return hash.value();
-}
 
 /// A linearizable read that is answered once its answer has another tag.
 struct watch_message {
