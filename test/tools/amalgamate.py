@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Writes the whole library as one header, for projects that copy one file.
+"""Writes the library, or some of its parts, as one header, for projects that copy one file.
 
-  amalgamate.py FILE
-
-The following parts are included only if their macro is defined, because they are slow to compile or
-need another library:
+The following features are included only if their macro is defined, because they are slow to compile
+or need another library:
   QUORATE_WITH_TESTING  the simulator and the conformance kits
   QUORATE_WITH_HOST     hosts of many groups
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
@@ -16,13 +14,14 @@ need another library:
 
 If QUORATE_SEPARATE_COMPILATION is defined, the header only declares the engine. The one file that
 compiles the engine must also define QUORATE_WITH_ENGINE (doc/compile_time.md)."""
+import argparse
 import pathlib
 import re
 import sys
 
-from layers import FORMER
+import parts
+from layers import FORMER, INCLUDE
 
-INCLUDE = pathlib.Path(__file__).resolve().parents[2] / "include"
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
@@ -33,19 +32,20 @@ LEFT_OUT |= {"quorate/host_src.hpp"}
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
-# The plain values of hosts, which the service layer names too.
-HOST_VALUES = r"(status|log_figures|preferred_leader)\.hpp"
-# A header belongs to a part if it matches, or includes one that does.
-PARTS = {
-    "QUORATE_WITH_TESTING": re.compile(r"quorate/(sim|testing)/"),
-    "QUORATE_WITH_HOST": re.compile(
-        rf"quorate/(hosting/(?!{HOST_VALUES})|\w+/shared\.hpp|\w+/lazy_files\.hpp)"),
-    "QUORATE_WITH_HOST_VALUES": re.compile(rf"quorate/hosting/{HOST_VALUES}"),
-    "QUORATE_WITH_ROCKSDB": re.compile(r"rocksdb/"),
-    "QUORATE_WITH_TLS": re.compile(r"openssl/|boost/asio/ssl"),
-    "QUORATE_WITH_SERVICE": re.compile(r"quorate/service/"),
-    "QUORATE_WITH_SERVE": re.compile(r"quorate/(serve|service/process/serve_main)\.hpp"),
+# The macros that enable headers. A header also needs the macros of everything that it includes.
+OPTIONAL = {
+    "QUORATE_WITH_TESTING": parts.headers_of({"kits", "simulator", "fleet"}),
+    "QUORATE_WITH_HOST": parts.headers_of({"host"}),
+    "QUORATE_WITH_HOST_VALUES": parts.headers_of({"host_status"}),
+    "QUORATE_WITH_SERVICE": parts.headers_of({"client", "service"}),
+    "QUORATE_WITH_SERVE": ["quorate/serve.hpp", "quorate/service/process/serve_main.hpp"],
 }
+PREFIXES = {
+    "QUORATE_WITH_ROCKSDB": ("rocksdb/",),
+    "QUORATE_WITH_TLS": ("openssl/", "boost/asio/ssl"),
+    "QUORATE_WITH_SERVICE": ("quorate/service/",),
+}
+MACROS = sorted(OPTIONAL | PREFIXES)
 # A header for some systems only. All that it includes stays in it.
 SYSTEMS = {
     "#ifdef _WIN32": re.compile(r"quorate/log_stores/windows_"),
@@ -109,13 +109,22 @@ def in_order(headers):
     return list(order)
 
 
-def part_of(name, headers, parts):
-    """The macros that a header needs, separated by blanks. `parts` has the known ones."""
-    includes = headers[name].includes if name in headers else []
-    found = {macro for other in includes
-             for macro in (parts.get(other) or part_of(other, {}, {})).split()}
-    found |= {macro for macro, pattern in PARTS.items() if pattern.match(name)}
-    return " ".join(sorted(found))
+def own_macros(name: str) -> set[str]:
+    """The macros that a header needs, apart from those of the headers that it includes."""
+    return ({macro for macro, names in OPTIONAL.items() if name in names} |
+            {macro for macro, prefixes in PREFIXES.items() if name.startswith(prefixes)})
+
+
+def group_by_macros(headers: dict[str, Header], absent: set[str]) -> dict[str, list[str]]:
+    """The headers in order, by the macros that they need, which are separated by blanks."""
+    needed: dict[str, set[str]] = {}
+    groups: dict[str, list[str]] = {}
+    for name in in_order(headers):
+        inherited = (needed.get(other) or own_macros(other) for other in headers[name].includes)
+        # threaded_node uses a file of service/, but needs no macro if the service is left out.
+        needed[name] = own_macros(name).union(*inherited) - absent
+        groups.setdefault(" ".join(sorted(needed[name])), []).append(name)
+    return groups
 
 
 def without_engine(names, headers):
@@ -138,22 +147,22 @@ def section(names, headers, known):
         f"\n// --- {name}\n\n{headers[name].text}" for name in names if name != UMBRELLA)
 
 
-def amalgamate():
-    names = {path.relative_to(INCLUDE).as_posix() for path in INCLUDE.rglob("*.hpp")}
-    headers = {name: Header(name) for name in names - LEFT_OUT - IN_PLACE}
-    part = {}
-    for name in in_order(headers):
-        part[name] = part_of(name, headers, part)
-    parts = {macro: [name for name in part if part[name] == macro] for macro in part.values()}
+def amalgamate(chosen: set[str]) -> str:
+    headers = {name: Header(name) for name in set(parts.headers_of(chosen)) - LEFT_OUT - IN_PLACE}
+    absent = {macro for macro, names in OPTIONAL.items() if headers.keys().isdisjoint(names)}
+    refusals = "".join(
+        f'#ifdef {macro}\n#error "{macro} needs a part that amalgamate.py --only left out; '
+        f'this header has: {", ".join(sorted(chosen))}"\n#endif\n' for macro in sorted(absent))
+    groups = group_by_macros(headers, absent)
     always = set()
-    names = parts.pop("")
+    names = groups.pop("")
     calls = without_engine(names, headers)
     behind = [name for name in names if name not in calls and name != ENGINE]
-    wanted = " || ".join(f"defined({macro})" for macro in ["QUORATE_WITH_ENGINE", *sorted(PARTS)])
+    wanted = " || ".join(f"defined({macro})" for macro in ["QUORATE_WITH_ENGINE", *MACROS])
     umbrella = headers[UMBRELLA]
     out = (f"{umbrella.license}#ifndef QUORATE_HPP\n#define QUORATE_HPP\n\n"
            "// Written by test/tools/amalgamate.py. To get a part that few programs need, define\n"
-           f"// its macro before this is included:\n// {', '.join(sorted(PARTS))}.\n\n"
+           f"// its macro before this is included:\n// {', '.join(MACROS)}.\n\n{refusals}"
            "#if defined(QUORATE_WITH_SERVE) && !defined(QUORATE_WITH_SERVICE)\n"
            "#define QUORATE_WITH_SERVICE\n#endif\n"
            "#if defined(QUORATE_WITH_HOST) || defined(QUORATE_WITH_SERVICE)\n"
@@ -162,18 +171,21 @@ def amalgamate():
            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
            f"{section(behind, headers, set(always))}\n#endif\n"
            f"\n#ifdef QUORATE_WITH_ENGINE\n{headers[ENGINE].text}#endif\n")
-    for macros in sorted(parts, key=lambda macros: (len(macros.split()), macros)):
+    for macros in sorted(groups, key=lambda macros: (len(macros.split()), macros)):
         condition = " && ".join(f"defined({macro})" for macro in macros.split())
-        text = section(parts[macros], headers, set(always))
+        text = section(groups[macros], headers, set(always))
         out += f"\n#if {condition}\n{text}\n#endif  // {macros}\n"
     return out + "\n#endif\n"
 
 
 def main():
-    if len(sys.argv) != 2 or sys.argv[1].startswith("-"):
-        print(__doc__)
-        return 0 if sys.argv[1:] == ["--help"] else 2
-    pathlib.Path(sys.argv[1]).write_text(amalgamate())
+    parser = argparse.ArgumentParser(description=__doc__,
+                                     formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--only", type=parts.parse_names, action="extend", metavar="PART,...",
+                        help=f"only these parts and the parts they need: {', '.join(parts.PARTS)}")
+    parser.add_argument("file", type=pathlib.Path, help="the header to write")
+    options = parser.parse_args()
+    options.file.write_text(amalgamate(parts.with_needs(options.only or list(parts.PARTS))))
     return 0
 
 
