@@ -42,13 +42,17 @@ def expect(is_true: object, what: object) -> None:
 
 
 class Server:
+    client_flag = "--listen"
+    open_message = "listening on"
+
     def __init__(self, program: str, number: int, root: pathlib.Path, peer: str, at: str) -> None:
         self.number = number
+        self.peer = peer
         self.at = at
         self.directory = root / f"data{number}"
         self.output = root / f"output{number}"
         self.command = [program, "--id", str(number), "--dir", str(self.directory), "--peer", peer,
-                        "--listen", at]
+                        self.client_flag, at]
 
     def start(self, *more: str) -> None:
         with self.output.open("w") as output:
@@ -56,7 +60,7 @@ class Server:
 
         def listens() -> bool:
             expect(self.process.poll() is None, f"host {self.number} has exited")
-            return "listening on" in self.output.read_text()
+            return self.open_message in self.output.read_text()
         wait_until(listens, f"host {self.number} to open")
 
     def run(self, flags: str) -> subprocess.CompletedProcess[str]:
@@ -72,6 +76,12 @@ class Server:
         with contextlib.closing(http.client.HTTPConnection(self.at, timeout=PATIENCE)) as link:
             link.request("GET", path)
             return json.load(link.getresponse())
+
+
+class StockServer(Server):
+    """A single node, for the tests in ../released."""
+    client_flag = "--client"
+    open_message = "clients at"
 
 
 class Client(contextlib.AbstractContextManager["Client"]):
@@ -444,13 +454,14 @@ class Trial:
 
 
 @contextlib.contextmanager
-def new_trial(server: str, tool: str, hosts: int, groups: int) -> Iterator[Trial]:
+def new_trial(server: str, tool: str, hosts: int, groups: int,
+              kind: type[Server] = Server) -> Iterator[Trial]:
     """No host is started yet. Ends them all, and prints their output after a failure."""
     with contextlib.ExitStack() as stack:
         root = pathlib.Path(stack.enter_context(
             tempfile.TemporaryDirectory(prefix="quorate-operation.")))
-        servers = {n: Server(server, n, root, stack.enter_context(reserved_address()),
-                             stack.enter_context(reserved_address())) for n in range(1, hosts + 1)}
+        servers = {n: kind(server, n, root, stack.enter_context(reserved_address()),
+                           stack.enter_context(reserved_address())) for n in range(1, hosts + 1)}
         try:
             yield Trial(os.path.abspath(tool), servers, root, groups)
         except Failure:
