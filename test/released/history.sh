@@ -5,11 +5,12 @@
 # Sourced by the scripts here, in the root of the repository.
 #   releases                         the released commits, oldest first
 #   released_tree COMMIT DIRECTORY   the files of a released commit, out of the history
+#   use_headers_of_today TREE        replaces the include/ of such a tree
 #   released_build TREE TARGET...    the programs of such a tree, by its own build files, in
 #                                    TREE/build/demo/bin
 #   need_...                         each ends the script with a message if something is missing
 
-releases=(2dab5b9 9c4148f 7067f30f)
+releases=(2dab5b9 9c4148f 7067f30f 7400c5e0)
 
 is_release() { [[ " ${releases[*]} " == *" $1 "* ]]; }
 
@@ -63,6 +64,11 @@ released_tree() {
     mkdir -p "$2.part"
     git archive "$1" | tar -x -C "$2.part"
     mv "$2.part" "$2"
+}
+
+use_headers_of_today() {
+    rm -rf "$1/include"
+    ln -s "$PWD/include" "$1/include"
 }
 
 # The build type is Release because the demo sets it anyway, and would build everything again.
