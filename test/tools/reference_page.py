@@ -29,8 +29,17 @@ If a public member has a type that is not listed here, do not rely on the name o
 
 **Released examples keep compiling.** Code from the examples and documents of a release
 compiles with every later release, even if it uses a name that is not listed here. A name that was
-replaced may cause a deprecation warning. Some examples, such as `kv` and `inspect`, use internal
-headers; that does not make the rest of those headers supported.
+replaced may cause a deprecation warning. If an example uses an internal header, that does not make
+the rest of the header supported.
+
+**The large programs keep their flags, exit codes and JSON output.** These programs are `kv`,
+`kv_rocksdb`, `kv_ctl`, `kv_client`, `quoratectl`, `quorate_inspect`, `quorum_lab`, `simulate` and
+`check_history`. A later release may add commands, flags and JSON fields. Their sources use internal
+headers, so whether those keep compiling depends on [the release](upgrading.md#releases-of-quorate):
+
+- Sources from 0.2 (7400c5e0) or earlier compile with every later release, as all examples do.
+- Sources from a release after 7400c5e0 may need the headers of that same release. If you copy one
+  of these programs, expect to adapt your copy when you upgrade quorate.
 """
 # Citations of safety rules and test cases mean nothing to a user.
 CITATION = re.compile(r" \((?:rule:|Z\d)[^)]*\)")
