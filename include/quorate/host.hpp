@@ -9,16 +9,23 @@
 #include <memory>
 #include <optional>
 #include <quorate/fwd.hpp>
-#include <quorate/hosting/host_engine.hpp>
+#include <quorate/hosting/host_calls.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
+#include <quorate/hosting/replica_node.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/node.hpp>
-#include <quorate/node/default_parts.hpp>
 #include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
+
+// The host's engine. A program may compile it in one file (host_src.hpp).
+#ifndef QUORATE_SEPARATE_HOST
+#include <quorate/hosting/host_engine.hpp>
+#elif !defined(QUORATE_SEPARATE_COMPILATION)
+#error "QUORATE_SEPARATE_HOST needs QUORATE_SEPARATE_COMPILATION: define both in every file"
+#endif
 
 namespace quorate::inline v1 {
 
@@ -32,13 +39,14 @@ namespace quorate::inline v1 {
 /// error, `message_of` says what is wrong. Handlers are called as those of `node` are.
 template <class Machine, class Policies>
 class host {
-    using engine_type = hosting::host_engine<Machine, Policies>;
+    using engine_type = hosting::host_engine<Policies>;
+    using replica = hosting::replica_of<Machine, Policies>;
     using operation = typename engine_type::operation;
 
 public:
     using executor_type = typename Policies::executor;
     using options = host_options<Policies>;
-    using node_type = typename engine_type::node_type;
+    using node_type = node<Machine, hosting::hosted_policies<Policies>>;
     using quorum = typename node_type::quorum;
     using default_token = driver::token_or_none<executor_type>;
     /// The `transport` policy of a node that uses this host's links; see `transport_for`.
@@ -56,7 +64,7 @@ public:
     /// that replica fails with machine_failed. What it refers to must live until the host has
     /// stopped.
     host(executor_type const& executor, options o, hosting::machine_maker<Machine> make)
-        : engine_{engine_type::make(executor, std::move(o), std::move(make))} {}
+        : engine_{engine_type::make(executor, std::move(o), replica::maker(std::move(make)))} {}
 
     host(host&&) noexcept = default;
     host(host const&) = delete;
@@ -65,7 +73,7 @@ public:
 
     /// Stops the host and its nodes in the background, without leadership transfers.
     ~host() {
-        if (engine_) engine_->post([](engine_type& e) { e.abandon(); });
+        if (engine_) engine_->abandon();
     }
 
     executor_type get_executor() const { return engine_->executor(); }
@@ -133,11 +141,10 @@ public:
     /// The same for any quorum system. In `alone`, this host must be the only member.
     template <class Token = default_token>
     auto async_destroy(group_id group, quorum alone, Token&& token = default_token()) {
-        return call<Token>(
-            token, [group, q = std::move(alone)](engine_type& e, operation op) mutable {
-                e.with_replicas(
-                    op, [&](auto& all) { all.destroy(group, std::move(q), std::move(op)); });
-            });
+        return call<Token>(token,
+                           [group, q = std::move(alone)](engine_type& e, operation op) mutable {
+                               e.destroy(group, std::move(q), std::move(op));
+                           });
     }
 
     /// Stops this host's replica of a group and deletes its data, without asking the group. Use it
@@ -148,9 +155,8 @@ public:
     /// Cancellation: none.
     template <class Token = default_token>
     auto async_drop(group_id group, Token&& token = default_token()) {
-        return call<Token>(token, [group](engine_type& e, operation op) {
-            e.with_replicas(op, [&](auto& all) { all.drop(group, std::move(op)); });
-        });
+        return call<Token>(token,
+                           [group](engine_type& e, operation op) { e.drop(group, std::move(op)); });
     }
 
     /// Stops the host. Its leaders first hand over, for `forward_timeout` at most. Then the links
@@ -168,13 +174,15 @@ public:
     template <class Token = default_token>
     auto async_wait_stopped(Token&& token = default_token()) {
         return call<Token>(token, [](engine_type& e, operation op) {
-            e.wait_stopped(std::move(op), e.next_id());
+            e.wait_stopped(e.next_id(), std::move(op));
         });
     }
 
     /// The node of this host's replica; null if there is none, or if it is still starting. The
     /// pointer may outlive the replica and the host: its calls then fail with not_running.
-    std::shared_ptr<node_type> find(group_id group) const { return engine_->board().find(group); }
+    std::shared_ptr<node_type> find(group_id group) const {
+        return engine_->template find<Machine>(group);
+    }
     /// The groups of which this host has a replica, in ascending order.
     std::vector<group_id> groups() const { return engine_->board().groups(); }
     /// Reads the status of every node, in time linear in their number. It wakes no group, and does
@@ -186,7 +194,12 @@ public:
     /// The transport options for a `node` with a log of its own, for a state that is too large for
     /// the shared log. Its policies name `shared_transport`, and it has the id and the executor of
     /// this host. Start it after `async_open`, and let `make` decline its group.
+    ///
+    /// With QUORATE_SEPARATE_HOST, include hosting/links.hpp where those policies are defined.
     typename shared_transport::options transport_for(group_id group) const {
+        static_assert(
+            requires { sizeof(hosting::links<Policies>); },
+            "transport_for: with QUORATE_SEPARATE_HOST, include <quorate/hosting/links.hpp>");
         return {engine_->over(), group};
     }
 
@@ -199,10 +212,8 @@ private:
 
         template <class Handler, class Request>
         void operator()(Handler&& handler, Request request) const {
-            auto op = driver::make_operation<error_code>(std::forward<Handler>(handler),
-                                                         engine->executor());
-            engine->post([op = std::move(op), request = std::move(request)](
-                             engine_type& e) mutable { request(e, std::move(op)); });
+            request(*engine, driver::make_operation<error_code>(std::forward<Handler>(handler),
+                                                                engine->executor()));
         }
 
         typename engine_type::pointer engine;
@@ -219,20 +230,16 @@ private:
                     [engine = this->engine, group, id](boost::asio::cancellation_type type) {
                         using kind = boost::asio::cancellation_type;
                         if ((type & (kind::terminal | kind::partial)) == kind::none) return;
-                        engine->post([group, id](engine_type& e) { e.cancel_creation(group, id); });
+                        engine->cancel_creation(group, id);
                     });
-            initiation::operator()(std::forward<Handler>(handler),
-                                   [group, id, members = std::move(members), q = std::move(q)](
-                                       engine_type& e, operation op) mutable {
-                                       e.with_replicas(op, [&](auto& all) {
-                                           all.create(group, std::move(members), std::move(q),
-                                                      std::move(op), id);
-                                       });
-                                   });
+            initiation::operator()(
+                std::forward<Handler>(handler), [&](engine_type& e, operation op) {
+                    e.create(group, std::move(members), std::move(q), id, std::move(op));
+                });
         }
     };
 
-    /// Runs `request(engine_type&, operation)` on the strand.
+    /// Calls `request(engine_type&, operation)` when the token starts the operation.
     template <class Token, class Request>
     auto call(Token& token, Request request) {
         return driver::initiate<Token, void(error_code)>(initiation{engine_}, token,

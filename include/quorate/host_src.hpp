@@ -7,9 +7,47 @@
 #include <quorate/hosting/hosted_policies.hpp>
 #include <quorate/node/default_parts.hpp>
 
-/// The engine of the nodes of all hosts with the default policies, for one file of a program that
-/// defines QUORATE_SEPARATE_COMPILATION everywhere (doc/compile_time.md).
-template class quorate::driver::engine<
-    quorate::hosting::hosted_policies<quorate::default_policies>>;
+#ifdef QUORATE_SEPARATE_HOST
+#include <quorate/backups/host_restorer.hpp>
+#include <quorate/backups/restore_host.hpp>
+#include <quorate/hosting/group_recovery.hpp>
+#include <quorate/hosting/host_engine.hpp>
+#include <quorate/hosting/lost_groups.hpp>
+#include <quorate/service/admin/make_host_handle.hpp>
+#include <quorate/service/machine/open_host_server.hpp>
+#endif
+
+/// Compiles all hosts with the default policies, for one file of a program that defines
+/// QUORATE_SEPARATE_COMPILATION and QUORATE_SEPARATE_HOST everywhere. The CMake target
+/// `quorate::hosted` does that (doc/compile_time.md). With only the first macro, this file compiles
+/// the engine of the hosts' nodes, and each file that has a host compiles the rest.
+namespace quorate::inline v1 {
+
+template class driver::engine<hosting::hosted_policies<default_policies>>;
+
+#ifdef QUORATE_SEPARATE_HOST
+template class hosting::host_engine<default_policies>;
+
+template auto backups::restore_groups(backups::state_versions, std::string const&, host_options<>,
+                                      majority const&, std::string const&, work_progress&)
+    -> std::pair<backups::restored_groups, failure>;
+template auto hosting::find_groups_without_quorum(host_options<>&, std::vector<node_id> const&)
+    -> std::pair<std::vector<group_id>, failure>;
+template auto hosting::recover_groups(host_options<>&, std::vector<group_id> const&,
+                                      majority const&, bool)
+    -> std::pair<lost_groups_report, failure>;
+
+// These parts of a host's ports need neither HTTP nor JSON. service/src.hpp cannot compile them,
+// because every service would then have to link a host.
+template service::host_handle service::make_host_handle(
+    std::shared_ptr<hosting::host_engine<default_policies>> const&, admin_hints);
+template failure service::open_host_port(
+    service::port_opener<service::host_handle>,
+    std::shared_ptr<hosting::host_engine<default_policies>> const&,
+    service::replica_lookup<hosting::host_engine<default_policies>::node_engine>,
+    service::machine_table const&, server_options, service::opened_port&);
+#endif
+
+}  // namespace quorate::inline v1
 
 #endif

@@ -427,6 +427,8 @@ private:
     friend driver::engine_access;
     using engine_type = driver::engine<typename driver::engine_policies<Policies>::type>;
 
+    explicit node(typename engine_type::pointer engine) : engine_{std::move(engine)} {}
+
     template <class Query, class Token>
     auto read_if(Query query, driver::read_condition condition, Token&& token) {
         using signature = typename driver::read_signature<Machine, Query>::type;

@@ -134,14 +134,17 @@ private:
     }
     template <class Machine, class Policies, class Find>
     failure open(host<Machine, Policies>& h, Find find, server_options options) {
-        return service::open_host_server(driver::engine_access::of(h), std::move(find),
-                                         service::table_of<Machine>(), std::move(options), port_);
+        using node_type = typename host<Machine, Policies>::node_type;
+        return service::open_host_server<node_type>(driver::engine_access::of(h), std::move(find),
+                                                    service::table_of<Machine>(),
+                                                    std::move(options), port_);
     }
     /// It shares the engine, because the host may be destroyed first.
-    template <class Host>
-    static auto all_groups_of(Host const& h) {
-        return
-            [engine = driver::engine_access::of(h)](group_id g) { return engine->board().find(g); };
+    template <class Machine, class Policies>
+    static auto all_groups_of(host<Machine, Policies> const& h) {
+        return [engine = driver::engine_access::of(h)](group_id g) {
+            return engine->template find<Machine>(g);
+        };
     }
 
     boost::asio::any_io_executor executor_;

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 #include <future>
+#include <quorate/backups/host_restorer.hpp>
 #include <quorate/backups/restore_host.hpp>
 #include <quorate/backups/take_all.hpp>
 #include <string>

@@ -2,6 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/driver/engine.hpp>
+#include <quorate/hosting/host_engine.hpp>
+#include <quorate/hosting/links.hpp>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/quorums/weighted.hpp>
 #include <quorate/transports/tls.hpp>
@@ -90,4 +92,5 @@ BOOST_AUTO_TEST_SUITE_END()
 
 template class quorate::driver::engine<
     quorate::hosting::hosted_policies<host_policies::own_policies>>;
+template class quorate::hosting::host_engine<host_policies::own_policies>;
 template class quorate::driver::engine<host_policies::large_group_policies>;

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <quorate/hosting/check_options.hpp>
 #include <quorate/server.hpp>
 #include <set>
 #include <string>

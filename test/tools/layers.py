@@ -33,7 +33,7 @@ SERVICE = {"admin_server", "client", "client_src", "client_tls", "json", "right"
            "serve_tls", "server", "threaded_node", "with_tls"}
 
 # Many groups in one process. quorate.hpp includes none of it.
-HOSTING = {"host", "host_src"}
+HOSTING = {"host"}
 
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
@@ -85,6 +85,8 @@ ALLOWED = {
                            "node values", "node", "hosting", "backups"},
     "hosting": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
                            "status", "calls", "driver", "node values", "node", "hosting"},
+    # It instantiates what each of these layers has for hosts.
+    "compiled host": {"driver", "node values", "hosting", "backups", "service"},
     "sim": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
                        "testing", "status", "calls", "driver", "node values", "node", "machines",
                        "hosting", "sim"},
@@ -119,6 +121,8 @@ def layer_of(name):
         return "node"
     if name.removesuffix(".hpp") in SERVICE:
         return "service"
+    if name == "host_src.hpp":
+        return "compiled host"
     if name.removesuffix(".hpp") in HOSTING:
         return "hosting"
     if name.startswith(CALLS):
@@ -281,6 +285,22 @@ def check_calls(compiler, problems):
             problems.append(f"quorate.hpp: includes {word}, which only the service layer may")
 
 
+def check_host(compiler: str, problems: list[str]) -> None:
+    """A file that uses a compiled host does not read it, and the host needs no other library."""
+    engine = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
+              "log_stores/wal.hpp", "transports/tcp.hpp")
+    forbidden = {"host.hpp": engine, "hosting/lost_groups.hpp": engine,
+                 "backups/restore_host.hpp": engine,
+                 "host_src.hpp": ("boost/beast", "boost/json", "openssl/")}
+    for name, words in forbidden.items():
+        command = [compiler, "-std=c++20", "-DQUORATE_SEPARATE_COMPILATION",
+                   "-DQUORATE_SEPARATE_HOST", "-I", str(INCLUDE), "-M", "-x", "c++",
+                   str(INCLUDE / "quorate" / name)]
+        run = subprocess.run(command, capture_output=True, text=True, check=True)
+        problems += [f"quorate/{name}: includes {word} with QUORATE_SEPARATE_HOST"
+                     for word in words if word in run.stdout]
+
+
 def check_json(compiler, problems):
     """A file that maps its types does not read the parser, if that is compiled elsewhere."""
     command = [compiler, "-std=c++20", "-DQUORATE_SEPARATE_SERVICE", "-I", str(INCLUDE), "-M",
@@ -318,6 +338,7 @@ def main():
     compiler = arguments.parse_args().compiler
     check_purity(compiler, problems)
     check_calls(compiler, problems)
+    check_host(compiler, problems)
     check_json(compiler, problems)
     check_client(compiler, problems)
     for problem in problems:

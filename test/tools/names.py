@@ -171,7 +171,7 @@ def read_headers() -> tuple[dict[str, list[str]], list[str]]:
         for space, name in declared_in(header):
             if space == ("quorate",):
                 found.setdefault(header, set()).add(name)
-            elif space[:2] != ("quorate", folder):
+            elif space[:2] != ("quorate", folder) and header != FORWARD_DECLARATIONS:
                 misplaced.append(f"{header}: {'::'.join((*space, name))} is in the namespace of "
                                  "another folder")
     return {header: sorted(names) for header, names in found.items()}, misplaced

@@ -51,7 +51,8 @@ BANNED = {
 ERASED_IN_SERVICE = (r"\bstd::(move_only_)?function\b", r"\bany_io_executor\b", r"\bshared_ptr\b")
 SERVICE = ("include/quorate/service/", "include/quorate/client.hpp",
            "include/quorate/client_tls.hpp", "include/quorate/server.hpp",
-           "include/quorate/with_tls.hpp", "include/quorate/host.hpp", "include/quorate/hosting/")
+           "include/quorate/with_tls.hpp", "include/quorate/host.hpp",
+           "include/quorate/host_src.hpp", "include/quorate/hosting/")
 
 # Time, threads and chance come from policies. These would escape the simulator.
 SIMULATED_FOLDERS = ("", "node", "driver", "log_stores", "core", "sim", "membership", "quorums",

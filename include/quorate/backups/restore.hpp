@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <quorate/backups/file.hpp>
+#include <quorate/backups/restored.hpp>
 #include <quorate/backups/state_versions.hpp>
 #include <quorate/backups/stream.hpp>
 #include <quorate/codecs/concat.hpp>
@@ -38,21 +39,6 @@
 /// own. So members of the old one that come back are refused by it, as is right: they may have
 /// writes that the backup lacks.
 namespace quorate::inline v1::backups {
-
-/// What a new cluster begins with.
-struct restored {
-    snapshot_id from;  ///< the state, as the old cluster named it
-    log_id at;         ///< the same in the new one
-    cluster_id old_cluster;
-    cluster_id new_cluster;
-};
-
-/// What the report says, in lines for the operator.
-inline std::string to_text(restored const& r) {
-    return codecs::concat({"restored: ", r.from.digest.bytes, " bytes of state, as of entry ",
-                           r.from.at.index.value, " of cluster ", to_text(r.old_cluster),
-                           "\nnew cluster: ", to_text(r.new_cluster), "\n"});
-}
 
 /// What the stores of the restored node are told.
 struct restored_node {

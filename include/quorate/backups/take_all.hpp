@@ -14,14 +14,14 @@
 
 namespace quorate::inline v1::backups {
 
-template <class Machine, class Policies>
+template <class Policies>
 struct initiate_take_all {
     using executor_type = typename Policies::executor;
     executor_type get_executor() const noexcept { return engine->executor(); }
 
     template <class Handler>
     void operator()(Handler&& handler, std::string directory, take_all_options o) const {
-        using steps_type = take_all_steps<Machine, Policies>;
+        using steps_type = take_all_steps<Policies>;
         typename steps_type::pointer const steps{new steps_type{engine, std::move(o)}};
         auto slot = boost::asio::get_associated_cancellation_slot(handler);
         if (slot.is_connected())
@@ -33,7 +33,7 @@ struct initiate_take_all {
                                                std::forward<Handler>(handler), engine->executor()));
     }
 
-    typename hosting::host_engine<Machine, Policies>::pointer engine;
+    typename hosting::host_engine<Policies>::pointer engine;
 };
 
 /// Writes a backup of each group that this host has now into `directory`, for `restore_host`.
@@ -60,8 +60,8 @@ template <class Machine, class Policies,
 auto async_take_all(host<Machine, Policies>& from, std::string directory, take_all_options options,
                     Token&& token = Token()) {
     return driver::initiate<Token, void(error_code, host_backup_report)>(
-        initiate_take_all<Machine, Policies>{driver::engine_access::of(from)}, token,
-        std::move(directory), std::move(options));
+        initiate_take_all<Policies>{driver::engine_access::of(from)}, token, std::move(directory),
+        std::move(options));
 }
 
 /// The same with the default options.

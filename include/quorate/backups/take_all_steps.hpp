@@ -7,6 +7,7 @@
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/cancellation_signal.hpp>
+#include <boost/asio/compose.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
@@ -16,10 +17,11 @@
 #include <quorate/backups/host_backup.hpp>
 #include <quorate/backups/take.hpp>
 #include <quorate/backups/take_all_options.hpp>
+#include <quorate/driver/calls/backup_steps.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
-#include <quorate/hosting/host_engine.hpp>
+#include <quorate/hosting/host_calls.hpp>
 #include <quorate/node/retry.hpp>
 #include <string>
 #include <utility>
@@ -33,10 +35,11 @@ namespace quorate::inline v1::backups {
 /// One call of `async_take_all`. It runs on a strand of its own, and sees the host as any thread
 /// does. Each *slot* takes one group at a time. Only one file is written at a time, so that the
 /// syncs of the host's log never wait behind several of them.
-template <class Machine, class Policies>
-class take_all_steps : public boost::intrusive_ref_counter<take_all_steps<Machine, Policies>> {
-    using engine_type = hosting::host_engine<Machine, Policies>;
-    using source = typename engine_type::node_type::backup;
+template <class Policies>
+class take_all_steps : public boost::intrusive_ref_counter<take_all_steps<Policies>> {
+    using engine_type = hosting::host_engine<Policies>;
+    using source =
+        typename source_of<typename hosting::hosted_policies<Policies>::snapshot_store>::type;
     using link_type = driver::context_link<typename Policies::executor>;
 
 public:
@@ -48,7 +51,7 @@ public:
     take_all_steps(typename engine_type::pointer host, take_all_options o)
         : host_{std::move(host)},
           options_{std::move(o)},
-          clock_{host_->clock()},
+          clock_{host_->options().clock},
           link_{host_->executor()} {}
 
     void start(std::string directory, operation op) {
@@ -137,9 +140,12 @@ private:
             self->on_taken(s, ec, std::move(state));
             self->go_on();
         };
-        async_take(*replica->node, boost::asio::bind_cancellation_slot(
-                                       s.signal.slot(), boost::asio::bind_executor(
-                                                            link_.strand(), std::move(done))));
+        auto handler = boost::asio::bind_cancellation_slot(
+            s.signal.slot(), boost::asio::bind_executor(link_.strand(), std::move(done)));
+        // As `async_take`. The read that precedes a backup does not look at the state machine.
+        using steps = driver::backup_steps<typename engine_type::node_engine, std::byte, source>;
+        boost::asio::async_compose<decltype(handler), void(error_code, source)>(
+            steps{replica->node->engine()}, handler, host_->executor());
     }
     void on_taken(slot& s, error_code ec, source state) {
         s.signal.slot().clear();
@@ -203,7 +209,7 @@ private:
             });
         };
         link_.hold();
-        if (auto const& disk = host_->disk()) boost::asio::post(*disk, std::move(job));
+        if (auto const& disk = host_->options().disk) boost::asio::post(*disk, std::move(job));
         else boost::asio::post(link_.executor(), std::move(job));
     }
 

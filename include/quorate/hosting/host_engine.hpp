@@ -4,21 +4,24 @@
 #define QUORATE_HOSTING_HOST_ENGINE_HPP
 
 #include <algorithm>
-#include <atomic>
 #include <cstdint>
 #include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/host_board.hpp>
+#include <quorate/hosting/host_calls.hpp>
+#include <quorate/hosting/links.hpp>
 #include <quorate/hosting/options.hpp>
+#include <quorate/hosting/replica_node.hpp>
 #include <quorate/hosting/replica_set.hpp>
+#include <quorate/hosting/shared_log.hpp>
 #include <quorate/node/announced_address.hpp>
+#include <quorate/node/default_parts.hpp>
 #include <string>
-#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -28,84 +31,46 @@
 
 namespace quorate::inline v1::hosting {
 
-/// The cluster UUID that hosts of this name show in their handshakes and keep in their logs.
-inline cluster_id cluster_of_name(std::string_view name) {
-    std::uint64_t state = name.size();
-    for (char const c : name) state = codecs::splitmix64(state) ^ static_cast<unsigned char>(c);
-    return {codecs::splitmix64(state), codecs::splitmix64(state) | 1U};
-}
-
-/// Names the option that is out of its bounds, or succeeds.
-template <class Policies>
-failure check_options(host_options<Policies> const& o) {
-    auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
-    if (o.name.empty()) return bad("name: must not be empty; give all hosts the same one");
-    if (o.directory.empty()) return bad("directory: must name where the host keeps its log");
-    if (o.groups_max == 0) return bad("groups_max: must be positive");
-    if (o.live_bytes_max == 0) return bad("live_bytes_max: must be positive");
-    if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");
-    if (o.pending_writes_max == 0) return bad("pending_writes_max: must be positive");
-    if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
-    if (o.snapshot_transfers_max == 0) return bad("snapshot_transfers_max: must be positive");
-    if (shared_log<Policies>::command_bytes_max < o.node.entry_bytes_max)
-        return bad("entry_bytes_max: must not exceed 63 MiB on a host");
-    if (o.group_log_bytes_max < o.node.entry_bytes_max)
-        return bad("group_log_bytes_max: must be at least node.entry_bytes_max");
-    if ((1U << 20U) < o.small_state_bytes_max)
-        return bad("small_state_bytes_max: must not exceed 1 MiB");
-    return option_checks::validate_limits(o.id, o.node);
-}
-
-/// What a `host` is a handle to. It opens the log, the links and the replicas, in that order, and
+/// Implements `host_engine`. It opens the log, the links and the replicas, in that order, and
 /// closes them again. Used on the host's strand, except where noted.
-template <class Machine, class Policies>
-class host_engine : public std::enable_shared_from_this<host_engine<Machine, Policies>> {
+template <class Policies>
+class running_host : public host_engine<Policies>,
+                     public std::enable_shared_from_this<running_host<Policies>> {
 public:
     using executor_type = typename Policies::executor;
-    using replicas_type = replica_set<Machine, Policies>;
-    using node_type = typename replicas_type::node_type;
+    using replicas_type = replica_set<Policies>;
+    using board_type = typename host_engine<Policies>::board_type;
     using operation = driver::plain_operation;
-    using pointer = std::shared_ptr<host_engine>;
+    using pointer = std::shared_ptr<running_host>;
 
     // ---- from any thread
 
     /// Use `make`.
-    host_engine(executor_type const& executor, host_options<Policies> o,
-                machine_maker<Machine> make_machine)
+    running_host(executor_type const& executor, host_options<Policies> o,
+                 replica_maker<Policies> maker)
         : options_{std::move(o)},
-          make_machine_{std::make_shared<machine_maker<Machine>>(std::move(make_machine))},
+          maker_{std::move(maker)},
           home_{executor},
           board_{options_.id},
           links_{links<Policies>::make(executor, home_.strand(), link_settings())} {}
     static pointer make(executor_type const& executor, host_options<Policies> o,
-                        machine_maker<Machine> make_machine) {
-        auto made = std::make_shared<host_engine>(executor, std::move(o), std::move(make_machine));
+                        replica_maker<Policies> maker) {
+        auto made = std::make_shared<running_host>(executor, std::move(o), std::move(maker));
         made->home_.park(driver::context_watch<pointer>{made});
         return made;
     }
 
     executor_type const& executor() const { return home_.executor(); }
-    node_id id() const { return options_.id; }
-    auto const& disk() const { return options_.disk; }
-    auto const& clock() const { return options_.clock; }
-    host_board<node_type> const& board() const { return board_; }
+    board_type const& board() const { return board_; }
     typename links<Policies>::pointer const& over() const { return links_; }
-    std::uint64_t next_id() { return ++last_id_; }
     host_options<Policies> const& options() const { return options_; }
-    cluster_id cluster() const { return cluster_of_name(options_.name); }
-    host_status status() const {
-        auto all = summary();
-        board_.count(all);
-        return all;
-    }
-    /// The status without what is counted of groups.
     host_status summary() const {
         auto all = board_.summary();
         std::lock_guard const lock{log_guard_};
         if (log_) all.log = log_->figures();
         return all;
     }
-    /// Calls `f(host_engine&)` on the strand, unless the execution context is gone.
+    /// Calls `f(running_host&)` on the strand, unless the execution context is gone.
     template <class F>
     void post(F f) {
         home_.post([self = this->shared_from_this(), f = std::move(f)]() mutable { f(*self); });
@@ -134,7 +99,7 @@ public:
         }
         auto const self = this->shared_from_this();
         log_->async_open(
-            options_.id, {options_.entropy(), options_.entropy() | 1U}, cluster(),
+            options_.id, {options_.entropy(), options_.entropy() | 1U}, this->cluster(),
             [self](failure bad) { self->on_log_open(std::move(bad)); },
             [weak = this->weak_from_this()](failure bad) {
                 if (auto const host = weak.lock()) host->fail(std::move(bad));
@@ -165,7 +130,6 @@ public:
         replicas_->hand_over();
         on_progress();
     }
-    /// `id` is from `next_id`.
     void wait_stopped(operation op, std::uint64_t id) {
         if (state_ == run_state::stopped) end_call(op, failure_);
         else waiters_.emplace(id, std::move(op));
@@ -179,7 +143,6 @@ public:
         board_.announce(for_clients(announced_));
         if (replicas_) links_->introduce(identity());
     }
-    /// The handle is gone.
     void abandon() {
         is_abandoned_ = true;
         if (state_ == run_state::stopped) release();
@@ -203,7 +166,7 @@ private:
     local_identity identity() const {
         return {.self = {options_.id, log_->store()},
                 .start = log_->start(),
-                .cluster = cluster(),
+                .cluster = this->cluster(),
                 .announced = announced_};
     }
     /// As for a node, clients are sent to the admin address if there is no other.
@@ -238,7 +201,7 @@ private:
         notice(log_->note());
         board_.update([&](host_status& s) { s.address = links_->local_address(); });
         replicas_ = std::make_shared<replicas_type>(typename replicas_type::parts{
-            options_, executor(), links_, log_, board_, make_machine_, [this] { on_progress(); }});
+            options_, executor(), links_, log_, board_, maker_, [this] { on_progress(); }});
         replicas_->open();
         on_progress();
     }
@@ -348,16 +311,15 @@ private:
     }
 
     host_options<Policies> options_;
-    std::shared_ptr<machine_maker<Machine> const> make_machine_;
+    replica_maker<Policies> maker_;
     driver::context_link<executor_type> home_;
-    host_board<node_type> board_;
+    board_type board_;
     typename links<Policies>::pointer links_;
     mutable std::mutex log_guard_;  ///< protects the pointer `log_` from `status`
     boost::intrusive_ptr<shared_log<Policies>> log_;
     std::shared_ptr<replicas_type> replicas_;  ///< while the log is open
     std::optional<typename Policies::clock::template timer<typename links<Policies>::strand_type>>
         hand_over_timer_;
-    std::atomic<std::uint64_t> last_id_{0};
 
     operation opener_;
     std::vector<operation> stoppers_;
@@ -370,6 +332,138 @@ private:
     bool is_log_closing_ = false;
     bool is_abandoned_ = false;
 };
+
+// ---- the functions of host_calls.hpp
+
+// Clang needs the tag at the definitions, too.
+#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
+
+template <class Policies>
+running_host<Policies>& running_host_of(host_engine<Policies>& e) {
+    return static_cast<running_host<Policies>&>(e);
+}
+template <class Policies>
+running_host<Policies> const& running_host_of(host_engine<Policies> const& e) {
+    return static_cast<running_host<Policies> const&>(e);
+}
+
+template <class Policies>
+QUORATE_OF_ENGINE auto host_engine<Policies>::make(executor_type const& executor,
+                                                   host_options<Policies> options,
+                                                   replica_maker<Policies> maker) -> pointer {
+    return running_host<Policies>::make(executor, std::move(options), std::move(maker));
+}
+template <class Policies>
+QUORATE_OF_ENGINE auto host_engine<Policies>::executor() const -> executor_type const& {
+    return running_host_of(*this).executor();
+}
+template <class Policies>
+QUORATE_OF_ENGINE host_options<Policies> const& host_engine<Policies>::options() const {
+    return running_host_of(*this).options();
+}
+template <class Policies>
+QUORATE_OF_ENGINE cluster_id host_engine<Policies>::cluster() const {
+    return cluster_of_name(options().name);
+}
+template <class Policies>
+QUORATE_OF_ENGINE auto host_engine<Policies>::board() const -> board_type const& {
+    return running_host_of(*this).board();
+}
+template <class Policies>
+QUORATE_OF_ENGINE boost::intrusive_ptr<links<Policies>> const& host_engine<Policies>::over() const {
+    return running_host_of(*this).over();
+}
+template <class Policies>
+QUORATE_OF_ENGINE host_status host_engine<Policies>::status() const {
+    auto all = summary();
+    board().count(all);
+    return all;
+}
+template <class Policies>
+QUORATE_OF_ENGINE host_status host_engine<Policies>::summary() const {
+    return running_host_of(*this).summary();
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::open(operation op) {
+    running_host_of(*this).post(
+        [op = std::move(op)](auto& host) mutable { host.open(std::move(op)); });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::create(group_id group,
+                                                     std::vector<first_member> members, quorum q,
+                                                     std::uint64_t id, operation op) {
+    running_host_of(*this).post([group, members = std::move(members), q = std::move(q), id,
+                                 op = std::move(op)](auto& host) mutable {
+        host.with_replicas(op, [&](auto& all) {
+            all.create(group, std::move(members), std::move(q), std::move(op), id);
+        });
+    });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::check_creation(group_id group,
+                                                             std::vector<first_member> members,
+                                                             quorum q, operation op) {
+    running_host_of(*this).post([group, members = std::move(members), q = std::move(q),
+                                 op = std::move(op)](auto& host) mutable {
+        host.with_replicas(op, [&](auto& all) {
+            all.check_creation(group, std::move(members), std::move(q), std::move(op));
+        });
+    });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::cancel_creation(group_id group, std::uint64_t id) {
+    running_host_of(*this).post([group, id](auto& host) { host.cancel_creation(group, id); });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::destroy(group_id group, quorum alone, operation op) {
+    running_host_of(*this).post(
+        [group, alone = std::move(alone), op = std::move(op)](auto& host) mutable {
+            host.with_replicas(
+                op, [&](auto& all) { all.destroy(group, std::move(alone), std::move(op)); });
+        });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::drop(group_id group, operation op) {
+    running_host_of(*this).post([group, op = std::move(op)](auto& host) mutable {
+        host.with_replicas(op, [&](auto& all) { all.drop(group, std::move(op)); });
+    });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::stop(operation op) {
+    running_host_of(*this).post(
+        [op = std::move(op)](auto& host) mutable { host.stop(std::move(op)); });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::wait_stopped(std::uint64_t id, operation op) {
+    running_host_of(*this).post(
+        [id, op = std::move(op)](auto& host) mutable { host.wait_stopped(std::move(op), id); });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::cancel_wait(std::uint64_t id) {
+    running_host_of(*this).post([id](auto& host) { host.cancel_wait(id); });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::announce(std::string announced_addresses::*which,
+                                                       std::string address) {
+    running_host_of(*this).post([which, address = std::move(address)](auto& host) mutable {
+        host.announce(which, std::move(address));
+    });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::complete_on_strand(error_code result, operation op) {
+    running_host_of(*this).post(
+        [result, op = std::move(op)](auto&) mutable { driver::complete(op, result); });
+}
+template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::abandon() {
+    running_host_of(*this).post([](auto& host) { host.abandon(); });
+}
+
+#undef QUORATE_OF_ENGINE
+
+#ifdef QUORATE_SEPARATE_HOST  // host_src.hpp compiles it
+extern template class host_engine<default_policies>;
+#endif
 
 }  // namespace quorate::inline v1::hosting
 

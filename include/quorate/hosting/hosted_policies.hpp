@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/splitmix64.hpp>
-#include <quorate/hosting/links.hpp>
+#include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/shared_log.hpp>
+#include <quorate/log_stores/shared.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/observers/both.hpp>
@@ -16,7 +16,18 @@
 #include <type_traits>
 #include <utility>
 
+// A file that only uses hosts needs no more than the names of these two classes.
+#ifndef QUORATE_SEPARATE_HOST
+#include <quorate/hosting/links.hpp>
+#include <quorate/hosting/shared_log.hpp>
+#endif
+
 namespace quorate::inline v1::hosting {
+
+template <class Policies>
+class links;
+template <class Policies>
+class shared_log;
 
 /// Passes a node's events to the program's observer, and names the group in their texts.
 template <class Observer>
@@ -55,7 +66,7 @@ struct seeded_entropy {
 template <class Observer, class Store>
 struct observed_by {
     using type = Store;
-    static auto options(Observer&, group_id, typename Store::options o) { return o; }
+    static auto options(Observer&, group_id, auto o) { return o; }
 };
 template <class Observer, class Store>
     requires requires { typename Observer::template store_hook<Store>; }
@@ -67,9 +78,9 @@ template <class Policies>
 struct hosted_policies : Policies {
     using transport = transports::shared<links<Policies>>;
     using group_store =
-        observed_by<typename Policies::observer, typename shared_log<Policies>::group_store>;
+        observed_by<typename Policies::observer, log_stores::shared<shared_log<Policies>>>;
     using log_store = typename group_store::type;
-    using snapshot_store = typename shared_log<Policies>::group_snapshots;
+    using snapshot_store = group_snapshot_store<Policies>;
     using entropy = seeded_entropy;
     using observer = group_observer<typename Policies::observer>;
 };

@@ -31,6 +31,10 @@
 #include <utility>
 #include <variant>
 #include <vector>
+// Policies that are derived from the default ones need their transport and their clock.
+#ifdef QUORATE_SEPARATE_HOST
+#include <quorate/node/default_parts.hpp>
+#endif
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>

@@ -6,31 +6,29 @@
 #include <algorithm>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/core/no_exceptions_support.hpp>
-#include <boost/throw_exception.hpp>
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <memory>
 #include <optional>
 #include <quorate/driver/bootstrapping.hpp>
+#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
+#include <quorate/hosting/links.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/hosting/replica_fate.hpp>
-#include <quorate/node.hpp>
+#include <quorate/hosting/replica_node.hpp>
+#include <quorate/hosting/shared_log.hpp>
 #include <quorate/transports/address.hpp>
-#include <stdexcept>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::hosting {
-
-/// Makes the state machine of a group, or declines the group.
-template <class Machine>
-using machine_maker = std::function<std::optional<Machine>(group_id)>;
 
 /// Completes a call to a host. `message_of` its error is the failure's text.
 inline void end_call(driver::plain_operation& op, failure const& why) {
@@ -39,11 +37,11 @@ inline void end_call(driver::plain_operation& op, failure const& why) {
 
 /// The replicas of an open host. It starts their nodes, restarts, stops and drops them, and
 /// completes the calls that create, destroy and drop groups. Used on the host's strand.
-template <class Machine, class Policies>
-class replica_set : public std::enable_shared_from_this<replica_set<Machine, Policies>> {
+template <class Policies>
+class replica_set : public std::enable_shared_from_this<replica_set<Policies>> {
 public:
-    using node_type = node<Machine, hosted_policies<Policies>>;
-    using quorum = typename node_type::quorum;
+    using node_type = replica_node<Policies>;
+    using quorum = quorum_of<Policies>;
     using operation = driver::plain_operation;
 
     /// The host's parts. The host calls `end` before it destroys them.
@@ -53,7 +51,7 @@ public:
         typename links<Policies>::pointer over;
         boost::intrusive_ptr<shared_log<Policies>> log;
         host_board<node_type>& board;
-        std::shared_ptr<machine_maker<Machine> const> make_machine;
+        replica_maker<Policies> const& maker;
         /// Called when a node has started or stopped, or will not start.
         std::function<void()> on_progress;
     };
@@ -123,9 +121,10 @@ public:
             if (m.who.id != host_.options.id &&
                 std::ranges::count(r->removed_members, m.who.id) == 0)
                 r->removed_members.push_back(m.who.id);
-        r->node->async_change_membership(
-            {.members = {{host_.options.id, {}}}, .quorum = std::move(alone)},
-            on_node(group, &replica_set::on_alone));
+        ask<driver::requests::change<quorum>>(
+            *r, on_node(group, &replica_set::on_alone),
+            wanted_membership<quorum>{.members = {{host_.options.id, {}}},
+                                      .quorum = std::move(alone)});
     }
 
     void drop(group_id group, operation op) {
@@ -190,6 +189,7 @@ public:
     }
 
 private:
+    using engine_type = typename node_type::engine_type;
     using plan_type = driver::bootstrap_plan<quorum>;
     using creator = std::pair<std::uint64_t, operation>;
     using strand_type = typename links<Policies>::strand_type;
@@ -228,20 +228,6 @@ private:
         bool hands_over = false;
     };
 
-    /// A node's factory: first the machine that the host has made, then one for each snapshot.
-    struct machine_factory {
-        std::shared_ptr<machine_maker<Machine> const> make;
-        group_id group;
-        std::shared_ptr<std::optional<Machine>> first;
-
-        Machine operator()() {
-            auto machine = first ? std::move(*std::exchange(first, {})) : (*make)(group);
-            if (!machine)
-                boost::throw_exception(std::runtime_error{"the program has declined the group"});
-            return std::move(*machine);
-        }
-    };
-
     struct without_status {
         static constexpr bool is_request = true;
         auto operator()(std::tuple<error_code&&, node_status&&> in) const {
@@ -273,13 +259,19 @@ private:
             });
     }
 
+    /// Starts the operation of the replica's node that `Request` describes.
+    template <class Request, class Handler, class... Arguments>
+    static void ask(replica& r, Handler handler, Arguments... all) {
+        driver::initiate_request<engine_type, Request>{{r.node->engine()}}(std::move(handler),
+                                                                           std::move(all)...);
+    }
     /// Like `node::async_wait`, whose operation would keep room for a status while it waits.
     void wait(group_id group, replica& r, condition until,
               void (replica_set::*step)(group_id, replica&, error_code)) {
         auto handler = on_node(group, step);
         using type = driver::handler_operation<decltype(handler), typename Policies::executor,
                                                without_status, error_code, node_status>;
-        driver::engine_access::of(*r.node)->ask(
+        r.node->engine()->ask(
             driver::requests::wait{until, type::make(std::move(handler), host_.executor, {})});
     }
     /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends
@@ -343,8 +335,8 @@ private:
         auto* const r = find(group);
         if (!r || is_closing_) return;
         if (r->intent.must_drop) return drop_now(group, *r);
-        auto const machine = std::make_shared<std::optional<Machine>>();
-        if (auto bad = make_machine(group, *machine)) return decline(group, *r, bad);
+        prepared_machine machine;
+        if (auto bad = make_machine(group, machine)) return decline(group, *r, bad);
         auto& entropy = host_.options.entropy;
         if (!host_.log->has(group)) host_.log->create(group, {entropy(), entropy() | 1U});
         host_.log->when_durable([self = this->shared_from_this(), group, machine](failure bad) {
@@ -362,10 +354,8 @@ private:
         BOOST_CATCH_END
         return {};
     }
-    failure make_machine(group_id group, std::optional<Machine>& machine) const {
-        auto bad = call_program([&] {
-            if (auto made = (*host_.make_machine)(group)) machine.emplace(std::move(*made));
-        });
+    failure make_machine(group_id group, prepared_machine& machine) const {
+        auto bad = call_program([&] { machine = host_.maker.prepare(group); });
         if (bad || machine) return bad;
         return {errc::wrong_group, "the program on this host has declined the group"};
     }
@@ -379,24 +369,28 @@ private:
         host_.on_progress();
     }
 
-    void launch(group_id group, std::shared_ptr<std::optional<Machine>> machine) {
+    void launch(group_id group, prepared_machine const& machine) {
         auto* const r = find(group);
         if (!r || is_closing_) return;
         if (r->intent.must_drop) return drop_now(group, *r);
         auto const make_node = [&] {
-            r->node = std::make_shared<node_type>(
-                host_.executor,
-                options_of_group(host_.options, group, host_.log->store_options(group),
-                                 host_.log->template snapshot_options<Machine>(group), host_.over),
-                machine_factory{host_.make_machine, group, std::move(machine)});
+            auto options = options_of_group(
+                host_.options, group, host_.log->store_options(group),
+                host_.log->snapshot_options(group, host_.maker.is_durable), host_.over);
+            r->node =
+                host_.maker.adopt(engine_type::make(host_.executor, std::move(options), machine()));
         };
         if (auto bad = call_program(make_node)) return decline(group, *r, bad);
         r->at = stage::starting;
         ++nodes_;
+        using request = driver::requests::start<quorum>;
         auto started = on_node(group, &replica_set::on_started);
         if (auto const plan = std::exchange(r->plan, {}))
-            r->node->async_bootstrap(plan->members, plan->quorum, std::move(started));
-        else r->node->async_join(std::move(started));
+            ask<request>(*r, std::move(started), driver::start_call::bootstrap, plan->members,
+                         plan->quorum);
+        else
+            ask<request>(*r, std::move(started), driver::start_call::join,
+                         std::vector<first_member>{}, quorum{});
         wait(group, *r, has_left_its_group, &replica_set::on_removed);
     }
     void on_started(group_id group, replica& r, error_code ec, start_report const& report) {
@@ -439,7 +433,7 @@ private:
     void stop(replica& r) {
         if (r.at != stage::running && (r.at != stage::starting || !is_closing_)) return;
         r.at = stage::stopping;
-        r.node->async_stop([](error_code) {});
+        ask<driver::requests::stop>(r, [](error_code) {});
     }
     /// The wait for the removal also ends, with an error, when the node has stopped. The node
     /// restarts unless it is still removed then.

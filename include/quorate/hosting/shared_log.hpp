@@ -24,6 +24,7 @@
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/group_image.hpp>
+#include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/hosting/records.hpp>
@@ -38,7 +39,6 @@
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/shared.hpp>
 #include <quorate/snapshot_stores/small_states.hpp>
-#include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
@@ -52,15 +52,6 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::hosting {
-
-/// The size of a replica's snapshot chunks: the default, or that of this store if it is smaller.
-template <class SnapshotStore>
-consteval std::uint32_t group_chunk_bytes() {
-    if constexpr (requires { SnapshotStore::chunk_bytes; })
-        return std::min<std::uint32_t>(SnapshotStore::chunk_bytes,
-                                       snapshot_stores::chunk_bytes_default);
-    else return snapshot_stores::chunk_bytes_default;
-}
 
 /// The one log of a host: it runs a journal over the `wal` of the policies, and gives each replica
 /// its log store and its snapshot store. A sync covers all groups that have staged something
@@ -82,8 +73,7 @@ public:
     using strand_type = boost::asio::strand<executor_type>;
     using pointer = boost::intrusive_ptr<shared_log>;
     using group_store = log_stores::shared<shared_log>;
-    using group_snapshots =
-        snapshot_stores::shared<files_type, group_chunk_bytes<typename Policies::snapshot_store>()>;
+    using group_snapshots = group_snapshot_store<Policies>;
 
     /// A group with a larger command stops with store_full.
     static constexpr std::size_t command_bytes_max = records::command_bytes_max;
@@ -161,21 +151,21 @@ public:
     }
     /// For the options of the group's node. Make that node only after `when_durable`: it takes
     /// all that it finds as durable.
-    typename group_store::options store_options(group_id group) { return {this, find(group)}; }
+    /// The return type is deduced, because `group_store` may be incomplete here.
+    auto store_options(group_id group) { return typename group_store::options{this, find(group)}; }
     /// Call it once for each node: the group's cuts use the states that these options receive. Of
     /// earlier small states the node finds only that in the log, as after a crash.
     ///
     /// A durable machine commits a received state before the log has it, and a crash must not
     /// leave it without that snapshot (rule: durable-machines-use-files).
-    template <class Machine = void>
-    typename group_snapshots::options snapshot_options(group_id group) {
+    typename group_snapshots::options snapshot_options(group_id group, bool is_durable = false) {
         auto const image = find(group);
         snapshot_stores::small_states::pointer saved{new snapshot_stores::small_states};
         if (image) image->saved = saved;
         if (image && image->state) saved->use([&](auto& s) { s.adopt(*image->state); });
         return {{image ? directories_.path_of(*image) : std::string{}, settings_.store.files},
                 std::move(saved),
-                durable_machine<Machine> ? 0 : settings_.small_state_bytes_max};
+                is_durable ? 0 : settings_.small_state_bytes_max};
     }
 
     /// Syncs what is staged, unlocks the directory, and posts `done`. It may be called at any time

@@ -5,14 +5,19 @@
 
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/group_image.hpp>
-#include <quorate/hosting/host_engine.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <utility>
+
+// Released programs may rely on what this header includes.
+#ifndef QUORATE_SEPARATE_HOST
+#include <quorate/hosting/host_engine.hpp>
+#endif
 
 namespace quorate::inline v1::hosting {
 

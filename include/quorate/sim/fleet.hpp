@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <quorate/core/log_view.hpp>
+#include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/log_stores/wal.hpp>

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <quorate/hosting/hosted_policies.hpp>
+#include <quorate/hosting/shared_log.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/leased.hpp>

@@ -555,7 +555,7 @@ BOOST_AUTO_TEST_CASE(a_durable_machine_gets_a_file_even_for_an_empty_state) {
     crash_disk disk;
     open_rig r{disk};
     r.store_of(1);
-    shared_log::group_snapshots states{r.log->snapshot_options<database>({1})};
+    shared_log::group_snapshots states{r.log->snapshot_options({1}, durable_machine<database>)};
     BOOST_TEST(!receive_sample(states, testing::make_sample(5, 0)));
     BOOST_TEST(count_snapshots(disk) == 1U);
 }

@@ -14,6 +14,7 @@
 #include <quorate/quorums/lease.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <string_view>
+#include <utility>
 
 // Becomes part of a function's symbol, so that a linker which misses the engine says what to do.
 #define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
@@ -98,6 +99,11 @@ struct engine_access {
     template <class Node>
     static auto const& of(Node const& n) {
         return n.engine_;
+    }
+    /// Makes the node of a new engine, which must have a state machine of the node's type.
+    template <class Node, class Policies>
+    static Node adopt(boost::intrusive_ptr<engine<Policies>> made) {
+        return Node{std::move(made)};
     }
 };
 

@@ -27,8 +27,8 @@
 /// a program that has a host has included it.
 namespace quorate::inline v1::service {
 
-/// Calls `f(engine, operation)` on the host's strand, and `done` when the operation completes. A
-/// stopped engine whose host was destroyed would drop the call, so it is refused here.
+/// Calls `f(operation)`, which passes the operation to the engine, and `done` when it completes. A
+/// stopped engine whose host was destroyed would drop the request, so it is refused here.
 template <class Engine, class F>
 void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, F f) {
     if (engine->board().state() == run_state::stopped) {
@@ -37,8 +37,7 @@ void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, 
         });
         return;
     }
-    auto op = driver::make_operation<error_code>(std::move(done), engine->executor());
-    engine->post([op = std::move(op), f = std::move(f)](Engine& e) mutable { f(e, op); });
+    f(driver::make_operation<error_code>(std::move(done), engine->executor()));
 }
 
 template <class Engine>
@@ -49,7 +48,7 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
     auto const tool = "quoratectl --group " + std::to_string(group.value);
     hints.members = tool + " members";
     hints.status = tool + " status";
-    auto h = service::make_handle(driver::engine_access::of(*node), hints);
+    auto h = service::make_handle(node->engine(), hints);
     auto const announced = [engine](node_id id) { return engine->board().announced_by(id); };
     h.group = group;
     h.status = [announced, status = std::move(h.status)] {
@@ -95,7 +94,7 @@ failure why_replica_is_missing(Engine const& engine, group_id group) {
 template <class Engine>
 callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const& hints,
                         group_id group, creation_request r, callback<cluster_answer> done) {
-    typename Engine::node_type::quorum system{};
+    typename Engine::quorum system{};
     auto const refuse = [&](cluster_answer a) {
         boost::asio::post(engine->executor(), [done, a = std::move(a)] { done(a); });
         return [] {};
@@ -114,26 +113,24 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
         done(creation_answer(group, {code_of(ec), ec ? message_of(ec) : ""}, existed, continues));
     };
     auto const id = engine->next_id();
-    service::ask_host(engine, std::move(ended), [=](Engine& e, auto& op) {
-        e.with_replicas(op, [&](auto& all) {
-            if (r.plan) all.check_creation(group, r.members, system, std::move(op));
-            else all.create(group, r.members, system, std::move(op), id);
-        });
+    service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
+        if (r.plan) engine->check_creation(group, r.members, system, std::move(op));
+        else engine->create(group, r.members, system, id, std::move(op));
     });
-    return [=] { engine->post([=](Engine& e) { e.cancel_creation(group, id); }); };
+    return [=] { engine->cancel_creation(group, id); };
 }
 
 template <class Engine>
 void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
                    callback<error_code> done) {
-    auto alone = service::majority_of<typename Engine::node_type::quorum>({engine->id()});
-    service::ask_host(engine, std::move(done), [=](Engine& e, auto& op) {
-        if (alone)
-            e.with_replicas(op, [&](auto& all) { all.destroy(group, *alone, std::move(op)); });
-        else
-            driver::complete(op, driver::as_error_code(errc::configuration_invalid,
-                                                       "this host's quorum type has no majority, "
-                                                       "so the program must call async_destroy"));
+    auto alone = service::majority_of<typename Engine::quorum>({engine->id()});
+    service::ask_host(engine, std::move(done), [&](driver::plain_operation op) {
+        if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
+        engine->complete_on_strand(
+            driver::as_error_code(
+                errc::configuration_invalid,
+                "this host's quorum type has no majority, so the program must call async_destroy"),
+            std::move(op));
     });
 }
 
@@ -161,14 +158,13 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         service::destroy_group(engine, g, std::move(done));
     };
     h.drop = [engine](group_id g, callback<error_code> done) {
-        service::ask_host(engine, std::move(done), [g](Engine& e, auto& op) {
-            e.with_replicas(op, [&](auto& all) { all.drop(g, std::move(op)); });
-        });
+        service::ask_host(engine, std::move(done),
+                          [&](driver::plain_operation op) { engine->drop(g, std::move(op)); });
     };
     h.announce = [engine](std::string announced_addresses::*which, std::string address) {
         bool const is_admin = which == &announced_addresses::admin;
         auto bad = announcements::validate(is_admin ? "admin_address" : "client_address", address);
-        if (!bad) engine->post([=](Engine& e) { e.announce(which, address); });
+        if (!bad) engine->announce(which, std::move(address));
         return bad;
     };
     h.when_stopped = [engine](callback<> done) -> callback<> {
@@ -176,13 +172,18 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         auto ended = [done = std::move(done)](error_code ec) {
             if (ec != errc::cancelled) done();
         };
-        service::ask_host(engine, std::move(ended),
-                          [id](Engine& e, auto& op) { e.wait_stopped(std::move(op), id); });
-        return [engine, id] { engine->post([id](Engine& e) { e.cancel_wait(id); }); };
+        service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
+            engine->wait_stopped(id, std::move(op));
+        });
+        return [engine, id] { engine->cancel_wait(id); };
     };
-    h.run_blocking = service::blocking_runner(h.executor, engine->disk());
+    h.run_blocking = service::blocking_runner(h.executor, options.disk);
     return h;
 }
+#ifdef QUORATE_SEPARATE_HOST  // host_src.hpp compiles it
+extern template host_handle make_host_handle(
+    std::shared_ptr<hosting::host_engine<default_policies>> const&, admin_hints);
+#endif
 
 /// The table of functions for this host. Answers use the names in `hints`.
 template <class Machine, class Policies>

@@ -69,12 +69,15 @@ public:
     static constexpr node_calls::functions table{&write, &read, &cancel, &seen, &await_change};
 };
 
-/// The calls of an engine that `owner` keeps alive. With an empty owner the caller does that, and
-/// copies of the result count no references.
+/// The calls of an engine that the caller keeps alive. Copies of the result count no references.
 template <class Policies>
-node_calls calls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                    std::shared_ptr<void const> const& owner = {}) {
-    return {{owner, engine.get()}, engine_calls<Policies>::table};
+node_calls calls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine) {
+    return {{std::shared_ptr<void>{}, engine.get()}, engine_calls<Policies>::table};
+}
+/// The calls of an engine that the result keeps alive.
+template <class Policies>
+node_calls calls_of(std::shared_ptr<driver::engine<Policies>> engine) {
+    return {std::move(engine), engine_calls<Policies>::table};
 }
 
 }  // namespace quorate::inline v1::service

@@ -20,13 +20,18 @@
 /// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
 namespace quorate::inline v1::service {
 
+/// Returns the engine of a replica, or null. The pointer must own the replica's node: once that is
+/// destroyed, its engine may drop requests.
+template <class NodeEngine>
+using replica_lookup = std::function<std::shared_ptr<NodeEngine>(group_id)>;
+
 /// Finds the replicas that a port serves, through the program's function.
 template <class Engine>
 class replica_finder {
 public:
-    using function = std::function<std::shared_ptr<typename Engine::node_type>(group_id)>;
+    using lookup_type = replica_lookup<typename Engine::node_engine>;
 
-    replica_finder(std::shared_ptr<Engine> host, function find)
+    replica_finder(std::shared_ptr<Engine> host, lookup_type find)
         : host_{std::move(host)}, find_{std::move(find)} {}
 
     /// See `served_nodes::find`.
@@ -41,8 +46,7 @@ public:
         if (!node)
             return {errc::wrong_group,
                     "this server does not serve " + group_name(group) + "; ask another host"};
-        // The node is kept too: once it is destroyed, its engine may drop requests.
-        out = service::calls_of(driver::engine_access::of(*node), node);
+        out = service::calls_of(std::move(node));
         return {};
     }
     /// Destroys the program's function. From any thread.
@@ -54,26 +58,28 @@ public:
 private:
     std::shared_ptr<Engine> host_;
     std::mutex guard_;  ///< held while `find_` runs
-    function find_;
+    lookup_type find_;
 };
 
-/// Opens the port of a `server` for a host, and announces its address to the other hosts.
-template <class Engine>
-failure open_host_server(std::shared_ptr<Engine> const& engine,
-                         typename replica_finder<Engine>::function find,
-                         machine_table const& machine, server_options options, opened_port& out) {
+/// Opens the port of a `server` for a host, and announces its address to the other hosts. The
+/// caller passes `open_port`, so that host_src.hpp can compile this function without the port.
+template <class Engine, class NodeEngine>
+failure open_host_port(port_opener<host_handle> open_port, std::shared_ptr<Engine> const& engine,
+                       replica_lookup<NodeEngine> find, machine_table const& machine,
+                       server_options options, opened_port& out) {
     auto const finder = std::make_shared<replica_finder<Engine>>(engine, std::move(find));
     served_nodes nodes{[finder](group_id g, node_calls& found) { return finder->find(g, found); }};
     nodes.ping_host = [engine](callback<std::string> done) {
         auto answered = [engine, done = std::move(done)](error_code) {
             done(engine->board().announced_by(engine->id()).client);
         };
-        service::ask_host(engine, std::move(answered),
-                          [](Engine&, auto& op) { driver::complete(op, error_code{}); });
+        service::ask_host(engine, std::move(answered), [&](driver::plain_operation op) {
+            engine->complete_on_strand({}, std::move(op));
+        });
     };
     auto const host = service::make_host_handle(engine, options.hints);
-    auto bad = service::open_and_announce(host, std::move(nodes), machine, std::move(options), out,
-                                          host.announce);
+    auto bad = service::open_and_announce(open_port, host, std::move(nodes), machine,
+                                          std::move(options), out, host.announce);
     if (bad) finder->revoke();
     else
         out.close = [finder, close = std::move(out.close)] {
@@ -81,6 +87,28 @@ failure open_host_server(std::shared_ptr<Engine> const& engine,
             close();
         };
     return bad;
+}
+#ifdef QUORATE_SEPARATE_HOST  // host_src.hpp compiles it
+extern template failure open_host_port(
+    port_opener<host_handle>, std::shared_ptr<hosting::host_engine<default_policies>> const&,
+    replica_lookup<driver::engine<hosting::hosted_policies<default_policies>>>,
+    machine_table const&, server_options, opened_port&);
+#endif
+
+/// The same with the program's function: `find(group)` returns a `std::shared_ptr<Node>`.
+template <class Node, class Engine, class Find>
+failure open_host_server(std::shared_ptr<Engine> const& engine, Find find,
+                         machine_table const& machine, server_options options, opened_port& out) {
+    using node_engine = typename Engine::node_engine;
+    replica_lookup<node_engine> lookup =
+        [find = std::move(find)](group_id group) mutable -> std::shared_ptr<node_engine> {
+        std::shared_ptr<Node> node = std::invoke(find, group);
+        if (!node) return nullptr;
+        auto* const of_node = driver::engine_access::of(*node).get();
+        return {std::move(node), of_node};
+    };
+    return service::open_host_port(&open_server_port<>, engine, std::move(lookup), machine,
+                                   std::move(options), out);
 }
 
 }  // namespace quorate::inline v1::service

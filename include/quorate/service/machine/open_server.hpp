@@ -30,16 +30,21 @@ template <class = void>
 failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
                          server_options options, opened_port& out);
 
+/// Points to one of those two functions.
+template <class Handle>
+using port_opener = failure (*)(Handle, served_nodes, machine_table const&, server_options,
+                                opened_port&);
+
 /// Opens that port, and calls `announce(which, address)` for the client and the admin address.
 template <class Handle, class Announce>
-failure open_and_announce(Handle handle, served_nodes nodes, machine_table const& machine,
-                          server_options options, opened_port& out, Announce const& announce) {
+failure open_and_announce(port_opener<Handle> open_port, Handle handle, served_nodes nodes,
+                          machine_table const& machine, server_options options, opened_port& out,
+                          Announce const& announce) {
     auto address = options.advertise;
     if (!address.empty() && !is_dialable(address))
         return {errc::address_invalid,
                 "the advertised client address: " + refuse_member_address(address)};
-    if (auto bad = service::open_server_port(std::move(handle), std::move(nodes), machine,
-                                             std::move(options), out))
+    if (auto bad = open_port(std::move(handle), std::move(nodes), machine, std::move(options), out))
         return bad;
     if (address.empty()) address = out.address;
     if (auto bad = announcements::validate("client_address", address)) return out.close(), bad;
@@ -59,11 +64,11 @@ failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine
         found = service::calls_of(engine);
         return {};
     };
-    return service::open_and_announce(std::move(handle), {std::move(find)}, machine,
-                                      std::move(options), out,
-                                      [&](auto which, auto const& address) {
-                                          engine->ask(driver::requests::announce{which, address});
-                                      });
+    return service::open_and_announce<node_handle>(
+        &open_server_port<>, std::move(handle), {std::move(find)}, machine, std::move(options), out,
+        [&](auto which, auto const& address) {
+            engine->ask(driver::requests::announce{which, address});
+        });
 }
 
 }  // namespace quorate::inline v1::service

@@ -1,0 +1,144 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_BACKUPS_HOST_RESTORER_HPP
+#define QUORATE_BACKUPS_HOST_RESTORER_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <quorate/backups/host_backup.hpp>
+#include <quorate/backups/restore.hpp>
+#include <quorate/hosting/check_options.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/hosting/snapshot_directories.hpp>
+#include <quorate/hosting/stopped_log.hpp>
+#include <quorate/snapshot_stores/files.hpp>
+#include <quorate/snapshot_stores/memory.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::backups {
+
+/// The steps of one call of `restore_host`.
+template <class Policies>
+class host_restorer {
+public:
+    host_restorer(std::string const& backup, host_options<Policies> o, work_progress& progress)
+        : backup_{log_stores::system_files::resolve(backup)},
+          options_{std::move(o)},
+          progress_{progress} {}
+
+    failure run(state_versions versions, quorum_of<Policies> const& alone,
+                std::string const& address) {
+        if (auto f = hosting::check_options(options_)) return f;
+        auto const directory = target_of(options_.directory);
+        if (directory.empty()) return {errc::option_invalid, "restore: name the host's directory"};
+        bool exists = false;
+        if (auto f = check_empty(codecs::from_path(directory), exists)) return f;
+        auto const [listed, bad] = read_groups(backup_);
+        if (bad) return bad;
+        if (options_.groups_max < listed.size())
+            return {errc::option_invalid, codecs::concat({"restore: the backup has ", listed.size(),
+                                                          " groups; raise groups_max"})};
+        for (auto const& g : listed)
+            if (auto f = check(g, versions, alone, address)) return of_group(g.group, f);
+        if (auto f = check_room(directory, file_bytes_ + log_bytes_)) return f;
+        return write_directory(codecs::from_path(directory), exists,
+                               [&](std::string const& path, bool as_one_file) {
+                                   options_.directory = path;
+                                   if (as_one_file) fit_in_one_file(options_.store, log_bytes_);
+                                   return write();
+                               });
+    }
+
+    std::map<group_id, restored> report() const {
+        std::map<group_id, restored> all;
+        for (auto const& [from, to] : plans_)
+            all[from.group] = {from.state, to.head.base.at, from.cluster, to.head.cluster};
+        return all;
+    }
+
+private:
+    using files_type = decltype(std::declval<host_options<Policies>>().store.files);
+
+    static failure of_group(group_id group, failure const& f) {
+        return {f.code, codecs::concat({"group ", group.value, ": ", f.text})};
+    }
+
+    /// Reads the whole file of a group, and plans its replica.
+    failure check(listed_group const& g, state_versions versions, quorum_of<Policies> const& alone,
+                  std::string const& address) {
+        file from;
+        if (auto f = open_group(backup_, g, from)) return f;
+        if (auto f = check_version(versions, from.head(), group_file(backup_, g.group))) return f;
+        auto& entropy = options_.entropy;
+        member_id const self{options_.id, {entropy(), entropy() | 1U}};
+        auto [replica, refused] = plan<typename Policies::terms>(
+            from.head(), self, {entropy(), entropy() | 1U}, alone, address);
+        if (refused) return std::move(refused);
+        if (auto f = read_all(from, progress_)) return f;
+        constexpr std::uint64_t fixed_records = 512;
+        log_bytes_ += fixed_records + 2 * replica.head.base.configurations.front().payload.size();
+        (is_small(g) ? log_bytes_ : file_bytes_) += g.state.digest.bytes;
+        plans_.emplace_back(g, std::move(replica));
+        return {};
+    }
+
+    failure write() {
+        hosting::stopped_log<Policies> log{options_};
+        if (auto f = log.open(open_mode::create_if_missing)) return f;
+        for (auto const& [g, replica] : plans_) {
+            auto store = log.create(g.group, replica.self.store);
+            if (auto f = copy_state(g, replica, store)) return of_group(g.group, f);
+            stage_restored(replica, store);
+        }
+        return log.commit();
+    }
+    /// A small state goes to the log, because a replica with one snapshot file keeps using files.
+    failure copy_state(listed_group const& g, restored_node const& replica,
+                       typename hosting::stopped_log<Policies>::group_store& store) {
+        file from;
+        if (auto f = open_group(backup_, g, from)) return f;
+        if (is_small(g)) {
+            snapshot_stores::memory small_states;
+            if (auto f = write_state(replica, from, small_states, progress_)) return f;
+            return small_states.pin(small_states.list().back(), store.state.emplace());
+        }
+        hosting::snapshot_directories const directories{options_.store.files, options_.directory};
+        snapshot_stores::files<files_type> snapshots{
+            {directories.path_of(store.image), options_.store.files}};
+        return write_state(replica, from, snapshots, progress_);
+    }
+    bool is_small(listed_group const& g) const {
+        auto const most = options_.small_state_bytes_max;
+        return most != 0 && g.state.digest.bytes <= most;
+    }
+
+    std::string backup_;
+    host_options<Policies> options_;
+    work_progress& progress_;
+    std::vector<std::pair<listed_group, restored_node>> plans_;
+    std::uint64_t file_bytes_ = 0;
+    std::uint64_t log_bytes_ = 0;  ///< an upper bound
+};
+
+/// See restore_host.hpp.
+template <class Policies>
+[[gnu::abi_tag("if_undefined_include_host_restorer_hpp")]] auto restore_groups(
+    state_versions versions, std::string const& backup, host_options<Policies> options,
+    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress)
+    -> std::pair<std::map<group_id, restored>, failure> {
+    host_restorer<Policies> restorer{backup, std::move(options), progress};
+    if (auto f = restorer.run(versions, alone, address)) return {{}, std::move(f)};
+    return {restorer.report(), failure{}};
+}
+
+}  // namespace quorate::inline v1::backups
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,31 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_BACKUPS_RESTORED_HPP
+#define QUORATE_BACKUPS_RESTORED_HPP
+
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/snapshot_store.hpp>
+#include <quorate/types.hpp>
+#include <string>
+
+namespace quorate::inline v1::backups {
+
+/// What a new cluster begins with.
+struct restored {
+    snapshot_id from;  ///< the state, as the old cluster named it
+    log_id at;         ///< the same in the new one
+    cluster_id old_cluster;
+    cluster_id new_cluster;
+};
+
+/// What the report says, in lines for the operator.
+inline std::string to_text(restored const& r) {
+    return codecs::concat({"restored: ", r.from.digest.bytes, " bytes of state, as of entry ",
+                           r.from.at.index.value, " of cluster ", to_text(r.old_cluster),
+                           "\nnew cluster: ", to_text(r.new_cluster), "\n"});
+}
+
+}  // namespace quorate::inline v1::backups
+
+#endif

@@ -1,0 +1,47 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_CHECK_OPTIONS_HPP
+#define QUORATE_HOSTING_CHECK_OPTIONS_HPP
+
+#include <cstdint>
+#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/hosting/records.hpp>
+#include <quorate/node/options.hpp>
+#include <quorate/types.hpp>
+#include <string_view>
+
+namespace quorate::inline v1::hosting {
+
+/// The cluster UUID that hosts of this name show in their handshakes and keep in their logs.
+inline cluster_id cluster_of_name(std::string_view name) {
+    std::uint64_t state = name.size();
+    for (char const c : name) state = codecs::splitmix64(state) ^ static_cast<unsigned char>(c);
+    return {codecs::splitmix64(state), codecs::splitmix64(state) | 1U};
+}
+
+/// Names the option that is out of its bounds, or succeeds.
+template <class Policies>
+failure check_options(host_options<Policies> const& o) {
+    auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
+    if (o.name.empty()) return bad("name: must not be empty; give all hosts the same one");
+    if (o.directory.empty()) return bad("directory: must name where the host keeps its log");
+    if (o.groups_max == 0) return bad("groups_max: must be positive");
+    if (o.live_bytes_max == 0) return bad("live_bytes_max: must be positive");
+    if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");
+    if (o.pending_writes_max == 0) return bad("pending_writes_max: must be positive");
+    if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
+    if (o.snapshot_transfers_max == 0) return bad("snapshot_transfers_max: must be positive");
+    if (records::command_bytes_max < o.node.entry_bytes_max)
+        return bad("entry_bytes_max: must not exceed 63 MiB on a host");
+    if (o.group_log_bytes_max < o.node.entry_bytes_max)
+        return bad("group_log_bytes_max: must be at least node.entry_bytes_max");
+    if ((1U << 20U) < o.small_state_bytes_max)
+        return bad("small_state_bytes_max: must not exceed 1 MiB");
+    return option_checks::validate_limits(o.id, o.node);
+}
+
+}  // namespace quorate::inline v1::hosting
+
+#endif

@@ -1,0 +1,99 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_GROUP_RECOVERY_HPP
+#define QUORATE_HOSTING_GROUP_RECOVERY_HPP
+
+#include <algorithm>
+#include <map>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/driver/lone_survivor.hpp>
+#include <quorate/driver/stage_survival.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/hosting/stopped_log.hpp>
+#include <quorate/membership/configuration.hpp>
+#include <quorate/node/default_parts.hpp>
+#include <quorate/node/lost_quorum_report.hpp>
+#include <quorate/node/quorum_of.hpp>
+#include <quorate/types.hpp>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// Whether the members that are not lost can still elect and commit.
+template <class Quorum>
+bool has_quorum_without(membership::configuration<Quorum> const& c,
+                        std::vector<node_id> const& lost) {
+    auto const in = [&](membership::electorate<Quorum> const& e) {
+        auto const left =
+            slots_where(e.quorum, [&](node_id id) { return std::ranges::count(lost, id) == 0; });
+        return commits(e.quorum, left) && elects(e.quorum, left);
+    };
+    return in(c.current) && (!c.joint || in(*c.target));
+}
+
+/// See lost_groups.hpp.
+template <class Policies>
+[[gnu::abi_tag("if_undefined_include_group_recovery_hpp")]] auto find_groups_without_quorum(
+    host_options<Policies>& options, std::vector<node_id> const& lost)
+    -> std::pair<std::vector<group_id>, failure> {
+    if (std::ranges::count(lost, options.id) != 0)
+        return {{},
+                {errc::configuration_invalid, "recover: this host is not lost; name only others"}};
+    stopped_log<Policies> log{options};
+    if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
+    std::vector<group_id> found;
+    for (group_id const group : log.images().groups()) {
+        auto const& stored = log.images().find(group)->log.outline().configurations;
+        if (stored.empty()) continue;
+        auto const newest = membership::decode_configuration<quorum_of<Policies>>(
+            stored.back().payload.view(), Policies::terms::name);
+        if (!newest)
+            return {
+                {},
+                {errc::configuration_invalid,
+                 codecs::concat({"group ", group.value,
+                                 ": its quorum system or terms are not those of this program"})}};
+        if (!hosting::has_quorum_without(*newest, lost)) found.push_back(group);
+    }
+    return {std::move(found), failure{}};
+}
+
+/// See lost_groups.hpp.
+template <class Policies>
+[[gnu::abi_tag("if_undefined_include_group_recovery_hpp")]] auto recover_groups(
+    host_options<Policies>& o, std::vector<group_id> const& groups,
+    quorum_of<Policies> const& alone, bool writes)
+    -> std::pair<std::map<group_id, lost_quorum_report>, failure> {
+    using terms = typename Policies::terms;
+    stopped_log<Policies> log{o};
+    if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
+    std::map<group_id, lost_quorum_report> all;
+    auto const recover = [&](group_id group) -> failure {
+        auto const image = log.images().find(group);
+        if (!image) return {errc::wrong_group, "this host has no replica of it"};
+        auto [survivor, refused] = driver::plan_survival<terms>(log.contents_of(*image), alone);
+        auto store = log.store_of(group);
+        if (!refused && writes)
+            refused =
+                driver::stage_survival<terms>(store, survivor, {o.entropy(), o.entropy() | 1U});
+        all[group] = std::move(survivor.report);
+        return std::move(refused);
+    };
+    for (group_id const group : groups) {
+        if (all.contains(group)) continue;
+        if (auto const f = recover(group))
+            return {{}, {f.code, codecs::concat({"group ", group.value, ": ", f.text})}};
+    }
+    return {std::move(all), writes ? log.commit() : failure{}};
+}
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

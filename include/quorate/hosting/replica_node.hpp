@@ -1,0 +1,117 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_REPLICA_NODE_HPP
+#define QUORATE_HOSTING_REPLICA_NODE_HPP
+
+#include <boost/throw_exception.hpp>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/machine/machine.hpp>
+#include <quorate/hosting/hosted_policies.hpp>
+#include <quorate/node.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/state_machine.hpp>
+#include <quorate/types.hpp>
+#include <stdexcept>
+#include <utility>
+
+/// Hides the type of the state machine from a host's engine. The indirect calls happen only when a
+/// replica starts.
+namespace quorate::inline v1::hosting {
+
+/// Makes the state machine of a group, or declines the group.
+template <class Machine>
+using machine_maker = std::function<std::optional<Machine>(group_id)>;
+
+/// The node of a replica, without the type of its state machine. Like a `node`, it stops when it is
+/// destroyed. Any thread may use it.
+template <class Policies>
+class replica_node {
+public:
+    using engine_type = driver::engine<hosted_policies<Policies>>;
+
+    replica_node(replica_node const&) = delete;
+    replica_node& operator=(replica_node const&) = delete;
+
+    typename engine_type::pointer engine() const { return engine_; }
+    node_status status() const { return engine_->status(); }
+
+protected:
+    explicit replica_node(engine_type& engine) : engine_{&engine} {}
+    ~replica_node() = default;
+
+private:
+    engine_type* engine_;  ///< the derived class owns it
+};
+
+/// Returns the state machine for a node's engine. It may be called once, and it may throw.
+using prepared_machine = std::function<driver::hosted_machine()>;
+
+/// All that a host's engine needs of the state machine's type.
+template <class Policies>
+struct replica_maker {
+    /// Calls the program's `machine_maker`. The result is empty if that declines the group.
+    std::function<prepared_machine(group_id)> prepare;
+    /// Makes the node that owns a new engine.
+    std::shared_ptr<replica_node<Policies>> (*adopt)(
+        typename replica_node<Policies>::engine_type::pointer);
+    bool is_durable;  ///< see `durable_machine`
+};
+
+/// A `replica_node` with its type. The static functions hide that type, and restore it.
+template <class Machine, class Policies>
+class replica_of : public replica_node<Policies> {
+    using base = replica_node<Policies>;
+
+public:
+    using node_type = node<Machine, hosted_policies<Policies>>;
+
+    explicit replica_of(node_type n) : base{*driver::engine_access::of(n)}, node_{std::move(n)} {}
+
+    static replica_maker<Policies> maker(machine_maker<Machine> make) {
+        auto prepare = [shared = std::make_shared<machine_maker<Machine> const>(std::move(make))](
+                           group_id group) -> prepared_machine {
+            auto first = std::make_shared<std::optional<Machine>>((*shared)(group));
+            if (!*first) return {};
+            return [factory = machine_factory{shared, group, std::move(first)}]() mutable {
+                return driver::hosted_machine::host_from<Machine>(std::move(factory));
+            };
+        };
+        return {std::move(prepare), &adopt, durable_machine<Machine>};
+    }
+    /// The result shares the ownership of `replica`. Precondition: `replica` is null or of this
+    /// class.
+    static std::shared_ptr<node_type> node_in(std::shared_ptr<base> replica) {
+        if (!replica) return nullptr;
+        auto& typed = static_cast<replica_of&>(*replica).node_;
+        return {std::move(replica), &typed};
+    }
+
+private:
+    /// A node's factory: first the machine that the host has made, then one for each snapshot.
+    struct machine_factory {
+        std::shared_ptr<machine_maker<Machine> const> make;
+        group_id group;
+        std::shared_ptr<std::optional<Machine>> first;
+
+        Machine operator()() {
+            auto machine = first ? std::move(*std::exchange(first, {})) : (*make)(group);
+            if (!machine)
+                boost::throw_exception(std::runtime_error{"the program has declined the group"});
+            return std::move(*machine);
+        }
+    };
+
+    static std::shared_ptr<base> adopt(typename base::engine_type::pointer engine) {
+        return std::make_shared<replica_of>(
+            driver::engine_access::adopt<node_type>(std::move(engine)));
+    }
+
+    node_type node_;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#endif
