@@ -13,7 +13,9 @@ or need another library:
   QUORATE_WITH_SERVE    those and serve; this compiles Boost.JSON, so only one file may define it
 
 If QUORATE_SEPARATE_COMPILATION is defined, the header only declares the engine. The one file that
-compiles the engine must also define QUORATE_WITH_ENGINE (doc/compile_time.md)."""
+compiles the engine must also define QUORATE_WITH_ENGINE (doc/compile_time.md). Likewise,
+QUORATE_SEPARATE_HOST goes with QUORATE_WITH_HOST_ENGINE, and QUORATE_SEPARATE_CLIENT with
+QUORATE_WITH_CLIENT_ENGINE."""
 import argparse
 import pathlib
 import re
@@ -27,8 +29,6 @@ UMBRELLA = "quorate.hpp"
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
 # With one header, each file compiles the service layer.
 LEFT_OUT |= {f"quorate/service/{name}.hpp" for name in ("src", "serve_src", "serve_tls_src")}
-# Likewise the engine of hosts, which a program can also instantiate itself.
-LEFT_OUT |= {"quorate/host_src.hpp"}
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
@@ -39,6 +39,15 @@ OPTIONAL = {
     "QUORATE_WITH_HOST_VALUES": parts.headers_of({"host_status"}),
     "QUORATE_WITH_SERVICE": parts.headers_of({"client", "service"}),
     "QUORATE_WITH_SERVE": ["quorate/serve.hpp", "quorate/service/process/serve_main.hpp"],
+    "QUORATE_WITH_HOST_ENGINE": ["quorate/host_src.hpp"],
+    "QUORATE_WITH_CLIENT_ENGINE": ["quorate/client_src.hpp"],
+}
+# Each macro on the left is defined if one on the right is.
+IMPLIED = {
+    "QUORATE_WITH_HOST": ["QUORATE_WITH_HOST_ENGINE"],
+    "QUORATE_WITH_SERVICE": ["QUORATE_WITH_SERVE", "QUORATE_WITH_HOST_ENGINE",
+                             "QUORATE_WITH_CLIENT_ENGINE"],
+    "QUORATE_WITH_HOST_VALUES": ["QUORATE_WITH_HOST", "QUORATE_WITH_SERVICE"],
 }
 PREFIXES = {
     "QUORATE_WITH_ROCKSDB": ("rocksdb/",),
@@ -56,6 +65,15 @@ BRANCH = re.compile(r"^#if.*\n(?s:.*?)^#endif\n", re.M)
 LINE = re.compile(r"^#include <([^>]+)>(?: +//.*)?\n", re.M)
 ELSEWHERE = re.compile(r"^#ifndef QUORATE_SEPARATE_COMPILATION\n(?s:.*?)^#endif\n", re.M)
 ENGINE = "quorate/src.hpp"
+# Keeps other files from compiling what client_src.hpp and host_src.hpp compile, although the single
+# header has its definitions. The text of the header takes the place of the braces.
+WRAPPERS = {
+    "quorate/service/client/runner.hpp":
+        "#if !defined(QUORATE_SEPARATE_CLIENT) || defined(QUORATE_WITH_CLIENT_ENGINE)\n{}#endif\n",
+    "quorate/host.hpp":
+        "{}#ifdef QUORATE_SEPARATE_HOST\nextern template class quorate::driver::engine<\n"
+        "    quorate::hosting::hosted_policies<quorate::default_policies>>;\n#endif\n",
+}
 # Users name these; they need no engine.
 NAMED = re.compile(r"quorate/(quorums|analysis|observers)/")
 EMPTY = re.compile(r"^#if.*\n(#else\n)?#endif\n", re.M)
@@ -92,6 +110,7 @@ class Header:
             self.text = self.text.replace(f"#include <{other}>\n", directives)
         if self.system:
             self.text = f"{self.system}\n{self.text}#endif\n"
+        self.text = WRAPPERS.get(name, "{}").format(self.text)
 
 
 def in_order(headers):
@@ -147,6 +166,10 @@ def section(names, headers, known):
         f"\n// --- {name}\n\n{headers[name].text}" for name in names if name != UMBRELLA)
 
 
+def any_defined(macros: list[str]) -> str:
+    return " || ".join(f"defined({macro})" for macro in macros)
+
+
 def amalgamate(chosen: set[str]) -> str:
     headers = {name: Header(name) for name in set(parts.headers_of(chosen)) - LEFT_OUT - IN_PLACE}
     absent = {macro for macro, names in OPTIONAL.items() if headers.keys().isdisjoint(names)}
@@ -158,15 +181,14 @@ def amalgamate(chosen: set[str]) -> str:
     names = groups.pop("")
     calls = without_engine(names, headers)
     behind = [name for name in names if name not in calls and name != ENGINE]
-    wanted = " || ".join(f"defined({macro})" for macro in ["QUORATE_WITH_ENGINE", *MACROS])
+    wanted = any_defined(["QUORATE_WITH_ENGINE", *MACROS])
+    implied = "".join(f"#if {any_defined(others)}\n#undef {macro}\n#define {macro}\n#endif\n"
+                      for macro, others in IMPLIED.items())
     umbrella = headers[UMBRELLA]
     out = (f"{umbrella.license}#ifndef QUORATE_HPP\n#define QUORATE_HPP\n\n"
            "// Written by test/tools/amalgamate.py. To get a part that few programs need, define\n"
-           f"// its macro before this is included:\n// {', '.join(MACROS)}.\n\n{refusals}"
-           "#if defined(QUORATE_WITH_SERVE) && !defined(QUORATE_WITH_SERVICE)\n"
-           "#define QUORATE_WITH_SERVICE\n#endif\n"
-           "#if defined(QUORATE_WITH_HOST) || defined(QUORATE_WITH_SERVICE)\n"
-           "#undef QUORATE_WITH_HOST_VALUES\n#define QUORATE_WITH_HOST_VALUES\n#endif\n\n"
+           f"// its macro before this is included:\n// {', '.join(MACROS)}.\n\n"
+           f"{refusals}{implied}\n"
            f"{umbrella.text}\n{section([name for name in names if name in calls], headers, always)}"
            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
            f"{section(behind, headers, set(always))}\n#endif\n"
