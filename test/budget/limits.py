@@ -12,9 +12,14 @@ TOLERANCE = 0.03
 # A few more lines in a tiny header are no finding. This is about 6 KB of preprocessed text.
 HEADER_SLACK = 0.002
 TOOLCHAIN = "measured with "
+# The two lines of what a user of quorate::serve compiles the first time.
+FIRST_BUILD_FRONT_END = "first_service_build:front_end"
+FIRST_BUILD_OPTIMIZED = "first_service_build:optimized"
 INTRODUCTION = """\
 # What each file costs to compile, as multiples of what test/budget/echo.cpp costs. A program has
 # three figures: work, memory and code. A header has one: its size after preprocessing.
+# The first build of a service has two lines: the work of the compiler's front end on quorate's two
+# libraries, and the code of all four files at -O2.
 # Only `test/budget/run --write` writes this file: look at its diff before you commit it.
 """
 
@@ -24,12 +29,16 @@ class Budget(NamedTuple):
     figures: Figures
 
 
-def is_program(file: str) -> bool:
-    return file.endswith(".cpp")
+def is_header(file: str) -> bool:
+    return file.endswith(".hpp")
 
 
 def columns(file: str) -> tuple[str, ...]:
-    return ("work", "memory", "code") if is_program(file) else ("text",)
+    if file == FIRST_BUILD_FRONT_END:
+        return ("work",)
+    if file == FIRST_BUILD_OPTIMIZED:
+        return ("code",)
+    return ("text",) if is_header(file) else ("work", "memory", "code")
 
 
 def parse(text: str) -> Budget:
@@ -55,7 +64,7 @@ def render(budget: Budget) -> str:
 
 
 def renewal(file: str) -> str:
-    return f"`test/budget/run --write --{'programs' if is_program(file) else 'headers'}`"
+    return f"`test/budget/run --write --{'headers' if is_header(file) else 'programs'}`"
 
 
 def findings(files: Collection[str], measured: Figures, recorded: Figures) -> list[str]:
@@ -67,7 +76,7 @@ def findings(files: Collection[str], measured: Figures, recorded: Figures) -> li
     for file, figures in measured.items():
         limits = recorded.get(file, figures)  # a missing line is reported above
         for column, figure, limit in zip(columns(file), figures, limits, strict=True):
-            margin = limit * TOLERANCE + (0 if is_program(file) else HEADER_SLACK)
+            margin = limit * TOLERANCE + (HEADER_SLACK if is_header(file) else 0)
             if figure > limit + margin:
                 found.append(f"{file}: {column} is {figure:.3f}, above the budget of {limit:.3f}. "
                              f"Make it cheaper, or accept the cost with {renewal(file)}.")
@@ -75,6 +84,15 @@ def findings(files: Collection[str], measured: Figures, recorded: Figures) -> li
                 found.append(f"{file}: {column} is {figure:.3f}, below the budget of {limit:.3f}. "
                              f"Keep the gain with {renewal(file)}.")
     return found
+
+
+def work_findings(measured: Figures, work_max: dict[str, float]) -> list[str]:
+    """One line for each program that exceeds a fixed limit, which --write does not move."""
+    work = {file: measured[file][columns(file).index("work")]
+            for file in work_max if file in measured}
+    return [f"{file}: work is {figure:.3f}, above its fixed limit of {work_max[file]}. "
+            "Make it cheaper; clang's -ftime-trace shows where."
+            for file, figure in work.items() if figure > work_max[file]]
 
 
 def time_findings(file: str, ratios: Iterable[float], most: float) -> list[str]:

@@ -6,7 +6,8 @@ import unittest
 
 import limits
 
-RECORDED = {"a.cpp": (2.0, 1.0, 10.0), "large.hpp": (1.0,), "tiny.hpp": (0.001,)}
+RECORDED = {"a.cpp": (2.0, 1.0, 10.0), "large.hpp": (1.0,), "tiny.hpp": (0.001,),
+            limits.FIRST_BUILD_FRONT_END: (8.0,), limits.FIRST_BUILD_OPTIMIZED: (20.0,)}
 
 
 def findings(measured: limits.Figures) -> str:
@@ -33,6 +34,15 @@ class Findings(unittest.TestCase):
             self.assertRegex(findings(scaled(column, 0.969)),
                              rf"^a.cpp: {name} .* below .* gain .* --write --programs`.$")
 
+    def test_each_line_of_the_first_build_fails_in_both_directions(self) -> None:
+        for line, name in ((limits.FIRST_BUILD_FRONT_END, "work"),
+                           (limits.FIRST_BUILD_OPTIMIZED, "code")):
+            [recorded] = RECORDED[line]
+            self.assertEqual(findings({line: (recorded * 1.025,)}), "")
+            for factor, side in (1.031, "above"), (0.969, "below"):
+                self.assertRegex(findings({line: (recorded * factor,)}),
+                                 rf"^{line}: {name} .* {side} .* --write --programs`.$")
+
     def test_a_header_fails_in_both_directions(self) -> None:
         self.assertRegex(findings({"large.hpp": (1.035,)}), "^large.hpp: text .* above .*--headers")
         self.assertRegex(findings({"large.hpp": (0.965,)}), "^large.hpp: text .* below .*--headers")
@@ -42,13 +52,18 @@ class Findings(unittest.TestCase):
         self.assertIn("above", findings({"tiny.hpp": (0.004,)}))
 
     def test_a_line_without_a_file_fails_although_nothing_is_measured(self) -> None:
-        [found] = limits.findings(["a.cpp", "large.hpp"], {}, RECORDED)
+        [found] = limits.findings(RECORDED.keys() - {"tiny.hpp"}, {}, RECORDED)
         self.assertRegex(found, "^tiny.hpp: it has a line, but")
 
     def test_a_file_without_a_line_fails_once(self) -> None:
         for measured in {}, {"new.hpp": (1.0,)}:
             [found] = limits.findings([*RECORDED, "new.hpp"], measured, RECORDED)
             self.assertRegex(found, "^new.hpp: it has no line")
+
+    def test_a_fixed_limit_of_work_has_no_tolerance(self) -> None:
+        self.assertEqual(limits.work_findings(RECORDED, {"a.cpp": 2.0, "unmeasured.cpp": 1.0}), [])
+        [found] = limits.work_findings(scaled(0, 1.001), {"a.cpp": 2.0})
+        self.assertRegex(found, "^a.cpp: work is 2.002, above its fixed limit of 2.0")
 
     def test_time_is_measured_again_only_while_it_is_too_long(self) -> None:
         ratios = iter([2.1, 2.0, 9.0])
