@@ -41,7 +41,8 @@ namespace quorate::inline v1 {
 /// It finds the other members, follows the leader, gets past dead and hung servers, and repeats
 /// requests until their deadline. `M` needs only the declarations of service/machine/interface.hpp.
 ///
-/// With QUORATE_SEPARATE_CLIENT, the program compiles most of it once (client_src.hpp).
+/// With QUORATE_SEPARATE_CLIENT, one file compiles the protocol and the connections
+/// (client_src.hpp).
 ///
 /// It runs on its own strand of the executor. It has no thread, except while a host name is looked
 /// up. Every function may be called from any thread. It connects at the first call, and from then

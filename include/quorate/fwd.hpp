@@ -32,14 +32,6 @@ struct membership_report;
 template <class Quorum>
 struct wanted_membership;
 
-// Internal: the service layer names these without including a host.
-namespace hosting {
-template <class Policies>
-class host_engine;
-template <class Policies>
-struct hosted_policies;
-}  // namespace hosting
-
 }  // namespace quorate::inline v1
 
 #endif

@@ -19,6 +19,7 @@ from supported import INCLUDE, LIST
 from tidy import ROOT, without_comments
 
 FORWARD_DECLARATIONS = "quorate/fwd.hpp"  # its names are listed where they are defined
+DECLARES_HOSTS = "quorate/service/admin/make_host_handle.hpp"
 # A header as a program includes it, also in prose. A path from the root of the repository, such as
 # a link to the source, tells nobody to include the file.
 INCLUDE_PATH = re.compile(r"(?<![\w/])quorate/[\w/]+\.hpp")
@@ -171,7 +172,7 @@ def read_headers() -> tuple[dict[str, list[str]], list[str]]:
         for space, name in declared_in(header):
             if space == ("quorate",):
                 found.setdefault(header, set()).add(name)
-            elif space[:2] != ("quorate", folder) and header != FORWARD_DECLARATIONS:
+            elif space[:2] != ("quorate", folder) and header != DECLARES_HOSTS:
                 misplaced.append(f"{header}: {'::'.join((*space, name))} is in the namespace of "
                                  "another folder")
     return {header: sorted(names) for header, names in found.items()}, misplaced

@@ -142,7 +142,8 @@ private:
         };
         auto handler = boost::asio::bind_cancellation_slot(
             s.signal.slot(), boost::asio::bind_executor(link_.strand(), std::move(done)));
-        // As `async_take`. The read that precedes a backup does not look at the state machine.
+        // These are the steps of `async_take`. Their read ignores the state machine, so
+        // `std::byte` replaces its type.
         using steps = driver::backup_steps<typename engine_type::node_engine, std::byte, source>;
         boost::asio::async_compose<decltype(handler), void(error_code, source)>(
             steps{replica->node->engine()}, handler, host_->executor());

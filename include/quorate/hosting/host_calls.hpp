@@ -22,7 +22,7 @@
 #include <vector>
 
 // Becomes part of a function's symbol, so that a linker which misses the engine says what to do.
-#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
+#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_link_quorate_hosted_or_add_engine")]]
 
 namespace quorate::inline v1::hosting {
 

@@ -336,7 +336,7 @@ private:
 // ---- the functions of host_calls.hpp
 
 // Clang needs the tag at the definitions, too.
-#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_call_quorate_add_engine")]]
+#define QUORATE_OF_ENGINE [[gnu::abi_tag("if_undefined_link_quorate_hosted_or_add_engine")]]
 
 template <class Policies>
 running_host<Policies>& running_host_of(host_engine<Policies>& e) {

@@ -14,7 +14,8 @@
 #include <quorate/work_progress.hpp>
 #include <utility>
 
-// Released programs may rely on what this header includes.
+// Released programs may get `node` and the default parts from restore_host.hpp or lost_groups.hpp,
+// through this include.
 #ifndef QUORATE_SEPARATE_HOST
 #include <quorate/hosting/host_engine.hpp>
 #endif

@@ -23,6 +23,15 @@
 #include <string>
 #include <utility>
 
+#ifdef QUORATE_SEPARATE_HOST  // the ports name these without including a host
+namespace quorate::inline v1::hosting {
+template <class Policies>
+class host_engine;
+template <class Policies>
+struct hosted_policies;
+}  // namespace quorate::inline v1::hosting
+#endif
+
 /// Fills a `host_handle`. `Engine` is a `hosting::host_engine`, which this header does not include:
 /// a program that has a host has included it.
 namespace quorate::inline v1::service {

@@ -95,7 +95,8 @@ extern template failure open_host_port(
     machine_table const&, server_options, opened_port&);
 #endif
 
-/// The same with the program's function: `find(group)` returns a `std::shared_ptr<Node>`.
+/// Calls `open_host_port` with the program's lookup function: `find(group)` returns a
+/// `std::shared_ptr<Node>`.
 template <class Node, class Engine, class Find>
 failure open_host_server(std::shared_ptr<Engine> const& engine, Find find,
                          machine_table const& machine, server_options options, opened_port& out) {

@@ -30,7 +30,7 @@ template <class = void>
 failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
                          server_options options, opened_port& out);
 
-/// Points to one of those two functions.
+/// Points to an overload of `open_server_port`.
 template <class Handle>
 using port_opener = failure (*)(Handle, served_nodes, machine_table const&, server_options,
                                 opened_port&);
