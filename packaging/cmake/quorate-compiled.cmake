@@ -1,15 +1,16 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-# The engines of nodes, compiled once in the user's own build (doc/compile_time.md). The source
-# tree, the installed package and Conan's package include this file after quorate::quorate exists.
+# The parts that the user's own build compiles once (doc/compile_time.md). The source tree, the
+# installed package and Conan's package include this file after quorate::quorate exists.
 
 # quorate_add_engine(TARGET target POLICIES type... [HEADER file...])
 #
 # Adds to an existing program or library a generated source file with the engine of nodes that have
 # these policies, and links quorate. The other files of the target, and of those that link it, then
 # compile only calls. HEADER declares the policies: it is a file of the current source directory, or
-# a name that the target's include path has.
+# a name that the target's include path has. For the type hosted_policies<P> and a target that
+# defines QUORATE_SEPARATE_HOST, the file also has the engine of the host.
 function(quorate_add_engine)
     cmake_parse_arguments(PARSE_ARGV 0 arg "" TARGET "POLICIES;HEADER")
     if(NOT arg_TARGET OR NOT arg_POLICIES OR arg_UNPARSED_ARGUMENTS OR arg_KEYWORDS_MISSING_VALUES)
@@ -51,8 +52,16 @@ function(quorate_add_engine)
         set_property(TARGET ${arg_TARGET} APPEND PROPERTY QUORATE_ENGINES "${policies}")
         list(LENGTH known number)
         set(source "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine-${arg_TARGET}-${number}.cpp")
-        file(CONFIGURE OUTPUT "${source}" @ONLY
-            CONTENT "@text@template class quorate::driver::engine<@policies@>;\n")
+        set(host "")
+        if(policies MATCHES "^[a-z:]*hosted_policies *<(.+)>$")
+            set(host "template class quorate::hosting::host_engine<${CMAKE_MATCH_1}>;\n")
+        endif()
+        file(CONFIGURE OUTPUT "${source}" @ONLY CONTENT [=[
+@text@#ifdef QUORATE_SEPARATE_HOST
+#include <quorate/hosting/host_engine.hpp>
+@host@#endif
+template class quorate::driver::engine<@policies@>;
+]=])
         target_sources(${arg_TARGET} PRIVATE "${source}")
         # In one unit with other files, it would be compiled again whenever they change.
         set_source_files_properties("${source}" TARGET_DIRECTORY ${arg_TARGET}
@@ -66,62 +75,47 @@ function(quorate_add_engine)
     target_compile_definitions(${arg_TARGET} PUBLIC QUORATE_SEPARATE_COMPILATION)
 endfunction()
 
-# quorate::compiled: a library with the engine of the default policies.
-if(NOT TARGET quorate::compiled)
-    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine.cpp"
-        CONTENT "#include <quorate/src.hpp>\n")
-    add_library(quorate_compiled STATIC EXCLUDE_FROM_ALL
-        "${CMAKE_CURRENT_BINARY_DIR}/quorate-engine.cpp")
-    target_link_libraries(quorate_compiled PUBLIC quorate::quorate)
-    target_compile_features(quorate_compiled PUBLIC cxx_std_20)
-    target_compile_definitions(quorate_compiled PUBLIC QUORATE_SEPARATE_COMPILATION)
+if(TARGET quorate::compiled)
+    return()
+endif()
+
+# Adds the static library quorate::NAME, with one source file for each header. The library and its
+# users are compiled with QUORATE_SEPARATE_X for each X of SEPARATE.
+function(quorate_add_compiled_part name)
+    cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SEPARATE;LINK")
+    add_library(quorate_${name} STATIC EXCLUDE_FROM_ALL)
+    add_library(quorate::${name} ALIAS quorate_${name})
+    foreach(header IN LISTS arg_HEADERS)
+        string(REGEX REPLACE "\\.hpp$" ".cpp" source "${header}")
+        string(REPLACE "/" "-" source "${source}")
+        file(CONFIGURE OUTPUT "${source}" CONTENT "#include <@header@>\n" @ONLY)
+        target_sources(quorate_${name} PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/${source}")
+    endforeach()
+    list(TRANSFORM arg_SEPARATE PREPEND QUORATE_SEPARATE_)
+    target_compile_definitions(quorate_${name} PUBLIC ${arg_SEPARATE})
+    target_compile_features(quorate_${name} PUBLIC cxx_std_20)
+    target_link_libraries(quorate_${name} PUBLIC quorate::quorate ${arg_LINK})
+    set_target_properties(quorate_${name} PROPERTIES UNITY_BUILD OFF)
     if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)  # a shared library may link it
-        set_target_properties(quorate_compiled PROPERTIES POSITION_INDEPENDENT_CODE ON)
+        set_target_properties(quorate_${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
     endif()
-    add_library(quorate::compiled ALIAS quorate_compiled)
-endif()
+endfunction()
 
-# quorate::service: a library with the port of server and admin_server, for any policies. Boost.JSON
-# is an archive member of its own, so the linker leaves it out if the program brings its own.
-# A program that names with_tls links OpenSSL::SSL beside it.
-if(NOT TARGET quorate::service)
-    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-service.cpp"
-        CONTENT "#include <quorate/service/src.hpp>\n")
-    file(CONFIGURE OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/quorate-json.cpp"
-        CONTENT "#include <boost/json/src.hpp>\n")
-    add_library(quorate_service STATIC EXCLUDE_FROM_ALL
-        "${CMAKE_CURRENT_BINARY_DIR}/quorate-service.cpp"
-        "${CMAKE_CURRENT_BINARY_DIR}/quorate-json.cpp")
-    target_link_libraries(quorate_service PUBLIC quorate::quorate)
-    target_compile_features(quorate_service PUBLIC cxx_std_20)
-    target_compile_definitions(quorate_service PUBLIC QUORATE_SEPARATE_SERVICE
-        PRIVATE QUORATE_SEPARATE_COMPILATION BOOST_JSON_NO_LIB BOOST_CONTAINER_NO_LIB)
-    set_target_properties(quorate_service PROPERTIES UNITY_BUILD OFF)
-    if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
-        set_target_properties(quorate_service PROPERTIES POSITION_INDEPENDENT_CODE ON)
-    endif()
-    add_library(quorate::service ALIAS quorate_service)
-endif()
+# The engines of a node and of a host with the default policies, and the client.
+quorate_add_compiled_part(compiled HEADERS quorate/src.hpp SEPARATE COMPILATION)
+quorate_add_compiled_part(hosted HEADERS quorate/host_src.hpp SEPARATE COMPILATION HOST)
+quorate_add_compiled_part(client HEADERS quorate/client_src.hpp SEPARATE CLIENT)
 
-# quorate::serve: all of serve<M> that does not depend on M, with its engine. quorate::serve_tls is
-# the same for serve<M, with_tls>; a program that links it calls find_package(OpenSSL) too.
-foreach(quorate_part serve serve_tls)
-    if(TARGET quorate::${quorate_part})
-        continue()
-    endif()
-    set(quorate_source "${CMAKE_CURRENT_BINARY_DIR}/quorate-${quorate_part}.cpp")
-    file(CONFIGURE OUTPUT "${quorate_source}" @ONLY
-        CONTENT "#include <quorate/service/@quorate_part@_src.hpp>\n")
-    add_library(quorate_${quorate_part} STATIC EXCLUDE_FROM_ALL "${quorate_source}")
-    target_link_libraries(quorate_${quorate_part} PUBLIC quorate::service)
-    target_compile_definitions(quorate_${quorate_part} PUBLIC
-        QUORATE_SEPARATE_SERVE QUORATE_SEPARATE_COMPILATION)
-    if(quorate_part STREQUAL "serve_tls")
-        target_link_libraries(quorate_serve_tls PUBLIC $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
-    endif()
-    if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)
-        set_target_properties(quorate_${quorate_part} PROPERTIES POSITION_INDEPENDENT_CODE ON)
-    endif()
-    add_library(quorate::${quorate_part} ALIAS quorate_${quorate_part})
-endforeach()
-unset(quorate_source)
+# The ports of server and admin_server, for any policies. Boost.JSON is an archive member of its
+# own, so the linker leaves it out if the program brings its own.
+quorate_add_compiled_part(service HEADERS quorate/service/src.hpp boost/json/src.hpp
+    SEPARATE SERVICE)
+target_compile_definitions(quorate_service PRIVATE
+    QUORATE_SEPARATE_COMPILATION BOOST_JSON_NO_LIB BOOST_CONTAINER_NO_LIB)
+
+# All of serve<M> and of serve<M, with_tls> that does not depend on M. A program that links
+# quorate::serve_tls also calls find_package(OpenSSL).
+quorate_add_compiled_part(serve HEADERS quorate/service/serve_src.hpp
+    SEPARATE SERVE COMPILATION LINK quorate::service)
+quorate_add_compiled_part(serve_tls HEADERS quorate/service/serve_tls_src.hpp
+    SEPARATE SERVE COMPILATION LINK quorate::service $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
