@@ -1,176 +1,101 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-# Each folder is one program of the same name.
-set(names backup billing check_history conformance counter grow inspect kv kv_client kv_ctl
-    live_counter own_machine own_quorum quoratectl quorum_lab shards simulate threads
-    three_nodes tls_cluster)
-set(tools inspect quoratectl quorum_lab)
-if(NOT QUORATE_BUILD_EXAMPLES)
-    set(names ${tools})
-endif()
-if(WIN32)  # it uses the sockets and the terminal of POSIX
-    list(REMOVE_ITEM names quoratectl)
-endif()
-if(QUORATE_SERVERS_FROM)
-    list(REMOVE_ITEM names ${quorate_servers})
-endif()
-if(QUORATE_WITHOUT)
-    list(REMOVE_ITEM names ${QUORATE_WITHOUT})
-endif()
-if(QUORATE_BUILD_EXAMPLES AND NOT TARGET quorate_crypt)
-    message(STATUS "kv and kv_ctl are not built: they need libxcrypt")
-    list(REMOVE_ITEM names kv kv_ctl)
-endif()
+# ../test/programs.cmake describes quorate_program.
+include_directories(.)
 
-# kv_rocksdb is the same server as kv with its values in RocksDB, and they share the engine. Ninja
-# compiles in the order of the targets, so these large files come first.
-if("kv" IN_LIST names)
-    add_library(kv_engine OBJECT kv/engine.cpp)
-    quorate_compile(kv_engine)
-    quorate_calls_only(kv_engine quorate::service OpenSSL::SSL quorate_crypt)
-    if(QUORATE_ROCKSDB)
-        quorate_program(kv_rocksdb kv/main.cpp $<TARGET_OBJECTS:kv_engine>)
-        quorate_calls_only(kv_rocksdb quorate_rocksdb quorate::service OpenSSL::SSL quorate_crypt)
-    endif()
-endif()
-
-foreach(name IN LISTS names)
-    file(GLOB sources CONFIGURE_DEPENDS ${name}/*.cpp)
-    list(TRANSFORM sources REPLACE ".*/kv/engine\\.cpp$" "$<TARGET_OBJECTS:kv_engine>")
-    list(FILTER sources EXCLUDE REGEX "/shards/server\\.cpp$")
-    quorate_program(${name} ${sources})
-endforeach()
-
-# These have the default policies.
-foreach(name backup billing counter grow live_counter threads three_nodes)
-    if(TARGET ${name})
-        quorate_calls_only(${name} quorate::compiled)
-    endif()
-endforeach()
-
-if(TARGET shards)
-    quorate_calls_only(shards quorate_hosted)
-endif()
-
-if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM
-        AND NOT "shard_server" IN_LIST QUORATE_WITHOUT)
-    quorate_program(shard_server shards/server.cpp)
-    quorate_calls_only(shard_server quorate_hosted quorate::service)
-endif()
-
-# This folder has a server and its clients.
-if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SERVERS_FROM AND NOT "stock" IN_LIST QUORATE_WITHOUT)
-    quorate_program(stock stock/stock.cpp)
-    quorate_calls_only(stock quorate::serve)
-    quorate_program(stock_client stock/client.cpp)
-endif()
-
-# stock with the flags for TLS, built on request. Its source differs from stock.cpp in two places.
-if(QUORATE_BUILD_EXAMPLES AND NOT QUORATE_SANITIZE AND NOT "stock" IN_LIST QUORATE_WITHOUT)
-    set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS stock/stock.cpp)
-    file(READ stock/stock.cpp source)
-    string(REPLACE "<quorate/serve.hpp>" "<quorate/serve_tls.hpp>" source "${source}")
-    string(REPLACE "serve<stock>" "serve<stock, quorate::with_tls>" source "${source}")
-    file(CONFIGURE OUTPUT stock_tls.cpp CONTENT "@source@" @ONLY)
-    quorate_program(stock_tls EXCLUDE_FROM_ALL "${CMAKE_CURRENT_BINARY_DIR}/stock_tls.cpp")
-    quorate_calls_only(stock_tls quorate::serve_tls)
-endif()
-
-if(TARGET stock AND NOT "sqlite" IN_LIST quorate_servers)
-    message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
-elseif(TARGET stock AND NOT "sqlite" IN_LIST QUORATE_WITHOUT)
-    quorate_program(sqlite sqlite/main.cpp)
-    quorate_calls_only(sqlite quorate::serve SQLite::SQLite3)
-    # SQLite does the work, so more optimization would only cost compile time.
-    target_compile_options(sqlite PRIVATE "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
-endif()
-
-if(TARGET live_counter)
-    target_link_libraries(live_counter PRIVATE quorate::service)
-endif()
-
-# The commands that quoratectl and kv_ctl share. Both tools also use headers of kv_client.
-add_library(quoratectl_common STATIC EXCLUDE_FROM_ALL quoratectl/common/commands.cpp)
+# --- tools ----------------------------------------------------------------------------------------
+add_library(quoratectl_common STATIC EXCLUDE_FROM_ALL quoratectl/common/commands.cpp)  # and kv_ctl
 quorate_compile(quoratectl_common)
-target_include_directories(quoratectl_common PUBLIC "${CMAKE_CURRENT_SOURCE_DIR}")
-if(TARGET kv_ctl)
-    target_link_libraries(kv_ctl PRIVATE quoratectl_common)
-endif()
-if(TARGET quoratectl)  # of quorate::service it needs only Boost.JSON
-    target_link_libraries(quoratectl PRIVATE
-        quoratectl_common $<LINK_ONLY:quorate::service> OpenSSL::SSL)
-endif()
-
-foreach(name kv kv_client kv_ctl)
-    if(TARGET ${name})
-        target_link_libraries(${name} PRIVATE
-            OpenSSL::SSL $<TARGET_NAME_IF_EXISTS:quorate_crypt>)
-    endif()
-endforeach()
-if(TARGET tls_cluster)
-    target_link_libraries(tls_cluster PRIVATE OpenSSL::SSL)
+quorate_program(inspect inspect LINK ${json})
+set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
+quorate_program(quorum_lab quorum_lab)
+set(tools inspect quorum_lab)
+if(NOT WIN32)  # it uses the sockets and the terminal of POSIX
+    quorate_program(quoratectl quoratectl/main.cpp LINK quoratectl_common ${json} OpenSSL::SSL)
+    list(APPEND tools quoratectl)
 endif()
 
-if(TARGET kv)  # kv_engine has the node
-    quorate_calls_only(kv quorate::service)
-endif()
-
-# Redis uses this allocator, too. Most of the work of a key-value server is small allocations.
-find_library(QUORATE_JEMALLOC NAMES jemalloc libjemalloc.so.2)
-if(TARGET kv AND QUORATE_JEMALLOC AND QUORATE_SANITIZE STREQUAL "")
-    target_link_libraries(kv PRIVATE "${QUORATE_JEMALLOC}")
-endif()
-
-# Optimized in full these would take half as long again to compile, and nobody waits for them.
+# These are rarely the bottleneck, and would take half as long again to compile with -O3.
 set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.cpp
-    quoratectl/common/commands.cpp shards/server.cpp stock/client.cpp PROPERTIES
+    quoratectl/common/commands.cpp shards/server.cpp sqlite/main.cpp stock/client.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
-# What the tests of whole processes start.
-add_custom_target(servers)
-foreach(name IN LISTS quorate_servers)
-    if(TARGET ${name})
-        add_dependencies(servers ${name})
-    endif()
-endforeach()
-
-# These use the machine of kv.
-foreach(name inspect simulate)
-    if(TARGET ${name})
-        target_include_directories(${name} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-    endif()
-endforeach()
-if(TARGET inspect)
-    set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
-    target_link_libraries(inspect PRIVATE $<LINK_ONLY:quorate::service>)  # for Boost.JSON
-endif()
-
-# The component `tools`. Unless they were asked for, they are installed only if they were built, so
-# that the library can be installed without a build.
+# Unless the tools were asked for, they are installed only if they were built, so that the library
+# can be installed without a build.
 if(QUORATE_INSTALL AND (PROJECT_IS_TOP_LEVEL OR QUORATE_BUILD_TOOLS))
-    set(if_built OPTIONAL)
-    if(QUORATE_BUILD_TOOLS)
-        set(if_built "")
+    if(NOT QUORATE_BUILD_TOOLS)
+        set(if_built OPTIONAL)
     endif()
-    foreach(name IN LISTS tools)
-        if(TARGET ${name})
-            install(TARGETS ${name} RUNTIME COMPONENT tools ${if_built})
-        endif()
-    endforeach()
+    install(TARGETS ${tools} RUNTIME COMPONENT tools ${if_built})
     install(FILES ../LICENSE DESTINATION "${CMAKE_INSTALL_DOCDIR}" COMPONENT tools)
 endif()
-
-# These run seeds, and two of them simulate nodes.
-if(TARGET conformance)
-    quorate_optimized(conformance)
+if(NOT QUORATE_BUILD_EXAMPLES)
+    return()
 endif()
-foreach(name simulate own_machine)
-    if(TARGET ${name} AND NOT QUORATE_SANITIZE)  # CI sanitizes only one, so nothing would be shared
-        quorate_optimized(${name})
-        quorate_calls_only(${name} quorate_simulated)
+
+# --- services -------------------------------------------------------------------------------------
+quorate_program(stock stock/stock.cpp LINK quorate::serve)
+quorate_program(stock_client stock/client.cpp LINK quorate::client)
+quorate_program(shard_server shards/server.cpp LINK quorate::hosted quorate::service)
+quorate_program(kv_client kv_client LINK ${tls})
+
+# stock with the flags for TLS. Its source differs from stock.cpp in two places.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS stock/stock.cpp)
+file(READ stock/stock.cpp source)
+string(REPLACE "<quorate/serve.hpp>" "<quorate/serve_tls.hpp>" source "${source}")
+string(REPLACE "serve<stock>" "serve<stock, quorate::with_tls>" source "${source}")
+file(CONFIGURE OUTPUT stock_tls.cpp CONTENT "@source@" @ONLY)
+quorate_program(stock_tls "${CMAKE_CURRENT_BINARY_DIR}/stock_tls.cpp" EXCLUDE_FROM_ALL WITHOUT_BASE
+    LINK quorate::serve_tls)
+
+if(SQLite3_FOUND AND NOT WIN32)
+    quorate_program(sqlite sqlite LINK quorate::serve SQLite::SQLite3)
+else()
+    message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
+endif()
+
+if(TARGET quorate_crypt)
+    add_library(kv_engine STATIC kv/engine.cpp)
+    quorate_compile(kv_engine LINK quorate::service ${tls})
+    target_compile_definitions(kv_engine PUBLIC QUORATE_SEPARATE_COMPILATION)
+    quorate_program(kv kv/main.cpp LINK kv_engine quorate::service ${tls})
+    quorate_program(kv_ctl kv_ctl LINK quoratectl_common ${tls})
+    # Most of the work of a key-value server is small allocations. Redis uses this allocator, too.
+    find_library(QUORATE_JEMALLOC NAMES jemalloc libjemalloc.so.2)
+    if(QUORATE_JEMALLOC AND NOT QUORATE_SANITIZE)
+        target_link_libraries(kv PRIVATE "${QUORATE_JEMALLOC}")
+    endif()
+    if(QUORATE_ROCKSDB)  # the same server, with its values in RocksDB
+        quorate_program(kv_rocksdb kv/main.cpp
+            LINK kv_engine quorate::service ${tls} quorate_rocksdb)
+    endif()
+else()
+    message(STATUS "kv and kv_ctl are not built: they need libxcrypt")
+endif()
+
+# The programs that tests take from an optimized build (QUORATE_SERVERS_FROM).
+set(servers kv kv_client kv_ctl kv_rocksdb quoratectl shard_server sqlite stock stock_client)
+add_custom_target(servers)
+foreach(name IN LISTS servers)
+    if(TARGET ${name})
+        add_dependencies(servers ${name})
+        set_target_properties(${name} PROPERTIES QUORATE_SERVER ON)
     endif()
 endforeach()
-if(TARGET simulate AND NOT QUORATE_SANITIZE)
-    target_link_libraries(simulate PRIVATE quorate_fleet)
+
+# --- small programs -------------------------------------------------------------------------------
+foreach(name backup billing counter grow threads three_nodes)
+    quorate_program(${name} ${name} LINK quorate::compiled)
+endforeach()
+quorate_program(live_counter live_counter LINK quorate::compiled quorate::service)
+quorate_program(shards shards/shards.cpp LINK quorate::hosted)
+quorate_program(own_quorum own_quorum)
+quorate_program(tls_cluster tls_cluster LINK OpenSSL::SSL)
+quorate_program(check_history check_history)
+quorate_program(conformance conformance OPTIMIZED)
+quorate_program(simulate simulate ${simulating} LINK simulated_engine simulated_fleet)
+quorate_program(own_machine own_machine ${simulating})
+if(simulating)  # with the base, it compiles the engine itself
+    target_link_libraries(own_machine PRIVATE simulated_engine)
 endif()

@@ -5,16 +5,9 @@
 # every test program. It has no code of ours, and to optimize or sanitize it would take minutes. An
 # archive is linked behind the tests: as an object before them it would give optimized programs its
 # own unoptimized copies of inline functions, such as those of std::string.
-set(QUORATE_TEST_MAIN "" CACHE FILEPATH
-    "libquorate_test_main.a of another build, of whichever compiler, so that it is not built again")
-if(QUORATE_TEST_MAIN)
-    add_library(quorate_test_main STATIC IMPORTED GLOBAL)
-    set_target_properties(quorate_test_main PROPERTIES IMPORTED_LOCATION "${QUORATE_TEST_MAIN}")
-else()
-    add_library(quorate_test_main STATIC "${CMAKE_CURRENT_LIST_DIR}/main.cpp")
-    target_link_libraries(quorate_test_main PRIVATE quorate::quorate)
-    target_compile_options(quorate_test_main PRIVATE -O0 -g0)
-endif()
+add_library(quorate_test_main STATIC "${CMAKE_CURRENT_LIST_DIR}/main.cpp")
+target_link_libraries(quorate_test_main PRIVATE quorate::quorate)
+target_compile_options(quorate_test_main PRIVATE -O0 -g0)
 # The macros of Boost.Test count with __COUNTER__, which newer compilers call an extension of C.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
     target_compile_options(quorate_test_main INTERFACE -Wno-c2y-extensions)

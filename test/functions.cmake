@@ -1,51 +1,110 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-# The functions that test/CMakeLists.txt is written in. A path is relative to test/, and a folder
-# stands for all .cpp files below it.
-
+# The functions that CMakeLists.txt is written in. Paths are relative to test/.
+option(QUORATE_TESTS_BY_FOLDER "Compile the test files of a folder as one unit" OFF)
+option(QUORATE_SANITIZE_ALL "Sanitize all tests, and not only those marked ASAN or TSAN" OFF)
+set(QUORATE_SERVERS_FROM "" CACHE PATH "The bin/ of an optimized build with the servers")
 include("${CMAKE_CURRENT_LIST_DIR}/boost_test.cmake")
 
-option(QUORATE_TESTS_BY_FOLDER "Compile the test files of a folder as one unit" OFF)
-option(QUORATE_SANITIZE_ALL "Sanitize all tests, and not only those that are marked ASAN" OFF)
+# The keyword that marks the tests of this build, or empty if this build has all tests.
+set(marked "")
+if(QUORATE_SANITIZE MATCHES "thread")
+    set(marked TSAN)
+elseif(QUORATE_SANITIZE AND NOT QUORATE_SANITIZE_ALL)
+    set(marked ASAN)
+endif()
 
-function(quorate_files out)
-    set(files "")
-    foreach(path IN LISTS ARGN)
-        set(pattern "${CMAKE_CURRENT_SOURCE_DIR}/${path}")
-        if(IS_DIRECTORY "${pattern}")
-            string(APPEND pattern "/*.cpp")
+# quorate_stage(name): the following tests get this label, and the target of this name builds the
+# programs that they need.
+macro(quorate_stage name)
+    set(stage ${name})
+    add_custom_target(${name})
+endmacro()
+
+# Sets `file` to the path of a program, and makes `target` build it. `file` is empty if this system
+# cannot build the program.
+function(quorate_use program target)
+    set(file "" PARENT_SCOPE)
+    if(TARGET ${program})
+        get_target_property(is_server ${program} QUORATE_SERVER)
+        if(is_server AND QUORATE_SERVERS_FROM AND NOT stage STREQUAL "quick")
+            set(file "${QUORATE_SERVERS_FROM}/${program}" PARENT_SCOPE)
+        else()
+            set(file "$<TARGET_FILE:${program}>" PARENT_SCOPE)
+            add_dependencies(${target} ${program})
         endif()
-        file(GLOB_RECURSE found CONFIGURE_DEPENDS "${pattern}")
-        if(NOT found)
-            message(FATAL_ERROR "test/CMakeLists.txt names ${path}, which has no source file")
+    elseif(LINUX AND QUORATE_BUILD_EXAMPLES AND NOT program MATCHES "^(kv|sqlite)")
+        message(FATAL_ERROR "test/CMakeLists.txt names ${program}, but there is no such program")
+    endif()
+endfunction()
+
+# quorate_check(name seconds word... [option...]): a test that runs a command. The word <kv> is the
+# path of the program kv. Exit code 77 skips the test. The longest time limits start first.
+#   SAYS regex                the test passes by its output, and not by its exit code
+#   ENVIRONMENT name=value...
+#   ASAN                      it also runs with ASan and UBSan
+function(quorate_check name seconds)
+    cmake_parse_arguments(PARSE_ARGV 2 arg "ASAN;TSAN" SAYS ENVIRONMENT)
+    if(marked AND NOT arg_${marked})
+        return()
+    endif()
+    foreach(word IN LISTS arg_UNPARSED_ARGUMENTS)
+        set(file "${word}")
+        if(word MATCHES "^<(.+)>$")
+            quorate_use(${CMAKE_MATCH_1} ${stage})
+            if(NOT file)
+                return()
+            endif()
         endif()
-        list(APPEND files ${found})
+        list(APPEND command "${file}")
     endforeach()
-    set(${out} ${files} PARENT_SCOPE)
+    if(QUORATE_SANITIZE_ALL)  # sanitizers slow some tests down ten times
+        math(EXPR seconds "${seconds} * 3")
+    endif()
+    list(APPEND arg_ENVIRONMENT
+        BOOST_TEST_REPORT_LEVEL=short BOOST_TEST_LOG_LEVEL=message BOOST_TEST_COLOR_OUTPUT=no)
+    add_test(NAME ${name} COMMAND ${command})
+    set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds}
+        LABELS "${name};${stage}" SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
+    if(arg_SAYS)
+        set_tests_properties(${name} PROPERTIES PASS_REGULAR_EXPRESSION "${arg_SAYS}")
+    endif()
 endfunction()
 
-# quorate_test_program(name [EXCLUDE_FROM_ALL] file...): a program that includes helpers as
-# <support/...> and examples as <kv/...>, and finds its data below QUORATE_TEST_DIR.
-function(quorate_test_program name)
-    quorate_program(${name} ${ARGN})
-    target_include_directories(${name} PRIVATE
-        "${CMAKE_CURRENT_SOURCE_DIR}" "${PROJECT_SOURCE_DIR}/example")
-    target_compile_definitions(${name} PRIVATE "QUORATE_TEST_DIR=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
-endfunction()
-
-# quorate_preloaded_library(name file): a library that tests put into servers with LD_PRELOAD.
-function(quorate_preloaded_library name file)
-    add_library(${name} MODULE ${file})
-    target_compile_features(${name} PRIVATE cxx_std_20)
-    target_include_directories(${name} PRIVATE "${CMAKE_CURRENT_SOURCE_DIR}")
-    target_link_libraries(${name} PRIVATE ${CMAKE_DL_LIBS})
-endfunction()
-
-# quorate_unit(name path...): these files are one unit, whatever their folders are.
-function(quorate_unit name)
-    quorate_files(files ${ARGN})
-    set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${name})
+# quorate_suite(name seconds path... [option...]): a Boost.Test program, and a test that runs it.
+# It takes OPTIMIZED and LINK as quorate_compile does, and:
+#   EXCEPT path...     files to leave out
+#   STARTS program...  the tests find each program as QUORATE_<PROGRAM>_BINARY
+#   FILTER text        the test runs only these cases (--run_test)
+#   ASAN path...       the files that also run with ASan and UBSan
+#   TSAN path...       the files that also run with TSan
+function(quorate_suite name seconds)
+    cmake_parse_arguments(PARSE_ARGV 2 arg OPTIMIZED FILTER "EXCEPT;LINK;STARTS;ASAN;TSAN")
+    set(paths ${arg_UNPARSED_ARGUMENTS})
+    if(marked)
+        set(paths ${arg_${marked}})
+    endif()
+    quorate_files(files ${paths})
+    quorate_files(left_out ${arg_EXCEPT})
+    list(REMOVE_ITEM files "" ${left_out})
+    if(NOT files)
+        return()
+    endif()
+    if(arg_OPTIMIZED)
+        set(optimized OPTIMIZED)
+    endif()
+    quorate_program(${name} ${files} ${optimized} LINK quorate_test_main ${arg_LINK})
+    if(QUORATE_TESTS_BY_FOLDER)
+        quorate_by_folder(${name} ${files})
+    endif()
+    foreach(program IN LISTS arg_STARTS)
+        quorate_use(${program} ${name})
+        string(TOUPPER QUORATE_${program}_BINARY macro)
+        target_compile_definitions(${name} PRIVATE "$<$<BOOL:${file}>:${macro}=\"${file}\">")
+    endforeach()
+    list(TRANSFORM arg_FILTER PREPEND --run_test=)
+    quorate_check(${name} ${seconds} <${name}> ${arg_FILTER} ASAN TSAN)
 endfunction()
 
 # Test files instantiate the same large templates, so one unit of many takes a third of the time.
@@ -69,143 +128,26 @@ function(quorate_by_folder target)
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endfunction()
 
-# The file of a program or library: of this build, or else of QUORATE_SERVERS_FROM. Empty if neither
-# has it, and an error if it is no folder of example/ or test/ either.
-function(quorate_file_of out program)
-    set(${out} "" PARENT_SCOPE)
-    if(TARGET ${program})
-        set(${out} "$<TARGET_FILE:${program}>" PARENT_SCOPE)
-    elseif(QUORATE_SERVERS_FROM AND program IN_LIST quorate_servers)
-        set(${out} "${QUORATE_SERVERS_FROM}/${program}" PARENT_SCOPE)
-    elseif(NOT program STREQUAL "kv_rocksdb" AND NOT EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${program}"
-            AND NOT EXISTS "${PROJECT_SOURCE_DIR}/example/${program}")
-        message(FATAL_ERROR "test/CMakeLists.txt names ${program}, but there is no such program")
-    endif()
+# quorate_unit(name path...): these files are one unit, whatever their folders are.
+function(quorate_unit name)
+    quorate_files(files ${ARGN})
+    set_source_files_properties(${files} PROPERTIES UNITY_GROUP ${name})
 endfunction()
 
-# quorate_check(name seconds word... [SAYS regex] [ENVIRONMENT name=value...]): a test that runs a
-# command. It passes by its exit code, or by its output if SAYS is given; the exit code 77 skips it.
-# A word <program> is the file of that program; a build without it has no such test. `seconds` is
-# the time limit, and ctest starts the tests with the longest limits first.
-function(quorate_check name seconds)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "" SAYS ENVIRONMENT)
-    set(command "")
-    foreach(word IN LISTS arg_UNPARSED_ARGUMENTS)
-        if(word MATCHES "^<(.+)>$")
-            quorate_file_of(word ${CMAKE_MATCH_1})
-            if(NOT word)
-                return()
-            endif()
-        endif()
-        list(APPEND command "${word}")
-    endforeach()
-    if(QUORATE_SANITIZE AND QUORATE_SANITIZE_ALL)  # sanitizers slow some tests down ten times
-        math(EXPR seconds "${seconds} * 3")
-    endif()
-    add_test(NAME ${name} COMMAND ${command} COMMAND_EXPAND_LISTS)
-    set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds} LABELS ${name}
-        SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
-    if(arg_SAYS)
-        set_tests_properties(${name} PROPERTIES PASS_REGULAR_EXPRESSION "${arg_SAYS}")
-    endif()
-endfunction()
-
-set(quorate_report --report_level=short --log_level=message --color_output=no)
-
-# quorate_suite(name seconds path... [option...]): a Boost.Test program, and a test that runs it.
-#   EXCEPT path...   these files are left out
-#   LINK library...
-#   STARTS program...  the tests find each as QUORATE_<PROGRAM>_BINARY, if this build has it
-#   OPTIMIZED        it is compiled with -O1
-#   CALLS_ONLY       its engines are instantiated explicitly, in one of its files or in a library
-#   ASAN path...     the files that are built with ASan and UBSan, unless QUORATE_SANITIZE_ALL is on
-#   TSAN path...     the files that are built with TSan
-function(quorate_suite name seconds)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "OPTIMIZED;CALLS_ONLY" "" "EXCEPT;LINK;STARTS;ASAN;TSAN")
-    set(paths ${arg_UNPARSED_ARGUMENTS})
-    if(QUORATE_SANITIZE MATCHES "thread")
-        set(paths ${arg_TSAN})
-    elseif(QUORATE_SANITIZE AND NOT QUORATE_SANITIZE_ALL)
-        set(paths ${arg_ASAN})
-    endif()
-    quorate_files(files ${paths})
-    quorate_files(left_out ${arg_EXCEPT})
-    list(REMOVE_ITEM files "" ${left_out})
-    if(NOT files OR name IN_LIST QUORATE_WITHOUT)
-        return()
-    endif()
-
-    quorate_test_program(${name} ${files})
-    target_link_libraries(${name} PRIVATE quorate_test_main ${arg_LINK})
-    if(QUORATE_TESTS_BY_FOLDER)
-        quorate_by_folder(${name} ${files})
-    endif()
-    if(arg_OPTIMIZED)
-        quorate_optimized(${name})
-    endif()
-    if(arg_CALLS_ONLY)
-        quorate_calls_only(${name})
-    endif()
-    foreach(program IN LISTS arg_STARTS)
-        quorate_file_of(file ${program})
-        if(file)
-            string(TOUPPER QUORATE_${program}_BINARY macro)
-            target_compile_definitions(${name} PRIVATE "${macro}=\"${file}\"")
-        endif()
-        if(TARGET ${program})
-            add_dependencies(${name} ${program})
-        endif()
-    endforeach()
-    set_target_properties(${name} PROPERTIES QUORATE_ARGUMENTS "${quorate_report}")
-    quorate_check(${name} ${seconds} <${name}> "$<TARGET_PROPERTY:${name},QUORATE_ARGUMENTS>")
-endfunction()
-
-# quorate_beside(program name seconds suite...): these suites of a Boost.Test program are a test of
-# their own, which runs beside the others. With sanitizers, they run only if all tests do.
-function(quorate_beside program name seconds)
-    if(TARGET ${program})
-        list(JOIN ARGN "," suites)
-        if(NOT QUORATE_SANITIZE OR QUORATE_SANITIZE_ALL)
-            quorate_check(${name} ${seconds} <${program}> ${quorate_report} --run_test=${suites})
-        endif()
-        list(TRANSFORM ARGN PREPEND "--run_test=!" OUTPUT_VARIABLE others)
-        set_property(TARGET ${program} APPEND PROPERTY QUORATE_ARGUMENTS ${others})
-    endif()
-endfunction()
-
-# quorate_released(commit name says): an example of a released commit compiles and runs unchanged.
-function(quorate_released commit name says)
-    if(TARGET ${name})
-        quorate_program(released_${name} released/${commit}/${name}.cpp)
-        target_compile_options(released_${name} PRIVATE -Wno-deprecated-declarations)
-        quorate_check(released_${name} 60 <released_${name}> SAYS "${says}"
-            ENVIRONMENT "TMPDIR=${CMAKE_CURRENT_BINARY_DIR}")
-    endif()
-endfunction()
-
-# quorate_fuzz(name [LONG] [LINK library...]): fuzz/name.cpp, for test/fuzz/run. It needs Clang and
-# ASan, and is always optimized, because executions per second decide how much it finds. A LONG one
-# takes a minute to compile, so only the target `fuzz` builds it.
+# quorate_fuzz(name [option...]): fuzz/name.cpp, for test/fuzz/run. The target `fuzz` builds it.
 add_custom_target(fuzz)
 function(quorate_fuzz name)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND QUORATE_SANITIZE MATCHES "address")
-        cmake_parse_arguments(PARSE_ARGV 1 arg LONG "" LINK)
-        quorate_test_program(fuzz_${name} fuzz/${name}.cpp)
-        target_link_libraries(fuzz_${name} PRIVATE ${arg_LINK})
-        target_compile_options(fuzz_${name} PRIVATE -O1 -UNDEBUG -fsanitize=fuzzer)
+        quorate_program(fuzz_${name} fuzz/${name}.cpp EXCLUDE_FROM_ALL OPTIMIZED ${ARGN})
+        target_compile_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
         target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
-        set_target_properties(fuzz_${name} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
-        if(arg_LONG)
-            set_target_properties(fuzz_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
-        endif()
         add_dependencies(fuzz fuzz_${name})
     endif()
 endfunction()
 
-# quorate_bench(name library...): bench/name.cpp, which the target `bench` builds.
+# quorate_bench(name library...): bench/name.cpp. The target `bench` builds it.
 add_custom_target(bench)
 function(quorate_bench name)
-    quorate_test_program(bench_${name} EXCLUDE_FROM_ALL bench/${name}.cpp)
-    target_link_libraries(bench_${name} PRIVATE ${ARGN})
+    quorate_program(bench_${name} bench/${name}.cpp EXCLUDE_FROM_ALL LINK ${ARGN})
     add_dependencies(bench bench_${name})
 endfunction()

@@ -11,7 +11,8 @@
 #include "server/server.hpp"
 #include "service_layer.hpp"
 
-// engine.cpp compiles it.
+// engine.cpp compiles these.
+extern template class quorate::driver::engine<kv::policies>;
 extern template int quorate::service::process_main<kv::policies>(
     int, char**, process_options&, server_program const&,
     quorum_choice<kv::policies::quorum> const&);

@@ -20,7 +20,9 @@
 #include <thread>
 #include <vector>
 
+#ifndef QUORATE_SRC_HPP  // instantiation.cpp or the base includes it
 extern template class quorate::driver::engine<quorate::default_policies>;
+#endif
 
 /// The default policies as users get them: write-ahead logs on the disk, TCP over loopback, real
 /// time, fsync on a thread of its own.

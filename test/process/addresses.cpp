@@ -22,7 +22,7 @@ using namespace process;
 struct name_server {
     explicit name_server(cluster const& nodes) {
         auto const library = nodes.path("preloaded.so");
-        std::filesystem::create_symlink(QUORATE_PRELOADED, library);
+        std::filesystem::create_symlink(QUORATE_PRELOADED_BINARY, library);
         ::setenv("LD_PRELOAD", library.c_str(), 1);
     }
     name_server(name_server const&) = delete;

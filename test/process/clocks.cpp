@@ -25,7 +25,7 @@ constexpr std::int64_t ten_years = 315'360'000;
 /// Servers whose wall clocks a test sets, by so many seconds ahead of the right time.
 struct servers : cluster {
     explicit servers(std::size_t size, std::size_t first = 0) : cluster{size, first} {
-        std::filesystem::create_symlink(QUORATE_PRELOADED, path("preloaded.so"));
+        std::filesystem::create_symlink(QUORATE_PRELOADED_BINARY, path("preloaded.so"));
         for (std::size_t id = 1; id <= size; ++id) set_clock(id, 0);
     }
     void set_clock(std::size_t id, std::int64_t ahead) const {

@@ -49,7 +49,7 @@ BOOST_AUTO_TEST_CASE(a_kill_at_each_step_loses_nothing) {
     servers nodes{1};
     nodes[1].kill();
     auto const library = nodes.path("preloaded.so");
-    std::filesystem::create_symlink(QUORATE_PRELOADED, library);
+    std::filesystem::create_symlink(QUORATE_PRELOADED_BINARY, library);
     long acknowledged = 0;
     // A start has some fifty of them.
     for (int step = 0; step < 240; step += step < 20 ? 1 : 5) {

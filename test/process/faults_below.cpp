@@ -24,7 +24,7 @@ namespace {
 /// takes a space for the end of a path, so the library gets a path without one.
 void preload(cluster const& nodes) {
     auto const library = nodes.path("preloaded.so");
-    std::filesystem::create_symlink(QUORATE_PRELOADED, library);
+    std::filesystem::create_symlink(QUORATE_PRELOADED_BINARY, library);
     ::setenv("LD_PRELOAD", library.c_str(), 1);
 }
 

@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(each_address_of_a_name_gets_its_turn) {
     asio::ip::tcp::socket first{network};
     first.connect(dead);
     // The loader takes a blank for the end of a name.
-    std::filesystem::create_symlink(QUORATE_PRELOADED, c.path("preloaded.so"));
+    std::filesystem::create_symlink(QUORATE_PRELOADED_BINARY, c.path("preloaded.so"));
     auto const preload = "LD_PRELOAD=" + c.path("preloaded.so");
     for (std::string const names : {"v6.1.test", "3.1.test", "4.1.test", "1.4.test"}) {
         auto const e = run(c, {"/usr/bin/env", preload, QUORATE_KV_CTL_BINARY, "members", "--at",

@@ -9,6 +9,7 @@
 long_table="\
 simulation    simulates twenty times as many seeds, all different from those of CI
 exhaustive    checks all interleavings within larger bounds
+gcc           builds and runs with g++ what CI runs with clang, and builds the servers with -O3
 sanitizers    runs all tests and examples with ASan and UBSan
 bench         checks that the benchmarks build
 fuzz          fuzzes each target for a minute, and checks that the corpora are current
@@ -75,36 +76,45 @@ side_by_side() {
 boost_test=(--report_level=short --color_output=no)
 long_seeds=${QUORATE_LONG_SEEDS:-20000}
 seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
-    QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" build/gcc/bin/simulation \
+    QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" build/demo/bin/simulation \
         "${boost_test[@]}"
 }
-fleets() { build/gcc/bin/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
+fleets() { build/demo/bin/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
 start_simulation() { seeds 2001 keeps_running 2; }
 run_simulation() {
-    built demo simulate && check "traces: a seed means the same without assertions" \
-        test/tools/traces.sh build/demo/bin/simulate
-    built gcc simulation && check "simulation: $long_seeds more seeds" \
+    built release simulate && check "traces: a seed means the same without assertions" \
+        test/tools/traces.sh build/release/bin/simulate
+    built demo simulation && check "simulation: $long_seeds more seeds" \
         side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
-    built gcc simulate && check "simulation: $((long_seeds / 4)) fleets" \
+    built demo simulate && check "simulation: $((long_seeds / 4)) fleets" \
         side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
 }
 
 long_scopes() { # long_scopes FILTER [WORD...]: these test cases, started by these words
-    QUORATE_LONG=1 "${@:2}" build/gcc/bin/exhaustive "--run_test=$1" "${boost_test[@]}"
+    QUORATE_LONG=1 "${@:2}" build/demo/bin/exhaustive "--run_test=$1" "${boost_test[@]}"
 }
 rivals='exhaustive_changes/of_two_changes*' # half of the time
 start_exhaustive() {
     long_scopes "$rivals" keeps_running 1 && long_scopes "!$rivals" keeps_running 1
 }
 run_exhaustive() {
-    built gcc exhaustive && check "exhaustive: the larger scopes" \
+    built demo exhaustive && check "exhaustive: the larger scopes" \
         side_by_side long_scopes "$rivals" -- long_scopes "!$rivals"
 }
 
-start_sanitizers() { # g++ has compiled all its files, and clang most
-    configure clang-asan-ubsan-all && compiles clang-asan-ubsan-all backup billing grow three_nodes
+start_gcc() { configure release; } # CI has compiled the files with -fsyntax-only
+run_gcc() {
+    built demo servers && built gcc quick rest && run_tests gcc quick rest
+    built release servers
 }
-run_sanitizers() { built clang-asan-ubsan-all && run_tests clang-asan-ubsan-all; }
+
+start_sanitizers() { # CI has compiled the files without sanitizers, and many with them
+    configure clang-asan-ubsan-all &&
+        compiles clang-asan-ubsan backup billing grow stock_client three_nodes
+}
+run_sanitizers() {
+    built clang-asan-ubsan-all quick rest optimized && run_tests clang-asan-ubsan-all
+}
 
 start_fuzz() {
     compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_host_log fuzz_json fuzz_recovery fuzz_record
@@ -132,48 +142,46 @@ compare_with_redis() { # compare_with_redis SECONDS
     python3 test/process/compare_with_redis.py build/demo/bin/kv "$1"
 }
 start_servers() { # CI runs the short forms of the others
-    build/gcc/bin/process --list_content 2>&1 | grep redigo && compare_with_redis 1 &&
+    build/clang/bin/process --list_content 2>&1 | grep redigo && compare_with_redis 1 &&
         packages_exist go devices
 }
 run_servers() {
     packages_install go || skip "the client in Go" "it cannot be installed"
     packages_install devices || skip "XFS, Btrfs and gVisor" "they cannot be installed"
-    built demo servers && built gcc process node_tests faulty_system || return
+    built demo servers && built clang process node_tests faulty_system || return
     check "clients: one written in Go" run_alone process_real_clients/redigo
     check "redis: kv answers random commands as Redis does" compare_with_redis 120
-    if prometheus_unpack; then
-        check "monitoring: Prometheus watches a cluster, and every panel has data" \
-            test/monitoring/run build/demo/bin --scrape
-    else
-        skip monitoring "Prometheus cannot be downloaded"
-    fi
+    check "monitoring: Prometheus watches a cluster, and every panel has data" \
+        with_prometheus test/monitoring/run build/demo/bin --scrape
     check "a slow state machine deposes no leader: 6000 writes of 17 ms" env \
-        QUORATE_SLOW_WRITES=6000 build/gcc/bin/node_tests --run_test='node_real/a_slow_machine*'
+        QUORATE_SLOW_WRITES=6000 build/clang/bin/node_tests --run_test='node_real/a_slow_machine*'
     check "devices: power cuts on ext4, XFS and Btrfs, and under gVisor" \
-        test/devices/run build/demo/bin/kv build/gcc/test/libfaulty_system.so --long
+        test/devices/run build/demo/bin/kv build/clang/test/libfaulty_system.so --long
 }
 
-start_clients() { build/gcc/bin/client --list_content 2>&1 | grep counted_writes; } # CI runs 48,000
+start_clients() { # CI runs 48,000 writes
+    build/clang/bin/client --list_content 2>&1 | grep counted_writes
+}
 run_clients() {
-    built demo servers && built gcc client &&
+    built demo servers && built clang client &&
         check "clients: a million writes run once and in order" env QUORATE_CLIENT_WRITES=1000000 \
-            build/gcc/bin/client '--run_test=client_faults/counted_writes*' "${boost_test[@]}"
+            build/clang/bin/client '--run_test=client_faults/counted_writes*' "${boost_test[@]}"
 }
 
 start_groups() { # CI runs all but levels.py with few groups
-    [ -x build/gcc/bin/group_server ] && test/groups/faults.py --help &&
+    [ -x build/clang/bin/group_server ] && test/groups/faults.py --help &&
         test/groups/operation.py --help && test/groups/levels.py --help
 }
 run_groups() {
     built demo shard_server quoratectl &&
         check "groups: quoratectl drains, backs up and replaces hosts of 3,000" \
             test/groups/operation.py build/demo/bin/{shard_server,quoratectl} --groups 3000
-    built gcc group_server && check "groups: 1,000 lose no acknowledged write in ten minutes" \
-        test/groups/faults.py build/gcc/bin/group_server --groups 1000 --seconds 600
+    built clang group_server && check "groups: 1,000 lose no acknowledged write in ten minutes" \
+        test/groups/faults.py build/clang/bin/group_server --groups 1000 --seconds 600
     check "groups: 10,000 with small states create no file but segments" \
-        test/groups/small_states.py build/gcc/bin/group_server --groups 10000
-    built gcc newer_shard_server && check "groups: a rolling upgrade of hosts adds a command" \
-        test/groups/levels.py build/demo/bin/shard_server build/gcc/bin/newer_shard_server \
+        test/groups/small_states.py build/clang/bin/group_server --groups 10000
+    built clang newer_shard_server && check "groups: a rolling upgrade of hosts adds a command" \
+        test/groups/levels.py build/demo/bin/shard_server build/clang/bin/newer_shard_server \
         build/demo/bin/quoratectl
 }
 
@@ -182,19 +190,25 @@ start_policies() {
         -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/serve/sample.cpp
 }
 run_policies() {
-    built demo quoratectl && built gcc serve_weighted &&
+    built demo quoratectl && built clang serve_weighted &&
         check "policies: a service with weights" \
-            test/serve/run --weighted build/gcc/bin/serve_weighted build/demo/bin/quoratectl
+            test/serve/run --weighted build/clang/bin/serve_weighted build/demo/bin/quoratectl
 }
 
 start_upgrade() { test/released/upgrade --check; }
 run_upgrade() {
-    built demo kv kv_client kv_ctl &&
+    built demo servers &&
         check "upgrade: old servers become new ones" test/released/upgrade build/demo/bin
 }
 
 start_released() { test/released/programs --check; }
-run_released() { check "released: their programs compile and run" test/released/programs; }
+run_released() {
+    check "released: their programs compile and run" test/released/programs
+    built demo servers && built clang stock_tls live_counter &&
+        check "released: all pages of 7400c5e0 run" test/released/commands --all 7400c5e0 \
+            build/{demo/bin/stock,clang/bin/stock_tls,demo/bin/shard_server} \
+            build/{clang/bin/live_counter,demo/bin/quoratectl}
+}
 
 start_manual() { # the pages of the book are made, but Sphinx does not read them
     test/tutorial/run --check && PYTHONPATH=doc/site python3 -B -c \
@@ -233,6 +247,7 @@ run_headers() {
     check "headers: each compiles alone" \
         python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
     check "budget: what each public header costs" test/budget/run --headers
+    check "budget: what a service's first build costs with -O2" test/budget/run --programs
 }
 
 start_embedding() { bash -n test/embedding/run; } # CI has run its short form
@@ -253,7 +268,7 @@ run_newest() {
         return
     fi
     micromamba list --prefix "$newest" | grep -E '^ *(gxx|libboost-headers|openssl) '
-    built newest && run_tests newest
+    built newest quick rest optimized && run_tests newest
 }
 
 start_platform() {
@@ -269,7 +284,7 @@ run_platforms() {
 }
 start_windows() { start_platform windows-x86_64; }
 start_macos() { start_platform macos-arm64; }
-start_arm64() { packages_exist others && compiles clang-asan-ubsan kill_leader; }
+start_arm64() { packages_exist others && compiles clang kill_leader; }
 run_windows() { run_platforms windows-x86_64; }
 run_macos() { run_platforms macos-arm64 macos-x86_64; }
 run_arm64() { run_platforms linux-arm64; }
@@ -281,19 +296,19 @@ start_b2_nodes() { with_b2 -n "${b2_nodes[@]}" >/dev/null; }
 run_b2_units() { check "b2: unit" with_b2 unit; }
 run_b2_nodes() { check "b2: ${b2_nodes[*]}" with_b2 "${b2_nodes[@]}"; }
 
-start_json_schema() { compiles clang-asan-ubsan json_samples && test/json_schema/run --check; }
+start_json_schema() { compiles clang json_samples && test/json_schema/run --check; }
 run_json_schema() {
-    built gcc json_samples && check "json_schema: a validator agrees with the mapping" \
-        test/json_schema/run build/gcc/bin/json_samples
+    built clang json_samples && check "json_schema: a validator agrees with the mapping" \
+        test/json_schema/run build/clang/bin/json_samples
 }
 
-start_schemathesis() { compiles clang-asan-ubsan openapi_server && test/openapi/run --check; }
+start_schemathesis() { compiles clang openapi_server && test/openapi/run --check; }
 run_schemathesis() {
-    built gcc openapi_server && check "schemathesis: every answer fits the description" \
-        test/openapi/run build/gcc/bin/openapi_server
+    built clang openapi_server && check "schemathesis: every answer fits the description" \
+        test/openapi/run build/clang/bin/openapi_server
 }
 
-start_quoracle() { test/quoracle/run build/gcc/bin/quorum_lab programs 10; }
+start_quoracle() { test/quoracle/run build/clang/bin/quorum_lab programs 10; }
 run_quoracle() {
     built demo quorum_lab && check "quoracle: strategies and searches" \
         test/quoracle/run build/demo/bin/quorum_lab
@@ -308,8 +323,8 @@ go_is_formatted() { # It parses the files, and downloads nothing.
 start_bench() {
     local targets
     python3 -B test/bench/groups.py --help && go_is_formatted test/bench/dragonboat || return 1
-    mapfile -t targets < <(ninja -C build/clang-asan-ubsan -t targets all | grep -o '^bench_\w*')
-    [ ${#targets[@]} -gt 0 ] && compiles clang-asan-ubsan "${targets[@]}"
+    mapfile -t targets < <(ninja -C build/clang -t targets all | grep -o '^bench_\w*')
+    [ ${#targets[@]} -gt 0 ] && compiles clang "${targets[@]}"
 }
 run_bench() {
     packages_install peers || skip "the benchmark of cowsql/raft" "it cannot be installed"

@@ -24,7 +24,7 @@ MYPY = ROOT / "build/mypy"
 # Paths that the build gives to tests.
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
-         "PRELOADED"]
+         "PRELOADED_BINARY"]
 # These replace syscall(2), as a benchmark does. So each is read with other files.
 REPLACE_SYSCALL = {"test/devices/faulty_system.cpp": "preloaded",
                    "test/node/late_signal.cpp": "units"}

@@ -5,6 +5,7 @@
 # packages of the groups that are missing. If none is, it touches neither apt nor the network. It
 # never removes a package: a Boost for which another one would have to go is unpacked below build/.
 #   build   compiler, CMake, Boost, OpenSSL: everything to build and run the tests
+#   clang   the compiler and linker of test/run; without them it uses g++, which takes longer
 #   demo    what example/demo needs besides
 #   all     what test/run --all needs besides
 #   lint    the linters of new files
@@ -27,10 +28,11 @@ packages_beside="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/packa
 packages_of_group() {
     case "$1" in
     build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev openssl ;;
+    clang) echo clang-16 lld-16 ;;
     demo) echo curl redis-tools ;;
     all)
-        echo clang-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev python3 \
-            iproute2 curl
+        echo clang-16 lld-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev \
+            python3 iproute2 curl
         ;;
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     python) echo python3 python3-pip python3-redis ;;
@@ -70,6 +72,7 @@ package_present() {
     systemd) command -v systemd-analyze >/dev/null ;;
     golang-go) command -v go >/dev/null ;;
     clang-16) command -v clang++-16 >/dev/null ;;
+    lld-16) command -v ld.lld-16 >/dev/null ;;
     clang-tidy-22) command -v clang-tidy-22 >/dev/null ;;
     shellcheck) command -v shellcheck >/dev/null ;;
     python3-pip) python3 -m pip --version >/dev/null 2>&1 ;;

@@ -30,9 +30,14 @@ count() { # count STATUS NAME. The status 77 means that the check has skipped it
     [ "$1" = 0 ]
 }
 
+timed() { # timed NAME COMMAND...: adds its user and system CPU seconds to build/times.txt
+    local TIMEFORMAT="%0U %0S ${1//%/%%}"
+    { time "${@:2}" 2>&3; } 3>&2 2>>build/times.txt
+}
+
 check() { # check NAME COMMAND...
     say "$1"
-    "${@:2}"
+    timed "$@"
     count $? "$1"
 }
 
@@ -46,7 +51,7 @@ work_off_queue() {
     for i in "${!queued[@]}"; do
         [ "$i" -lt 2 ] || wait -n
         eval "words=(${queued[i]})"
-        { "${words[@]:1}"; echo $? >"build/later/$i.status"; } >"build/later/$i.log" 2>&1 &
+        { timed "${words[@]}"; echo $? >"build/later/$i.status"; } >"build/later/$i.log" 2>&1 &
     done
     wait
 }
