@@ -22,7 +22,8 @@ import re
 import sys
 
 import parts
-from layers import FORMER, INCLUDE
+from layers import FORMER
+from repository import INCLUDE, reachable
 
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
@@ -146,17 +147,6 @@ def group_by_macros(headers: dict[str, Header], absent: set[str]) -> dict[str, l
     return groups
 
 
-def without_engine(names, headers):
-    """The headers that a file needs which only uses nodes."""
-    found, left = set(), [UMBRELLA, *filter(NAMED.match, names)]
-    while left:
-        name = left.pop()
-        if name in headers and name not in found:
-            found.add(name)
-            left += headers[name].calls
-    return found
-
-
 def section(names, headers, known):
     """The text of these headers, behind all that they include of other libraries."""
     outside = {other for name in names for other in headers[name].includes} - set(headers) - known
@@ -179,7 +169,9 @@ def amalgamate(chosen: set[str]) -> str:
     groups = group_by_macros(headers, absent)
     always = set()
     names = groups.pop("")
-    calls = without_engine(names, headers)
+    # The headers that a file needs if it only uses nodes.
+    calls = reachable([UMBRELLA, *filter(NAMED.match, names)],
+                      lambda name: headers[name].calls if name in headers else [])
     behind = [name for name in names if name not in calls and name != ENGINE]
     wanted = any_defined(["QUORATE_WITH_ENGINE", *MACROS])
     implied = "".join(f"#if {any_defined(others)}\n#undef {macro}\n#define {macro}\n#endif\n"

@@ -15,10 +15,9 @@ else belongs there stands behind the name, `(rule: outsiders-campaign; Z60)`. Th
 import re
 import sys
 
-from tidy import ROOT, without_comments
+from repository import report, source_files, without_comments
 
 RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
-FOLDERS = ("include", "test", "example", "doc", ".ci")
 NOT_READ = ("test/fuzz/corpus/", "test/tools/citations.py")   # no text; explains what it looks for
 BEFORE_PATHS = ("", "include/quorate/", "test/")              # what a path on the pages leaves out
 
@@ -28,10 +27,8 @@ NAME = r"`([A-Za-z_]\w*)`"
 
 def read_all():
     """name -> text of every file that people read."""
-    paths = [p for folder in FOLDERS for p in (ROOT / folder).rglob("*")] + list(ROOT.glob("*"))
-    files = {p.relative_to(ROOT).as_posix(): p for p in sorted(paths) if p.is_file()}
     return {name: "" if name.startswith(NOT_READ) else p.read_text(errors="replace")
-            for name, p in files.items() if "__pycache__" not in name}
+            for name, p in source_files().items()}
 
 
 def matches(pattern, files):
@@ -115,10 +112,7 @@ def main():
     check_no_design(files, problems)
     for page in (RULES, CASES):
         check_places(page, files, problems)
-    for problem in problems:
-        print(problem)
-    print(f"citations: {rules} rules, {cases} cases, {len(problems)} problems")
-    return 1 if problems else 0
+    return report("citations", problems, f"{rules} rules", f"{cases} cases")
 
 
 if __name__ == "__main__":

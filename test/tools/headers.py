@@ -17,7 +17,7 @@ import sys
 import typing
 
 import names
-from names import INCLUDE, declared, tokens_of
+from repository import INCLUDE, header_texts, reachable
 
 FLAGS = ["-std=c++20", "-fsyntax-only",
          "-Wall", "-Wextra", "-Wpedantic", "-Wconversion", "-Wshadow", "-Werror"]
@@ -37,23 +37,13 @@ class Header(typing.NamedTuple):
 
 def read_headers():
     direct, headers = {}, {}
-    for path in sorted(INCLUDE.rglob("*.hpp")):
-        text = path.read_text()
-        guard = text.index("#define QUORATE_")
-        always = BRANCH.sub("", text[guard:text.rindex("#endif")])
-        tokens = tokens_of(text)
-        name = path.relative_to(INCLUDE).as_posix()
+    for name, text in header_texts().items():
+        always = BRANCH.sub("", text[text.index("#define QUORATE_"):text.rindex("#endif")])
         direct[name] = re.findall(r"^#include <([^>]+)>", always, re.M)
-        headers[name] = Header(set(), set(tokens), {word for _, word in declared(tokens)})
-
-    def all_of(name):
-        if name in headers and not headers[name].includes:
-            for other in direct[name]:
-                headers[name].includes.update({other} | all_of(other))
-        return headers[name].includes if name in headers else set()
-
-    for name in headers:
-        all_of(name)
+    for name, text in header_texts().items():
+        includes = reachable(direct[name], lambda other: direct.get(other, []))
+        headers[name] = Header(set(includes), set(names.tokens_of(text)),
+                               {word for _, word in names.declared_in(name)})
     return headers
 
 

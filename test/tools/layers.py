@@ -12,8 +12,7 @@ import re
 import subprocess
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-INCLUDE = ROOT / "include"
+from repository import INCLUDE, ROOT, header_texts, report
 
 CONTRACTS = {"log_store", "snapshot_store", "transport", "clock", "state_machine", "codec",
              "entropy", "observer", "log_stores/files"}
@@ -145,12 +144,11 @@ def others_of(name):
 
 
 def edges():
-    for header in sorted((INCLUDE / "quorate").rglob("*.hpp")):
-        name = header.relative_to(INCLUDE / "quorate").as_posix()
-        for number, line in enumerate(header.read_text().splitlines(), 1):
+    for header, text in header_texts().items():
+        for number, line in enumerate(text.splitlines(), 1):
             match = re.match(r'\s*#\s*include\s*([<"])([^>"]+)[>"]', line)
-            if match:
-                yield name, number, match.group(1), match.group(2)
+            if match and header != "quorate.hpp":
+                yield header.removeprefix("quorate/"), number, match.group(1), match.group(2)
 
 
 def check_edges(problems):
@@ -341,10 +339,7 @@ def main():
     check_host(compiler, problems)
     check_json(compiler, problems)
     check_client(compiler, problems)
-    for problem in problems:
-        print(problem)
-    print(f"layers: {len(problems)} problems")
-    return 1 if problems else 0
+    return report("layers", problems)
 
 
 if __name__ == "__main__":

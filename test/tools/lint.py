@@ -17,7 +17,8 @@ import sys
 import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from repository import ROOT, interpreter_of
+
 OLDER = ROOT / "test/tools/not_linted.txt"
 RUFF = ROOT / "build/ruff"
 MYPY = ROOT / "build/mypy"
@@ -38,18 +39,6 @@ def new_files() -> list[str]:
     listed = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True).stdout
     older = set(OLDER.read_text().splitlines())
     return [name for name in listed.splitlines() if name not in older and (ROOT / name).is_file()]
-
-
-def interpreter_of(name: str) -> str:
-    """What runs a script, by its ending or first line: bash, python3, ...; empty: it is none."""
-    path = ROOT / name
-    if path.suffix in (".sh", ".py"):
-        return {".sh": "bash", ".py": "python3"}[path.suffix]
-    if path.suffix:
-        return ""
-    with path.open("rb") as file:
-        first = file.readline(200).decode(errors="replace")
-    return first.split("/")[-1].split()[-1] if first.startswith("#!") else ""
 
 
 def run(command: list[str]) -> str:

@@ -11,13 +11,12 @@ import pathlib
 import re
 import sys
 
-from tidy import ROOT, without_comments
+from repository import DIRECTIVE, ROOT, without_comments
 
 INCLUDE = ROOT / "include" / "quorate"
 PUSH = "// Hides macros of other libraries from this header.\n#include <quorate/macros/push.hpp>\n"
 POP = "#include <quorate/macros/pop.hpp>\n"
 ATTRIBUTE = re.compile(r"\[\[(gnu::|no_unique_address)")
-DIRECTIVE = re.compile(r"(?m)^[ \t]*#(.*\\\n)*.*$")
 FIRST = re.compile(r"(?m)^(?://.*\n)*namespace .*\{\n")
 LAST = re.compile(r"(?m)^\}  // namespace.*\n")
 

@@ -14,9 +14,8 @@ folder and its headers in a row, and the tests that cover them. This fails on
 import re
 import sys
 
-from tidy import ROOT, without_comments
+from repository import ROOT, header_texts, report, without_comments
 
-INCLUDE = ROOT / "include" / "quorate"
 PAGE = "test/unit/covered_elsewhere.txt"
 
 
@@ -42,8 +41,8 @@ def check_test(name, problems):
 
 
 def main():
-    paths = INCLUDE.rglob("*.hpp")
-    headers = {p.relative_to(INCLUDE).as_posix().removesuffix(".hpp") for p in paths}
+    headers = {name.removeprefix("quorate/").removesuffix(".hpp")
+               for name in header_texts() if name != "quorate.hpp"}
     tested = {name for name in headers if (ROOT / "test" / "unit" / f"{name}.cpp").exists()}
     listed, problems = set(), []
     for folder, names, covering in rows():
@@ -65,11 +64,7 @@ def main():
     for name in sorted(headers - tested - listed):
         problems.append(f"include/quorate/{name}.hpp: no test/unit/{name}.cpp, and not in the "
                         f"table of {PAGE}")
-    for problem in problems:
-        print(problem)
-    print(f"mirrors: {len(headers)} headers, {len(tested)} with a unit test, "
-          f"{len(problems)} problems")
-    return 1 if problems else 0
+    return report("mirrors", problems, f"{len(headers)} headers", f"{len(tested)} with a unit test")
 
 
 if __name__ == "__main__":

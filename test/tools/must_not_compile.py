@@ -19,7 +19,8 @@ import re
 import subprocess
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from repository import ROOT, report
+
 FOLDER = ROOT / "test" / "must_not_compile"
 FLAGS = ["-std=c++20", "-I", str(ROOT / "include"), "-I", str(ROOT / "test"), "-fsyntax-only",
          "-ftemplate-backtrace-limit=0"]
@@ -107,13 +108,12 @@ def main():
     arguments.add_argument("--only", default="", help="only files with this word in their name")
     chosen = arguments.parse_args()
     files = sorted(path for path in FOLDER.glob("*.cpp") if chosen.only in path.name)
+    if not files:
+        sys.exit(f"must_not_compile: no file has '{chosen.only}' in its name")
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         problems = sum(pool.map(lambda compiler: check(compiler, files), chosen.compilers), [])
-    for problem in problems:
-        print(problem)
-    print(f"must_not_compile: {len(files)} files, {len(chosen.compilers)} compilers, "
-          f"{len(problems)} problems")
-    return 1 if problems or not files else 0
+    counts = f"{len(files)} files", f"{len(chosen.compilers)} compilers"
+    return report("must_not_compile", problems, *counts)
 
 
 if __name__ == "__main__":

@@ -15,8 +15,8 @@ from collections.abc import Iterator
 
 import supported
 from layers import FORMER
-from supported import INCLUDE, LIST
-from tidy import ROOT, without_comments
+from repository import DIRECTIVE, ROOT, header_texts, pages, report, without_comments
+from supported import LIST
 
 FORWARD_DECLARATIONS = "quorate/fwd.hpp"  # its names are listed where they are defined
 DECLARES_HOSTS = "quorate/service/admin/make_host_handle.hpp"
@@ -45,7 +45,7 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}
 
 
 def tokens_of(text: str) -> list[str]:
-    return TOKEN.findall(re.sub(r"(?m)^[ \t]*#(.*\\\n)*.*$", "", without_comments(text)))
+    return TOKEN.findall(DIRECTIVE.sub("", without_comments(text)))
 
 
 def behind(tokens: list[str], at: int) -> int:
@@ -158,14 +158,13 @@ def declared(tokens: list[str], at: int = 0,
 
 @functools.cache
 def declared_in(header: str) -> list[tuple[tuple[str, ...], str]]:
-    return list(declared(tokens_of((INCLUDE / header).read_text())))
+    return list(declared(tokens_of(header_texts()[header])))
 
 
 def read_headers() -> tuple[dict[str, list[str]], list[str]]:
     """({header: its names in namespace quorate itself}, the names in a wrong namespace)."""
     found, misplaced = {}, []
-    for path in sorted(INCLUDE.rglob("*.hpp")):
-        header = path.relative_to(INCLUDE).as_posix()
+    for header in header_texts():
         folder = FAMILIES.get(header) or (header.split("/")[1] if header.count("/") > 1 else None)
         if header.removeprefix("quorate/").removesuffix(".hpp") in FORMER:
             continue  # names that nobody should write any more
@@ -180,7 +179,7 @@ def read_headers() -> tuple[dict[str, list[str]], list[str]]:
 
 def check_listed_exist(listed: dict[str, supported.Header]) -> Iterator[str]:
     for path, header in listed.items():
-        if not (INCLUDE / path).is_file():
+        if path not in header_texts():
             yield f"{LIST.name}: there is no header {path}"
             continue
         provided = {"::".join((*space[1:], name))
@@ -202,7 +201,7 @@ def check_public_are_listed(listed: dict[str, supported.Header],
 
 
 def check_pages(listed: dict[str, supported.Header]) -> Iterator[str]:
-    for page in [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]:
+    for page in pages():
         for number, line in enumerate(page.read_text().splitlines(), 1):
             for path in INCLUDE_PATH.findall(line):
                 if path not in listed:
@@ -215,11 +214,8 @@ def main() -> int:
     public, misplaced = read_headers()
     problems = [*check_listed_exist(listed), *check_public_are_listed(listed, public), *misplaced,
                 *check_pages(listed)]
-    for problem in problems:
-        print(problem)
     count = len({name for header in listed.values() for name in header.names})
-    print(f"names: {count} supported ones in {len(listed)} headers, {len(problems)} problems")
-    return 1 if problems else 0
+    return report("names", problems, f"{count} supported ones in {len(listed)} headers")
 
 
 if __name__ == "__main__":

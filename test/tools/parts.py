@@ -14,7 +14,8 @@ import shutil
 import sys
 from typing import NamedTuple
 
-from layers import INCLUDE, ROOT, TO_ANALYSIS, edges
+from layers import TO_ANALYSIS, edges
+from repository import INCLUDE, ROOT, report
 
 
 class Part(NamedTuple):
@@ -131,8 +132,7 @@ def check() -> int:
                             f"{target}, which is in {used}; see PARTS in test/tools/parts.py")
     if not is_current("".join(TABLE.findall(PAGE.read_text())), table()):
         problems.append("doc/vendoring.md: the table is outdated; run test/tools/parts.py --write")
-    print(*problems, f"parts: {len(problems)} problems", sep="\n")
-    return 1 if problems else 0
+    return report("parts", problems)
 
 
 def main() -> int:

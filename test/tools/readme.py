@@ -10,12 +10,12 @@ file of the repository leads to one, and to a heading that it has. The README's 
 page once, and each of its other blocks stands below a line <!-- run by PATH --> that names its
 test. doc/examples.md lists each example. With --rewrite, a piece that is a definition is replaced
 by that definition as it is now."""
-import pathlib
 import re
 import sys
 import textwrap
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from repository import ROOT, pages, report
+
 BLOCK = re.compile(r"(?m)^(?P<from>[ ]*<!-- from (?P<source>\S+) -->\n+)?"
                    r"(?P<indent>[ ]*)```(?P<language>cpp|python)\n(?P<code>(?:.*\n)*?)[ ]*```$")
 FENCED = re.compile(r"(?m)^ *```(?P<language>\w*)\n(?P<code>(?:.*\n)*?) *```$")
@@ -134,7 +134,7 @@ def check_examples(problems: list[str]) -> None:
 
 def main():
     problems, blocks = [], 0
-    for path in [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]:
+    for path in pages():
         text = path.read_text()
         if "--rewrite" in sys.argv[1:]:
             text = rewrite(text)
@@ -146,10 +146,7 @@ def main():
     check_examples(problems)
     if blocks == 0:
         problems.append("README.md: shows no program")
-    for problem in problems:
-        print(problem)
-    print(f"readme: {blocks} blocks of code, {len(problems)} problems")
-    return 1 if problems else 0
+    return report("readme", problems, f"{blocks} blocks of code")
 
 
 if __name__ == "__main__":

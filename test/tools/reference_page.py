@@ -11,7 +11,8 @@ import sys
 import textwrap
 
 import supported
-from tidy import LINE_COLUMNS_MAX, ROOT
+from repository import ROOT
+from tidy import LINE_COLUMNS_MAX
 
 sys.path.insert(0, str(ROOT / "doc/site"))
 import reference  # noqa: E402

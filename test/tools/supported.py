@@ -3,12 +3,12 @@
 """Reads public_names.txt, the list of supported headers and names. Its head describes its form."""
 import dataclasses
 import functools
-import pathlib
 import re
 import sys
 
-LIST = pathlib.Path(__file__).resolve().with_name("public_names.txt")
-INCLUDE = LIST.parents[2] / "include"
+from repository import INCLUDE, ROOT, reachable
+
+LIST = ROOT / "test/tools/public_names.txt"
 
 # An entry with the lines that continue it, or any other line that is no comment.
 ENTRY = re.compile(r"(?m)^(?!#).*\S.*(?:\n {5,}\S.*)*")
@@ -58,7 +58,4 @@ def direct_includes(path: str) -> list[str]:
 
 def with_includes(path: str) -> list[str]:
     """A header and all headers of the library that it includes, the nearest first."""
-    found = [path]
-    for header in found:  # grows while it is read
-        found += [other for other in direct_includes(header) if other not in found]
-    return found
+    return reachable([path], direct_includes)

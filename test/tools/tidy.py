@@ -5,11 +5,11 @@
 
 The length of a header and the number of a class's members are only reported: code is split where it
 has two jobs, and never to meet a number."""
-import pathlib
 import re
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from repository import DIRECTIVE, blank, interpreter_of, report, source_files, without_comments
+
 LICENSE = ("Copyright (c) 2026 the quorate authors.",
            "Distributed under the Boost Software License, Version 1.0. (See LICENSE.)")
 LINE_COLUMNS_MAX = 100
@@ -20,6 +20,8 @@ TABLE_ROW = r"\s*case [\w:]+: return\s*;"  # maps a value to a text; it adds not
 MEMBERS_MAX = 12            # data members of a class (those of a struct are a list of values); more
                             # is reported, and no problem
 LONE_LINK = r"\s*([-*] )?!?\[[^\]]*\]\(\S*\)[.,:]?"    # nothing to wrap
+# Besides C++ files and scripts, these have their columns checked.
+OTHER_FILES = ("*.md", "*.cmake", "CMakeLists.txt", "Jamfile", "test/scripts/*.txt")
 
 # Here each stated precondition is asserted.
 ASSERTING_FOLDERS = ("include/quorate/core/", "include/quorate/driver/")
@@ -70,18 +72,6 @@ SIMULATED_BANNED = {
     r"\bstd::shuffle\b": ("differs between standard libraries, so a seed would not replay", set()),
     r"\bstd::unordered_\w+": ("its order differs between standard libraries", set()),
 }
-
-
-def blank(match):
-    """Keeps the lines and the columns of what it removes."""
-    return re.sub(r"[^\n]", " ", match.group(0))
-
-
-def without_comments(text):
-    """The text with comments and the insides of string literals blanked."""
-    pattern = (r'R"(\w*)\((?:.|\n)*?\)\1"|"(?:\\.|[^"\\\n])*"'
-               r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'|//[^\n]*|/\*(?:.|\n)*?\*/")
-    return re.sub(pattern, blank, text)
 
 
 def check_head(name, lines, problems):
@@ -222,12 +212,10 @@ def report_size(name, lines, code, reports):
             reports.append(f"{name}:{line}: {of} has {members} data members: is a type missing?")
 
 
-def check_file(path, problems, reports):
-    name = path.relative_to(ROOT).as_posix()
-    text = path.read_text()
+def check_file(name, text, problems, reports):
     lines = text.splitlines()
     no_comments = without_comments(text)
-    code = re.sub(r"(?m)^[ \t]*#(.*\\\n)*.*$", blank, no_comments)  # no preprocessor lines
+    code = DIRECTIVE.sub(blank, no_comments)
     # A suite is a namespace, and not the head of what follows.
     code = re.sub(r"(?m)^BOOST_AUTO_TEST_SUITE.*$", blank, code)
     public = name.startswith("include/")
@@ -242,7 +230,7 @@ def check_file(path, problems, reports):
         check_mutants(name, lines, problems)
     if name.startswith(ASSERTING_FOLDERS):
         check_preconditions(name, lines, code, problems)
-    if path.suffix == ".hpp":
+    if name.endswith(".hpp"):
         guarded = name if public else None
         if guarded:
             check_guard(name, lines, problems)
@@ -259,15 +247,6 @@ def check_file(path, problems, reports):
                             "takes 10 s)")
 
 
-def is_script(path):
-    if path.suffix in (".py", ".sh", ".cmake") or path.name in ("CMakeLists.txt", "Jamfile"):
-        return True
-    if path.suffix:
-        return False
-    with path.open("rb") as file:
-        return file.read(2) == b"#!"
-
-
 def without_fences(lines):
     """The lines of a page; those of a table or a fenced block, and lone links, are empty."""
     fenced = False
@@ -278,43 +257,31 @@ def without_fences(lines):
         yield "" if free else line
 
 
-def check_other(path, problems):
+def check_other(name, path, problems):
     """The columns of pages, scripts and build files; nothing wraps these for us."""
-    name = path.relative_to(ROOT).as_posix()
     lines = path.read_text().splitlines()
     if path.suffix == ".md":
         lines = without_fences(lines)
-    elif path.parent == ROOT / "test/scripts":
+    elif path.match("test/scripts/*"):
         lines = (line if line.startswith("#") else "" for line in lines)  # a trace is as it is
     check_columns(name, lines, problems)
 
 
-def is_other(path):
-    return path.suffix == ".md" or path.match("test/scripts/*.txt") or is_script(path)
-
-
-def files_below(folder):
-    """Below the root itself there is build/, too."""
-    paths = (ROOT / folder).rglob("*") if folder else ROOT.iterdir()
-    skipped = {ROOT / "test/fuzz/corpus", ROOT / "test/released/2dab5b9"}
-    return sorted(path for path in paths if path.is_file() and skipped.isdisjoint(path.parents))
-
-
 def main():
     problems, reports, count = [], [], 0
-    for folder in ("", "include", "test", "example", "doc", ".ci"):
-        for path in files_below(folder):
-            if path.suffix in (".hpp", ".cpp"):
-                check_file(path, problems, reports)
-            elif is_other(path):
-                check_other(path, problems)
-            else:
-                continue
-            count += 1
-    for line in reports + problems:
+    for name, path in source_files().items():
+        if name.startswith(("test/fuzz/corpus/", "test/released/2dab5b9/")):
+            continue
+        if path.suffix in (".hpp", ".cpp"):
+            check_file(name, path.read_text(), problems, reports)
+        elif interpreter_of(name) or any(map(path.match, OTHER_FILES)):
+            check_other(name, path, problems)
+        else:
+            continue
+        count += 1
+    for line in reports:
         print(line)
-    print(f"tidy: {count} files, {len(problems)} problems")
-    return 1 if problems else 0
+    return report("tidy", problems, f"{count} files")
 
 
 if __name__ == "__main__":
