@@ -4,42 +4,13 @@
 """Fails if a header includes a layer that it must not depend on (see doc/design.md), or if two
 classes of driver/ refer to each other.
 
-It reads the #include lines of include/quorate, and then asks the compiler which files core/ and
-quorums/ include indirectly."""
-import argparse
-import pathlib
+It reads the #include lines of include/quorate, and then asks g++ which files the headers in
+UNREACHABLE include indirectly."""
 import re
 import subprocess
 import sys
 
 from repository import INCLUDE, ROOT, header_texts, report
-
-CONTRACTS = {"log_store", "snapshot_store", "transport", "clock", "state_machine", "codec",
-             "entropy", "observer", "log_stores/files"}
-# The contracts about who decides: the only ones that the protocol knows.
-DECISIONS = {"quorum_system", "quorum_kind", "term_policy"}
-
-# What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
-NODE_VALUES = {"node/announced_address",
-               "node/blocking_executor", "node/check_contracts", "node/check_policies",
-               "node/changes", "node/default_parts", "node/lost_quorum_report", "node/office",
-               "node/options",
-               "node/policies", "node/position",
-               "node/quorum_of", "node/start", "node/until"}
-NODE = {"node", "src"}
-# What a user names of service/. No other layer includes it, and quorate.hpp does not.
-SERVICE = {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
-           "serve_tls", "server", "threaded_node", "with_tls"}
-
-# Many groups in one process. quorate.hpp includes none of it.
-HOSTING = {"host"}
-
-# What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
-CALLS = ("driver/calls/", "driver/machine/")
-
-# Tools for bits, which include nothing of ours: every layer may use them.
-BITS = {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "core/ring", "macros/push",
-        "macros/pop"}
 
 # Where released programs find what has another name or place now. They lead there, wherever it is.
 FORMER = {"crc32c", "effects", "former_names", "node/node", "splitmix64", "uuid_text"}
@@ -47,6 +18,35 @@ FORMER = {"crc32c", "effects", "former_names", "node/node", "splitmix64", "uuid_
 TO_ANALYSIS = {"quorums/analysis", "quorums/availability", "quorums/load",
                "quorums/minimal_quorums", "quorums/search", "quorums/strategy"}
 FORMER |= TO_ANALYSIS
+
+# layer -> its headers. Any other header belongs to the layer that is named like its folder, or to
+# the vocabulary if it is in no folder.
+MEMBERS = {
+    # Tools for bits, which include nothing of ours: every layer may use them.
+    "bits": {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "core/ring",
+             "macros/push", "macros/pop"},
+    "contracts": {"log_store", "snapshot_store", "transport", "clock", "state_machine", "codec",
+                  "entropy", "observer", "log_stores/files"},
+    # The contracts about who decides: the only ones that the protocol knows.
+    "decisions": {"quorum_system", "quorum_kind", "term_policy"},
+    "analysis": TO_ANALYSIS | {"membership/survival"},
+    "status": {"node/status", "hosting/status", "hosting/log_figures", "hosting/preferred_leader"},
+    # What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
+    "node values": {"node/announced_address", "node/blocking_executor", "node/check_contracts",
+                    "node/check_policies", "node/changes", "node/default_parts",
+                    "node/lost_quorum_report", "node/office", "node/options", "node/policies",
+                    "node/position", "node/quorum_of", "node/start", "node/until"},
+    "node": {"node", "src"},
+    "former": FORMER - TO_ANALYSIS,
+    # Many groups in one process. quorate.hpp includes none of it.
+    "hosting": {"host"},
+    "compiled host": {"host_src"},
+    # What a user names of service/. No other layer includes it, and quorate.hpp does not.
+    "service": {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
+                "serve_tls", "server", "threaded_node", "with_tls"},
+}
+# What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
+CALLS = ("driver/calls/", "driver/machine/")
 
 # layer -> the layers it may include
 WORDS = {"bits", "vocabulary", "codecs"}
@@ -94,11 +94,35 @@ ALLOWED = {
                        "driver", "backups", "machines", "clocks", "service"},
 }
 
-# The protocol and the quorum systems know no I/O and no Boost.System.
-# Quorum systems can be used on their own, with the standard library alone.
-FORBIDDEN_IN_PURE = {"core": ("boost/asio", "boost/system/error_code.hpp"), "quorums": ("boost/",),
-                     "analysis": ("boost/asio", "boost/system/error_code.hpp")}
-# Libraries that are neither, and how the names of the headers begin that are there for their users.
+HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
+               "log_stores/wal.hpp", "transports/tcp.hpp")
+NOT_FOR_CLIENTS = ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
+                   "quorate/service/http/", "boost/beast", "boost/json", "openssl/")
+# What headers must not include, not even indirectly. Each rule has: the headers or their folders,
+# the QUORATE_SEPARATE_ macros that are defined, parts of the forbidden paths, and why.
+UNREACHABLE = [
+    ("quorate/core/ quorate/analysis/", (), ("boost/asio", "boost/system/error_code.hpp"),
+     "this layer knows no I/O and no Boost.System"),
+    ("quorate/quorums/", (), ("boost/",), "quorum systems need only the standard library"),
+    ("quorate.hpp", ("COMPILATION",),
+     ("quorate/core/", "quorate/driver/engine.hpp", "log_stores/wal.hpp", "boost/container/"),
+     "the engine is compiled elsewhere"),
+    ("quorate.hpp", ("COMPILATION",), ("quorate/service/", "boost/beast", "boost/json"),
+     "only the service layer may"),
+    ("quorate/host.hpp quorate/hosting/lost_groups.hpp quorate/backups/restore_host.hpp",
+     ("COMPILATION", "HOST"), HOST_ENGINE, "the host is compiled elsewhere"),
+    ("quorate/host_src.hpp", ("COMPILATION", "HOST"), ("boost/beast", "boost/json", "openssl/"),
+     "a compiled host needs no other library"),
+    ("quorate/json.hpp", ("SERVICE",), ("boost/asio", "boost/beast", "boost/json"),
+     "the parser is compiled elsewhere"),
+    ("quorate/client.hpp", (), NOT_FOR_CLIENTS, "a client needs no node, server or OpenSSL"),
+    ("quorate/client_src.hpp", ("CLIENT",), NOT_FOR_CLIENTS,
+     "a client needs no node, server or OpenSSL"),
+    ("quorate/client.hpp", ("CLIENT",),
+     ("client/protocol.hpp", "stream/messages.hpp", "asio/ip/tcp.hpp"),
+     "the client is compiled elsewhere"),
+]
+# The start of a header's path -> the library, other than Boost, that the header may include.
 OTHERS = {"log_stores/rocksdb": "rocksdb/", "transports/tls": "openssl/"}
 # System headers that do I/O, and the layers that may use them. sys/auxv.h only tells what the
 # processor has.
@@ -110,33 +134,12 @@ SYSTEM_HEADER = "driver/sync_signal.hpp"
 
 def layer_of(name):
     """name: a path below include/quorate."""
-    parts = pathlib.PurePath(name).parts
-    if name in ("node/status.hpp", "hosting/status.hpp", "hosting/log_figures.hpp",
-                "hosting/preferred_leader.hpp"):
-        return "status"
-    if name.removesuffix(".hpp") in NODE_VALUES:
-        return "node values"
-    if name.removesuffix(".hpp") in NODE:
-        return "node"
-    if name.removesuffix(".hpp") in SERVICE:
-        return "service"
-    if name == "host_src.hpp":
-        return "compiled host"
-    if name.removesuffix(".hpp") in HOSTING:
-        return "hosting"
+    for layer, members in MEMBERS.items():
+        if name.removesuffix(".hpp") in members:
+            return layer
     if name.startswith(CALLS):
         return "calls"
-    if name.removesuffix(".hpp") in BITS:
-        return "bits"
-    if name.removesuffix(".hpp") in TO_ANALYSIS | {"membership/survival"}:
-        return "analysis"
-    if name.removesuffix(".hpp") in FORMER:
-        return "former"
-    if len(parts) > 1 and name.removesuffix(".hpp") not in CONTRACTS:
-        return parts[0]
-    if name.removesuffix(".hpp") in DECISIONS:
-        return "decisions"
-    return "contracts" if name.removesuffix(".hpp") in CONTRACTS else "vocabulary"
+    return name.split("/")[0] if "/" in name else "vocabulary"
 
 
 def others_of(name):
@@ -256,89 +259,26 @@ def check_reach(problems):
     check_cycles(graph, problems)
 
 
-def check_purity(compiler, problems):
-    for folder, forbidden in FORBIDDEN_IN_PURE.items():
-        for header in sorted((INCLUDE / "quorate" / folder).rglob("*.hpp")):
-            command = [compiler, "-std=c++20", "-I", str(INCLUDE), "-M", "-x", "c++", str(header)]
-            run = subprocess.run(command, capture_output=True, text=True)
-            name = header.relative_to(ROOT).as_posix()
-            if run.returncode != 0:
-                problems.append(f"{name}: {run.stderr.strip().splitlines()[0]}")
-            for word in forbidden:
-                if word in run.stdout:
-                    problems.append(f"{name}: includes {word}, perhaps through another header")
-
-
-def check_calls(compiler, problems):
-    """Who compiles the engine elsewhere must not read it in each file."""
-    command = [compiler, "-std=c++20", "-DQUORATE_SEPARATE_COMPILATION", "-I", str(INCLUDE), "-M",
-               "-x", "c++", str(INCLUDE / "quorate.hpp")]
-    run = subprocess.run(command, capture_output=True, text=True, check=True)
-    for word in ("quorate/core/", "quorate/driver/engine.hpp", "log_stores/wal.hpp",
-                 "boost/container/"):
-        if word in run.stdout:
-            problems.append(f"quorate.hpp: includes {word}, though the engine is elsewhere")
-    for word in ("quorate/service/", "boost/beast", "boost/json"):
-        if word in run.stdout:
-            problems.append(f"quorate.hpp: includes {word}, which only the service layer may")
-
-
-def check_host(compiler: str, problems: list[str]) -> None:
-    """A file that uses a compiled host does not read it, and the host needs no other library."""
-    engine = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
-              "log_stores/wal.hpp", "transports/tcp.hpp")
-    forbidden = {"host.hpp": engine, "hosting/lost_groups.hpp": engine,
-                 "backups/restore_host.hpp": engine,
-                 "host_src.hpp": ("boost/beast", "boost/json", "openssl/")}
-    for name, words in forbidden.items():
-        command = [compiler, "-std=c++20", "-DQUORATE_SEPARATE_COMPILATION",
-                   "-DQUORATE_SEPARATE_HOST", "-I", str(INCLUDE), "-M", "-x", "c++",
-                   str(INCLUDE / "quorate" / name)]
-        run = subprocess.run(command, capture_output=True, text=True, check=True)
-        problems += [f"quorate/{name}: includes {word} with QUORATE_SEPARATE_HOST"
-                     for word in words if word in run.stdout]
-
-
-def check_json(compiler, problems):
-    """A file that maps its types does not read the parser, if that is compiled elsewhere."""
-    command = [compiler, "-std=c++20", "-DQUORATE_SEPARATE_SERVICE", "-I", str(INCLUDE), "-M",
-               "-x", "c++", str(INCLUDE / "quorate/json.hpp")]
-    run = subprocess.run(command, capture_output=True, text=True, check=True)
-    for word in ("boost/asio", "boost/beast", "boost/json"):
-        if word in run.stdout:
-            problems.append(f"quorate/json.hpp: includes {word}, though the parser is elsewhere")
-
-
-def check_client(compiler: str, problems: list[str]) -> None:
-    """A client reads nothing of a node, a server or OpenSSL. If it is compiled elsewhere, a file
-    that uses it reads neither its protocol nor its sockets."""
-    never = ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
-             "quorate/service/http/", "boost/beast", "boost/json", "openssl/")
-    elsewhere = ("client/protocol.hpp", "stream/messages.hpp", "asio/ip/tcp.hpp")
-    separate = ["-DQUORATE_SEPARATE_CLIENT"]
-    for header, macros, words in (("client", [], never), ("client_src", separate, never),
-                                  ("client", separate, elsewhere)):
-        name = f"quorate/{header}.hpp"
-        command = [compiler, "-std=c++20", *macros, "-I", str(INCLUDE), "-M", "-x", "c++",
-                   str(INCLUDE / name)]
-        run = subprocess.run(command, capture_output=True, text=True, check=True)
-        problems.extend(f"{' '.join([name, *macros])}: includes {word}, which it does not need"
-                        for word in words if word in run.stdout)
+def check_unreachable(problems: list[str]) -> None:
+    for paths, separate, forbidden, why in UNREACHABLE:
+        macros = [f"-DQUORATE_SEPARATE_{name}" for name in separate]
+        for path in (INCLUDE / name for name in paths.split()):
+            for header in sorted(path.rglob("*.hpp")) if path.is_dir() else [path]:
+                command = ["g++", "-std=c++20", *macros, "-I", INCLUDE, "-M", "-x", "c++", header]
+                run = subprocess.run(command, capture_output=True, text=True)
+                where = " ".join([header.relative_to(ROOT).as_posix(), *macros])
+                if run.returncode != 0:
+                    problems.append(f"{where}: {run.stderr.strip().splitlines()[0]}")
+                problems += [f"{where}: includes {word}, perhaps through another header: {why}"
+                             for word in forbidden if word in run.stdout]
 
 
 def main():
-    arguments = argparse.ArgumentParser(description=__doc__)
-    arguments.add_argument("--compiler", default="g++")
     problems = []
     check_edges(problems)
     check_port(problems)
     check_reach(problems)
-    compiler = arguments.parse_args().compiler
-    check_purity(compiler, problems)
-    check_calls(compiler, problems)
-    check_host(compiler, problems)
-    check_json(compiler, problems)
-    check_client(compiler, problems)
+    check_unreachable(problems)
     return report("layers", problems)
 
 
