@@ -218,33 +218,27 @@ def check_file(name, text, problems, reports):
     code = DIRECTIVE.sub(blank, no_comments)
     # A suite is a namespace, and not the head of what follows.
     code = re.sub(r"(?m)^BOOST_AUTO_TEST_SUITE.*$", blank, code)
-    public = name.startswith("include/")
     if not name.startswith("test/must_not_compile/"):
         check_head(name, lines, problems)
     check_lines(name, lines, problems)
-    if not public and len(lines) > SOURCE_LINES_MAX:
-        problems.append(f"{name}: {len(lines)} lines, at most {SOURCE_LINES_MAX}")
     check_functions(name, code, problems)
-    if public:
-        report_size(name, lines, code, reports)
-        check_mutants(name, lines, problems)
+    if not name.startswith("include/"):
+        if len(lines) > SOURCE_LINES_MAX:
+            problems.append(f"{name}: {len(lines)} lines, at most {SOURCE_LINES_MAX}")
+        if name != "test/main.cpp" and re.search(r"#\s*include\s*<boost/test/included/", text):
+            problems.append(f"{name}: only test/main.cpp includes the included Boost.Test (it "
+                            "takes 10 s)")
+        return
+    report_size(name, lines, code, reports)
+    check_mutants(name, lines, problems)
     if name.startswith(ASSERTING_FOLDERS):
         check_preconditions(name, lines, code, problems)
     if name.endswith(".hpp"):
-        guarded = name if public else None
-        if guarded:
-            check_guard(name, lines, problems)
-    if public:
-        allowed = ERASED_IN_SERVICE if name.startswith(SERVICE) else ()
-        check_words(name, no_comments, {w: b for w, b in BANNED.items() if w not in allowed},
-                    problems)
-        if name.removeprefix("include/quorate/").rpartition("/")[0].split("/")[0] \
-                in SIMULATED_FOLDERS:
-            check_words(name, no_comments, SIMULATED_BANNED, problems)
-    elif "boost/test/included/" in code + text and name != "test/main.cpp":
-        if re.search(r"#\s*include\s*<boost/test/included/", text):
-            problems.append(f"{name}: only test/main.cpp includes the included Boost.Test (it "
-                            "takes 10 s)")
+        check_guard(name, lines, problems)
+    allowed = ERASED_IN_SERVICE if name.startswith(SERVICE) else ()
+    check_words(name, no_comments, {w: b for w, b in BANNED.items() if w not in allowed}, problems)
+    if name.removeprefix("include/quorate/").rpartition("/")[0].split("/")[0] in SIMULATED_FOLDERS:
+        check_words(name, no_comments, SIMULATED_BANNED, problems)
 
 
 def without_fences(lines):
