@@ -85,17 +85,18 @@ foreach(name IN LISTS servers)
 endforeach()
 
 # --- small programs -------------------------------------------------------------------------------
-foreach(name backup billing counter grow threads three_nodes)
+foreach(name backup billing grow threads three_nodes)
     quorate_program(${name} ${name} LINK quorate::compiled)
 endforeach()
+quorate_program(counter counter WITHOUT_BASE LINK quorate::compiled)  # links as a user's does
 quorate_program(live_counter live_counter LINK quorate::compiled quorate::service)
 quorate_program(shards shards/shards.cpp LINK quorate::hosted)
 quorate_program(own_quorum own_quorum)
 quorate_program(tls_cluster tls_cluster LINK OpenSSL::SSL)
 quorate_program(check_history check_history)
 quorate_program(conformance conformance OPTIMIZED)
-quorate_program(simulate simulate ${simulating} LINK simulated_engine simulated_fleet)
+quorate_program(simulate simulate ${simulating} LINK quorate_sim_engine quorate_sim_fleet)
 quorate_program(own_machine own_machine ${simulating})
 if(simulating)  # with the base, it compiles the engine itself
-    target_link_libraries(own_machine PRIVATE simulated_engine)
+    target_link_libraries(own_machine PRIVATE quorate_sim_engine)
 endif()

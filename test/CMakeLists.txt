@@ -66,7 +66,7 @@ else()  # a shell script makes the certificates
         ASAN ${threaded} host/lost_groups.cpp TSAN ${threaded})
 endif()
 quorate_program(scripts scripts/runner.cpp)
-target_compile_options(scripts PRIVATE -O0 -UNDEBUG)
+target_compile_options(scripts PRIVATE "$<$<NOT:$<BOOL:${QUORATE_PRECOMPILE}>>:-O0;-UNDEBUG>")
 quorate_check(scripts 120 <scripts> "${here}/scripts")
 quorate_check(stock_http 900 "${here}/stock/run" <stock> <quoratectl> ASAN)
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
@@ -102,21 +102,12 @@ if(QUORATE_ROCKSDB)
         ASAN rocksdb unit/log_stores/rocksdb.cpp)
 endif()
 
-if(LINUX AND NOT QUORATE_SANITIZE)
+if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     # Through TLS, a client cannot read why it is refused, or connect to a paused server.
     quorate_check(process_limits_over_tls 1200 <process>
         --run_test=process_client_limits,process_redis_protocol
         --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*,*was_idle*
         --run_test=!process_client_limits/a_pipeline_of_reports* ENVIRONMENT QUORATE_CLIENT_TLS=1)
-    add_library(faulty_system MODULE devices/faulty_system.cpp)
-    target_link_libraries(faulty_system PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
-    quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)
-
-    quorate_program(group_server groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
-    quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
-    quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
-    quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
-    quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
 
     quorate_program(serve_sample serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
     quorate_check(serve 300 "${here}/serve/run" <serve_sample> <quoratectl> <stock>)
@@ -134,6 +125,19 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     # Two units include all headers, so a definition that is not inline does not link.
     quorate_program(link link WITHOUT_BASE LINK $<LINK_ONLY:quorate::compiled>)
     quorate_check(link 30 <link>)
+endif()
+
+if(LINUX AND NOT QUORATE_SANITIZE)
+    add_library(faulty_system MODULE devices/faulty_system.cpp)
+    target_link_libraries(faulty_system PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
+    quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)
+
+    quorate_program(group_server groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
+    quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
+    quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
+    quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
+    quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
+
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)
 endif()
@@ -172,7 +176,7 @@ released(own_quorum "now 5")
 
 # --- test/run --rest: searches, compiled by g++ with optimization ---------------------------------
 quorate_stage(optimized)
-quorate_suite(simulation 1800 sim ${simulating} LINK simulated_engine simulated_fleet)
+quorate_suite(simulation 1800 sim ${simulating} LINK quorate_sim_engine quorate_sim_fleet)
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 cores OPTIMIZED)
 quorate_check(conformance 120 <conformance> SAYS "state machine: findings

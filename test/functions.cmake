@@ -5,7 +5,6 @@
 option(QUORATE_TESTS_BY_FOLDER "Compile the test files of a folder as one unit" OFF)
 option(QUORATE_SANITIZE_ALL "Sanitize all tests, and not only those marked ASAN or TSAN" OFF)
 set(QUORATE_SERVERS_FROM "" CACHE PATH "The bin/ of an optimized build with the servers")
-include("${CMAKE_CURRENT_LIST_DIR}/boost_test.cmake")
 
 # The keyword that marks the tests of this build, or empty if this build has all tests.
 set(marked "")

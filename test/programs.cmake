@@ -81,8 +81,8 @@ endif()
 
 # quorate_compile(target [OPTIMIZED] [WITHOUT_BASE] [LINK library...]): gives a target our flags.
 #   OPTIMIZED     -O1 with the tests' assertions, for a program that finds more the faster it runs
-#   WITHOUT_BASE  for a program that only calls an engine which the base does not have; with the
-#                 base, the program would see the definitions and compile that engine again
+#   WITHOUT_BASE  it sees only the headers that it includes. With the base, a program that calls
+#                 the engine of another file would compile that engine again.
 function(quorate_compile target)
     cmake_parse_arguments(PARSE_ARGV 1 arg "OPTIMIZED;WITHOUT_BASE" "" LINK)
     target_link_libraries(${target} PRIVATE
@@ -136,8 +136,24 @@ if(QUORATE_SANITIZE)
     set(simulating "")
 endif()
 foreach(part engine fleet)
-    add_library(simulated_${part} STATIC EXCLUDE_FROM_ALL test/support/simulated_${part}.cpp)
-    quorate_compile(simulated_${part} ${simulating})
-    target_compile_definitions(simulated_${part} PUBLIC QUORATE_SEPARATE_COMPILATION)
+    add_library(quorate_sim_${part} STATIC EXCLUDE_FROM_ALL test/support/simulated_${part}.cpp)
+    quorate_compile(quorate_sim_${part} ${simulating})
+    target_compile_definitions(quorate_sim_${part} PUBLIC QUORATE_SEPARATE_COMPILATION)
 endforeach()
-target_compile_definitions(simulated_fleet PUBLIC QUORATE_SEPARATE_HOST)
+target_compile_definitions(quorate_sim_fleet PUBLIC QUORATE_SEPARATE_HOST)
+
+# main.cpp is the one file that includes the whole of Boost.Test. It is compiled once and linked to
+# every test program. It has no code of ours, and to optimize or sanitize it would take minutes. An
+# archive is linked behind the tests: as an object before them it would give optimized programs its
+# own unoptimized copies of inline functions, such as those of std::string.
+add_library(quorate_test_main STATIC EXCLUDE_FROM_ALL test/main.cpp)
+target_link_libraries(quorate_test_main PRIVATE quorate::quorate)
+target_compile_options(quorate_test_main PRIVATE -O0 -g0)
+# The macros of Boost.Test count with __COUNTER__, which newer compilers call an extension of C.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
+    target_compile_options(quorate_test_main INTERFACE -Wno-c2y-extensions)
+endif()
+# With a newer g++, BOOST_TEST with a message has a conversion that -Wconversion calls ambiguous.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    target_compile_options(quorate_test_main INTERFACE -Wno-conversion)
+endif()

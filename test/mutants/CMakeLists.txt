@@ -44,8 +44,6 @@ function(with_bugs_by_group name)
     set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 endfunction()
 
-include(../boost_test.cmake)
-
 # The tests that kill mutants. CI compiles them, so list a file only if matrix.txt needs a case of
 # it, and prefer a file that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp

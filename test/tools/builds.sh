@@ -28,20 +28,23 @@ newest=$PWD/build/newest-tools
 
 configure() { # configure BUILD
     local debug=(-DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 -DQUORATE_TESTS_BY_FOLDER=ON)
-    local servers="-DQUORATE_SERVERS_FROM=$PWD/build/demo/bin" compiler
-    local asan="-DQUORATE_SANITIZE=address,undefined"
+    local asan="-DQUORATE_SANITIZE=address,undefined" servers=-DQUORATE_SERVERS_FROM=$PWD/build
+    local compiler
     compiler=$(command -v clang++-16 g++ | head -n 1)
     local clang=("${debug[@]}" "-DCMAKE_CXX_COMPILER=$compiler")
     if command -v ld.lld-16 >/dev/null; then clang+=(-DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=lld); fi
+    # When the compiler changes, CMake would forget the other options.
+    grep -qs "CXX_COMPILER:.*=$compiler$" "build/$1/CMakeCache.txt" || clang+=(--fresh)
     local options base=("${clang[@]}" -DQUORATE_PRECOMPILE=ON)
     case $1 in
-    clang) options=("${base[@]}" "$servers") ;;
+    clang) # g++ has this warning too, but not when it only checks the syntax
+        options=("${base[@]}" "$servers/demo/bin" -DCMAKE_CXX_FLAGS=-Wimplicit-fallthrough) ;;
     clang-asan-ubsan) options=("${base[@]}" "$asan") ;;
     clang-asan-ubsan-all) options=("${base[@]}" "$asan" -DQUORATE_SANITIZE_ALL=ON) ;;
     clang-tsan) options=("${base[@]}" -DQUORATE_SANITIZE=thread) ;;
     mutants) options=("${clang[@]}" -DQUORATE_MUTANTS=ON) ;;
-    demo | release) options=(--preset "$1") ;;
-    gcc) options=("${debug[@]}" -DCMAKE_CXX_COMPILER=g++ "$servers") ;;
+    demo | gcc-release) options=(--preset "${1#gcc-}") ;;
+    gcc) options=("${debug[@]}" -DCMAKE_CXX_COMPILER=g++ "$servers/gcc-release/bin") ;;
     newest) # the libraries of this system do not fit that compiler
         options=("${debug[@]}" "-DCMAKE_CXX_COMPILER=$newest/bin/g++" "-DBOOST_ROOT=$newest"
             "-DCMAKE_PREFIX_PATH=$newest" "-DCMAKE_BUILD_RPATH=$newest/lib"
@@ -67,13 +70,13 @@ built() { check "$1: build ${*:2}" compile "$@"; } # the same, as a check
 objects() { ninja -C "build/$1" -t commands "${@:2}" | sed -n 's/.* -o \(\S*\.o\) -c .*/\1/p'; }
 
 # compiles BUILD TARGET...: the files of these targets, or these object files, have no error. No
-# code is generated, so this takes a third of the time of a build.
+# code is generated, so this takes a third of the time of a build. $flags has more options.
 compiles() {
     local target commands
     for target in "${@:2}"; do
         commands+=$(ninja -C "build/$1" -t commands "$target" |
             grep -F -e "/$target.dir/" -e " -o $target " |
-            sed -n 's/^ccache //; s/ -MD -MT .* -c / -fsyntax-only /p' | grep .)$'\n' ||
+            sed -n "s/^ccache //; s/ -MD -MT .* -c / ${flags-} -fsyntax-only /p" | grep .)$'\n' ||
             { echo "build/$1 has no files of $target" && return 1; }
     done
     printf %s "$commands" | (cd "build/$1" && compiling xargs -d '\n' -n 1 -P "$jobs" bash -c)
@@ -91,8 +94,8 @@ run_alone() {
 run_tests() {
     local start=(env) stages=${*:2} log=build/$1/ctest.log
     if [[ $1 = clang-* ]]; then start=("${fixed_addresses[@]}"); fi
-    say "$1: test $stages"
-    timed "$1: test $stages" "${start[@]}" ctest --test-dir "build/$1" -L "^${stages// /|^}" \
+    say "$1: test${stages:+ $stages}"
+    timed "$1: test${stages:+ $stages}" "${start[@]}" ctest --test-dir "build/$1" -L "^${stages// /|^}" \
         --output-on-failure --no-tests=error --no-label-summary --parallel "$((jobs + 2))" 2>&1 |
         tee "$log"
     count_test_cases "$1" "$log" "build/$1/Testing/Temporary/LastTest.log"

@@ -9,7 +9,7 @@
 long_table="\
 simulation    simulates twenty times as many seeds, all different from those of CI
 exhaustive    checks all interleavings within larger bounds
-gcc           builds and runs with g++ what CI runs with clang, and builds the servers with -O3
+gcc           builds with g++ and runs what CI runs with clang, against servers built with -O3
 sanitizers    runs all tests and examples with ASan and UBSan
 bench         checks that the benchmarks build
 fuzz          fuzzes each target for a minute, and checks that the corpora are current
@@ -82,8 +82,8 @@ seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
 fleets() { build/demo/bin/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
 start_simulation() { seeds 2001 keeps_running 2; }
 run_simulation() {
-    built release simulate && check "traces: a seed means the same without assertions" \
-        test/tools/traces.sh build/release/bin/simulate
+    built gcc-release simulate && check "traces: a seed means the same without assertions" \
+        test/tools/traces.sh build/gcc-release/bin/simulate
     built demo simulation && check "simulation: $long_seeds more seeds" \
         side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
     built demo simulate && check "simulation: $((long_seeds / 4)) fleets" \
@@ -102,10 +102,9 @@ run_exhaustive() {
         side_by_side long_scopes "$rivals" -- long_scopes "!$rivals"
 }
 
-start_gcc() { configure release; } # CI has compiled the files with -fsyntax-only
+start_gcc() { configure gcc-release; } # CI has compiled the files with -fsyntax-only
 run_gcc() {
-    built demo servers && built gcc quick rest && run_tests gcc quick rest
-    built release servers
+    built gcc-release servers && built gcc quick rest && run_tests gcc quick rest
 }
 
 start_sanitizers() { # CI has compiled the files without sanitizers, and many with them

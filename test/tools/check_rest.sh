@@ -28,10 +28,15 @@ check_code() {
 
 # g++ reads all files that only clang builds in CI. It uses no base, which would hide a missing
 # include. The long part `gcc` builds and runs them.
+#
+# Defining its include guard hides the node's engine, which would take a third of the time. g++
+# compiles it in build/demo, and here for the default policies and for the least that a user writes.
 gcc_compiles_the_rest() {
-    local files
-    mapfile -t files < <(objects gcc quick rest | grep -vxFf <(objects demo servers optimized))
-    [ ${#files[@]} -gt 0 ] && compiles gcc "${files[@]}"
+    local files whole='contract|quorate_compiled'
+    files=$(objects gcc quick rest | grep -vxFf <(objects demo servers optimized)) || return 1
+    # shellcheck disable=SC2046  # these paths have no spaces
+    flags=-DQUORATE_DRIVER_ENGINE_HPP compiles gcc $(grep -vE "$whole" <<<"$files") &&
+        compiles gcc $(grep -E "$whole" <<<"$files")
 }
 
 # These run whenever a CPU is idle. The longest come first, so that none is left alone at the end.
@@ -72,8 +77,8 @@ check_sanitized() {
 }
 
 count_engines() {
-    has_engines 99 clang rest && has_engines 99 demo servers optimized &&
-        has_engines 99 clang-asan-ubsan quick rest optimized && has_engines 99 clang-tsan quick rest
+    has_engines 8 clang rest && has_engines 8 demo servers optimized &&
+        has_engines 12 clang-asan-ubsan quick rest optimized && has_engines 4 clang-tsan quick rest
 }
 
 rest() {

@@ -17,13 +17,14 @@ measure_echo_server() {
 print_cost() {
     [ -s build/echo.txt ] || measure_echo_server
     times >build/total.txt
-    sort -rn -k1,1 build/times.txt | cat build/{echo,total}.txt - | tr , . |
-        LC_ALL=C awk -v name="$1" -v budget="${2:+ (budget: $2 echo servers)}" '
-        function row(seconds, what) { printf "%6d %13.0f  %s\n", seconds, seconds / echo, what }
-        NR == 1 { echo = $1 + $2; print " CPU s  echo servers" }
+    echo " CPU s  echo servers"
+    LC_ALL=C awk -v name="$1" -v budget="${2:+ (budget: $2 echo servers)}" '
+        function row(cpu, what) { return sprintf("%6d %13.0f  %.70s", cpu, cpu / echo, what) }
+        NR <= 3 { gsub(",", ".") }
+        NR == 1 { echo = $1 + $2; top = "sort -rn | head -n 15" }
         NR == 3 { split($0, part, /[ms]/); total = 60 * (part[1] + part[3]) + part[2] + part[4] }
-        NR > 3 && NR <= 18 && $1 + $2 >= echo / 2 { row($1 + $2, substr($0, length($1 $2) + 3)) }
-        END { row(total, name " in all" budget) }'
+        NR > 3 && $1 + $2 >= echo / 2 { print row($1 + $2, substr($0, length($1 $2) + 3)) | top }
+        END { close(top); print row(total, name " in all" budget) }' build/{echo,total,times}.txt
 }
 
 # has_engines LIMIT BUILD TARGET...: these targets compile at most LIMIT engines. An object file has

@@ -60,11 +60,9 @@ package_present() {
         return 0
     fi
     case "$1" in
-    g++) command -v g++ >/dev/null ;;
-    cmake) command -v cmake >/dev/null ;;
+    g++ | cmake | chromium | curl | openssl | python3 | shellcheck | clang-*-[0-9]*)
+        command -v "$1" >/dev/null ;;
     ninja-build) command -v ninja >/dev/null ;;
-    chromium | curl | openssl) command -v "$1" >/dev/null ;;
-    python3) command -v python3 >/dev/null ;;
     libsqlite3-dev) [ -e /usr/include/sqlite3.h ] ;;
     libssl-dev) [ -e /usr/include/openssl/ssl.h ] ;;
     redis-tools) command -v redis-cli >/dev/null && command -v redis-benchmark >/dev/null ;;
@@ -73,10 +71,7 @@ package_present() {
     golang-go) command -v go >/dev/null ;;
     clang-16) command -v clang++-16 >/dev/null ;;
     lld-16) command -v ld.lld-16 >/dev/null ;;
-    clang-tidy-22) command -v clang-tidy-22 >/dev/null ;;
-    shellcheck) command -v shellcheck >/dev/null ;;
     python3-pip) python3 -m pip --version >/dev/null 2>&1 ;;
-    clang-format-16) command -v clang-format-16 >/dev/null ;;
     llvm-16) command -v llvm-symbolizer-16 >/dev/null ;;
     libboost1.81-tools-dev) command -v b2 >/dev/null ;;
     libboost1.81-dev) boost_new_enough "${BOOST_ROOT:-/usr}" || boost_use_unpacked ;;
