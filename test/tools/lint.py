@@ -7,15 +7,18 @@ mypy on Python outside test/.
 
     test/tools/lint.py [FILE...]    all new files, or these
 
-New files are read together, as few sources that include them: each source would read Boost.Asio
-anew, which takes longer than to check what is new. ruff is not in Debian 12, and its mypy
-does not know the types of a current redis-py: they are installed to build/ruff and build/mypy."""
-import os
+clang-tidy reads the files together, in two large units, because parsing Boost and the library takes
+far longer than checking one file. The unit of the headers instantiates the node's engine, through
+the *src.hpp files. The unit of the other sources sees only its declaration, so it does not
+instantiate it again for each test's policies. It instantiates all other templates as usual.
+
+ruff is not in Debian 12, and its mypy does not know the types of a current redis-py: they are
+installed to build/ruff and build/mypy."""
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
-from concurrent.futures import ThreadPoolExecutor
 
 from repository import ROOT, interpreter_of
 
@@ -26,9 +29,16 @@ MYPY = ROOT / "build/mypy"
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
          "PRELOADED_BINARY"]
-# These replace syscall(2), as a benchmark does. So each is read with other files.
-REPLACE_SYSCALL = {"test/devices/faulty_system.cpp": "preloaded",
-                   "test/node/late_signal.cpp": "units"}
+# This replaces syscall(2), as a benchmark and a test of nodes do. So it is read alone.
+PRELOADED = "test/devices/faulty_system.cpp"
+# These sources are read with the headers: the global names of the benchmarks conflict with those of
+# tests, and only the simulated engine instantiates some templates of the simulator.
+WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
+# So are these, each in a namespace of its own. Add a source here if its global names conflict.
+IN_NAMESPACE = ("example/shards/", "example/stock/stock.cpp", "example/threads/",
+                "test/embedding/node.cpp", "test/fuzz/", "test/net/")
+ENGINE = "include/quorate/driver/engine.hpp"
+ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything", "-Wnonnull",
          "-Wreserved-identifier",
          *(f'-DQUORATE_{name}="."' for name in PATHS)]
@@ -47,31 +57,49 @@ def run(command: list[str]) -> str:
     return "" if done.returncode == 0 else done.stdout + done.stderr[-2000:]
 
 
+def includes_of(name: str) -> str:
+    """The #include lines of a file, with the conditions around them, for use in another folder."""
+    path = ROOT / name
+    lines = re.findall(r"^#(?:include|if|elif|else|endif).*\n", path.read_text(), re.M)
+    return re.sub(r'(?<=#include ")[^"]+',
+                  lambda m: str(path.parent / m[0]) if (path.parent / m[0]).exists() else m[0],
+                  "".join(lines))
+
+
+def units_of(files: list[str]) -> dict[str, str]:
+    """The names and texts of the few sources that include these files."""
+    units: dict[str, str] = {}
+    # A source comes after the files that its global names could disturb.
+    ordered = sorted(files, key=lambda name: (name.endswith(".cpp"), name.startswith(WITH_HEADERS)))
+    for number, name in enumerate(ordered):
+        text = f'#include "{ROOT / name}"\n'
+        for entry in ("main", "LLVMFuzzerTestOneInput"):
+            text = f"#define {entry} {entry}_{number}\n{text}#undef {entry}\n"
+        if name.endswith(".hpp") or name.startswith(WITH_HEADERS):
+            unit = "headers"
+        elif name.startswith(IN_NAMESPACE):
+            unit, text = "headers", f"{includes_of(name)}namespace file_{number} {{\n{text}}}\n"
+        else:
+            unit = "preloaded" if name == PRELOADED else "sources"
+        units[unit] = units.get(unit, "") + text
+    if "sources" in units:  # the guard hides the engine's functions, but its includes are needed
+        units["sources"] = f"{includes_of(ENGINE)}#define {ENGINE_GUARD}\n{units['sources']}"
+    return units
+
+
 def tidy(files: list[str]) -> list[str]:
-    """What clang-tidy says of headers, unit tests and other sources, one after the other."""
+    """What clang-tidy says of each unit, one after the other: a large one takes 7 GB."""
     shown = "|".join(files).replace(".", "[.]")
     # Older releases also search the system headers, which doubles the time.
     command = ["clang-tidy-22", "--quiet", "--config-file=.clang-tidy",
                f"--header-filter=/({shown})$"]
-    kinds: dict[str, list[str]] = {}
-    for name in files:
-        kind = "headers" if name.endswith(".hpp") else "units" if "/unit/" in name else "others"
-        kind = REPLACE_SYSCALL.get(name, kind)
-        if kind == "others" and name.startswith("test/fuzz/"):  # all define the same entry point
-            kind = name.replace("/", "_")
-        if kind == "others" and name.startswith("test/net/"):  # its `tcp` conflicts with others
-            kind = "net"
-        if kind == "others" and name.startswith(
-                ("test/bench/", "example/stock/stock.cpp", "example/shards/")):
-            kind = name.split("/")[1]  # their global names conflict with others
-        lines = kinds.setdefault(kind, [])
-        lines.append(f'#define main main_{len(lines)}\n#include "{ROOT / name}"\n#undef main\n')
+    objections = []
     with tempfile.TemporaryDirectory() as folder:
-        for kind, lines in kinds.items():
-            pathlib.Path(folder, f"{kind}.cpp").write_text("".join(lines))
-        with ThreadPoolExecutor(os.cpu_count()) as pool:
-            return list(pool.map(
-                lambda kind: run([*command, f"{folder}/{kind}.cpp", "--", *FLAGS]), kinds))
+        for unit, text in units_of(files).items():
+            source = pathlib.Path(folder, f"{unit}.cpp")
+            source.write_text(text)
+            objections.append(run([*command, str(source), "--", *FLAGS]))
+    return objections
 
 
 def check_types(files: list[str]) -> list[str]:
