@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <quorate/node.hpp>
 #include <quorate/src.hpp>
 #include "node_cluster.hpp"
 
