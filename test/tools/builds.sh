@@ -93,10 +93,10 @@ run_alone() {
 # run at a time than there are CPUs, because the tests of real servers mostly wait.
 run_tests() {
     local start=(env) stages=${*:2} log=build/$1/ctest.log
+    local name="$1: test${stages:+ $stages}"
     if [[ $1 = clang-* ]]; then start=("${fixed_addresses[@]}"); fi
-    say "$1: test${stages:+ $stages}"
-    timed "$1: test${stages:+ $stages}" "${start[@]}" ctest --test-dir "build/$1" -L "^${stages// /|^}" \
-        --output-on-failure --no-tests=error --no-label-summary --parallel "$((jobs + 2))" 2>&1 |
-        tee "$log"
+    say "$name"
+    timed "$name" "${start[@]}" ctest --test-dir "build/$1" -L "^${stages// /|^}" --no-tests=error \
+        --output-on-failure --no-label-summary --parallel "$((jobs + 2))" 2>&1 | tee "$log"
     count_test_cases "$1" "$log" "build/$1/Testing/Temporary/LastTest.log"
 }
