@@ -102,5 +102,6 @@ rest() {
     # Nothing runs beside this check, because it measures the times of the links.
     check "slow links: a large entry deposes nobody" run_alone process_slow_links
     check "engines: none is compiled without need" count_engines
+    side_by_side measure_echo_server -- measure_echo_server
     start_long_parts
 }

@@ -6,10 +6,10 @@
 # they fail no check; the number of compiled engines does.
 # shellcheck shell=bash
 
-measure_echo_server() {
+measure_echo_server() { # adds a measurement; the table uses their mean
     local TIMEFORMAT='%U %S'
     { time CCACHE_DISABLE=1 g++ -std=c++20 -O2 -c test/budget/echo.cpp -o /dev/null 2>&3; } \
-        3>&2 2>build/echo.txt
+        3>&2 2>>build/echo.txt
 }
 
 # print_cost NAME [BUDGET]: the CPU time of all processes that this shell has waited for. If
@@ -20,11 +20,16 @@ print_cost() {
     echo " CPU s  echo servers"
     LC_ALL=C awk -v name="$1" -v budget="${2:+ (budget: $2 echo servers)}" '
         function row(cpu, what) { return sprintf("%6d %13.0f  %.70s", cpu, cpu / echo, what) }
-        NR <= 3 { gsub(",", ".") }
-        NR == 1 { echo = $1 + $2; top = "sort -rn | head -n 15" }
-        NR == 3 { split($0, part, /[ms]/); total = 60 * (part[1] + part[3]) + part[2] + part[4] }
-        NR > 3 && $1 + $2 >= echo / 2 { print row($1 + $2, substr($0, length($1 $2) + 3)) | top }
-        END { close(top); print row(total, name " in all" budget) }' build/{echo,total,times}.txt
+        BEGIN { top = "sort -rn | head -n 15" }
+        FILENAME !~ /times/ { gsub(",", ".") }
+        FILENAME ~ /echo/ { sum += $1 + $2; echo = sum / FNR }
+        FILENAME ~ /total/ { split($0, t, /[ms]/); total = 60 * (t[1] + t[3]) + t[2] + t[4] }
+        FILENAME ~ /times/ && $1 > 2 { print row($1 + $2, substr($0, length($1 $2) + 3)) | top }
+        END {
+            close(top)
+            print row(total, name " in all" budget)
+            printf "One echo server, the time to compile test/budget/echo.cpp, is %.1f s.\n", echo
+        }' build/{echo,total,times}.txt
 }
 
 # has_engines LIMIT BUILD TARGET...: these targets compile at most LIMIT engines. An object file has
