@@ -92,7 +92,7 @@ def tidy(files: list[str]) -> list[str]:
     shown = "|".join(files).replace(".", "[.]")
     # Older releases also search the system headers, which doubles the time.
     command = ["clang-tidy-22", "--quiet", "--config-file=.clang-tidy",
-               f"--header-filter=/({shown})$"]
+               f"--header-filter=(^|/)({shown})$"]
     objections = []
     with tempfile.TemporaryDirectory() as folder:
         for unit, text in units_of(files).items():

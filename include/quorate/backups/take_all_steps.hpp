@@ -201,7 +201,7 @@ private:
     template <class Work, class Then>
     void on_disk(Work work, Then then) {
         is_on_disk_ = true;
-        auto job = [self = pointer{this}, work, then] {
+        auto job = [self = pointer{this}, work = std::move(work), then = std::move(then)] {
             self->link_.post([self, then, bad = driver::guarded("the backup", work)] {
                 self->link_.unhold();
                 self->is_on_disk_ = false;

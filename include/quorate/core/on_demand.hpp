@@ -26,7 +26,10 @@ public:
         swap(taken);
         return *this;
     }
-    on_demand& operator=(on_demand const& other) { return *this = on_demand{other}; }
+    on_demand& operator=(on_demand const& other) {
+        if (this != &other) *this = on_demand{other};
+        return *this;
+    }
     ~on_demand() { delete value_; }
 
     /// The value. If there is none, it is first constructed from the arguments.

@@ -50,6 +50,7 @@ public:
     std::vector<group_id> groups() const {
         std::vector<group_id> all;
         std::lock_guard const lock{guard_};
+        all.reserve(entries_.size());
         for (auto const& each : entries_) all.push_back(each.first);
         return all;
     }

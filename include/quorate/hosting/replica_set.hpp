@@ -339,9 +339,10 @@ private:
         if (auto bad = make_machine(group, machine)) return decline(group, *r, bad);
         auto& entropy = host_.options.entropy;
         if (!host_.log->has(group)) host_.log->create(group, {entropy(), entropy() | 1U});
-        host_.log->when_durable([self = this->shared_from_this(), group, machine](failure bad) {
-            if (!bad) self->launch(group, machine);
-        });
+        host_.log->when_durable(
+            [self = this->shared_from_this(), group, machine](failure const& bad) {
+                if (!bad) self->launch(group, machine);
+            });
     }
     /// Calls `f`, which runs code of the program. An exception fails only this replica.
     template <class F>

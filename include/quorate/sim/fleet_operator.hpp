@@ -50,9 +50,9 @@ public:
     }
 
     /// Creates a group from these hosts. Each repeats its call until one has succeeded.
-    fleet_group& create(fleet_quorum quorum, std::vector<node_id> creators) {
+    fleet_group& create(fleet_quorum const& quorum, std::vector<node_id> creators) {
         auto& g = fleet_.add_group();
-        tasks_.push_back({std::move(quorum), std::move(creators)});
+        tasks_.push_back({quorum, std::move(creators)});
         continue_creation(g);
         return g;
     }

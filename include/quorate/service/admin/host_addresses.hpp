@@ -14,7 +14,7 @@
 namespace quorate::inline v1::service {
 
 template <class Announced>
-void add_host_addresses(cluster_view& view, Announced announced) {
+void add_host_addresses(cluster_view& view, Announced const& announced) {
     for (auto& m : view.members) {
         announced_addresses const found = announced(m.id);
         m.client_address = announcements::complete(found.client, m.address);
@@ -23,7 +23,7 @@ void add_host_addresses(cluster_view& view, Announced announced) {
 }
 
 template <class Announced>
-void add_host_addresses(node_status& status, Announced announced) {
+void add_host_addresses(node_status& status, Announced const& announced) {
     for (auto const& m : status.members)
         if (m.who.id == status.leader)
             status.leader_client_address =

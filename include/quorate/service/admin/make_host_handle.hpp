@@ -67,10 +67,14 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
     };
     // The host may drop the replica at any time. A node that still exists answers every request.
     h.take_snapshot = [node, take = std::move(h.take_snapshot)](auto done) {
-        take([node, done](error_code ec, snapshot_report const& r) { done(ec, r); });
+        take([node, done = std::move(done)](error_code ec, snapshot_report const& r) {
+            done(ec, r);
+        });
     };
     h.take_backup = [node, take = std::move(h.take_backup)](auto done) {
-        take([node, done](error_code ec, open_backup b) { done(ec, std::move(b)); });
+        take([node, done = std::move(done)](error_code ec, open_backup b) {
+            done(ec, std::move(b));
+        });
     };
     h.run = [node, announced, group, run = std::move(h.run)](cluster_request r,
                                                              callback<cluster_answer> done) {

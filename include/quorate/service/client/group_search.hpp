@@ -124,7 +124,7 @@ public:
     }
     /// One line about what the hosts have answered, for a client to which none offers the group.
     std::string trouble(link_pool& pool, group_id group) const {
-        auto const unreachable = pool.trouble();
+        auto unreachable = pool.trouble();
         if (!pool.has_answering_link()) return unreachable;
         auto line = codecs::concat({"no host has offered group ", group.value});
         for (auto const& c : contacts_)

@@ -46,6 +46,7 @@ public:
     svg_box draw(std::size_t width_max) const {
         if (system_.gates(which_)) return gate(0, width_max);
         std::vector<svg_box> seats;
+        seats.reserve(system_.seats.size());
         for (std::size_t slot = 0; slot < system_.seats.size(); ++slot)
             seats.push_back(seat(slot, 1));
         return frame("Custom rule", is_satisfied(), seats, width_max);

@@ -31,7 +31,7 @@ Credentials credentials_of(certificate_files const& f, bool between_nodes) {
 /// observer and, for TLS, `transport.credentials`.
 template <class Policies>
 node_options<Policies> node_options_of(process_options const& o, peer_place const& place,
-                                       typename Policies::blocking_executor disk) {
+                                       typename Policies::blocking_executor const& disk) {
     node_options<Policies> n;
     n.id = o.id;
     n.core.election_timeout = std::chrono::milliseconds{o.election_timeout};
@@ -47,7 +47,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
         auto const with_tls = o.plain_peers ? mode::both : mode::only;
         n.transport.mode = o.peer_tls.certificate.empty() ? mode::plain : with_tls;
     }
-    n.disk = std::move(disk);
+    n.disk = disk;
     n.nobody_else = o.nobody_else;
     for (auto const& m : o.peers) n.addresses[m.id] = m.address;
     return n;

@@ -51,8 +51,8 @@ public:
 
     /// `node_options_of` with this process's observer. Throws if the trace cannot be opened.
     template <class Policies>
-    node_options<Policies> make_node_options(typename Policies::blocking_executor disk) {
-        auto n = node_options_of<Policies>(options_, place_, std::move(disk));
+    node_options<Policies> make_node_options(typename Policies::blocking_executor const& disk) {
+        auto n = node_options_of<Policies>(options_, place_, disk);
         n.observer = records.make_observer(options_, log_);
         return n;
     }
