@@ -85,8 +85,8 @@ endif()
 #                 the engine of another file would compile that engine again.
 function(quorate_compile target)
     cmake_parse_arguments(PARSE_ARGV 1 arg "OPTIMIZED;WITHOUT_BASE" "" LINK)
-    target_link_libraries(${target} PRIVATE
-        ${arg_LINK} quorate_flags $<TARGET_NAME_IF_EXISTS:quorate_base>)
+    target_link_libraries(${target} PRIVATE  # our flags first, so that a library can override them
+        quorate_flags ${arg_LINK} $<TARGET_NAME_IF_EXISTS:quorate_base>)
     set_target_properties(${target} PROPERTIES CXX_EXTENSIONS OFF)
     if(arg_OPTIMIZED)  # -O2 would run 3 % faster, and take a third longer to compile
         target_compile_options(${target} PRIVATE -O1 $<$<BOOL:${QUORATE_BUILD_TESTS}>:-UNDEBUG>)

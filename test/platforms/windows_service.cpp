@@ -3,6 +3,7 @@
 
 // The parts of a server process that have a form for Windows. Elsewhere kv uses them.
 #include <boost/test/unit_test.hpp>
+#include <quorate/node/policies.hpp>
 #include <quorate/service/process/client_limit.hpp>
 #include <quorate/service/process/client_port.hpp>
 #include <quorate/service/process/complete_options.hpp>
