@@ -15,7 +15,8 @@ import headers
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "test/tools"))
 import supported  # noqa: E402
-from names import head_of, name_of, tokens_of  # noqa: E402
+from names import name_of  # noqa: E402
+from repository import INCLUDE, code_of  # noqa: E402
 
 # The definition of a member class, such as `class steady::timer`. It is shown with the outer class.
 MEMBER_CLASS = re.compile(r"(?m)^(class|struct) \w+::")
@@ -44,7 +45,7 @@ def prose(comment):
 
 def name(declaration: headers.Declaration) -> str:
     """Empty for a specialization."""
-    known = name_of(head_of(tokens_of(declaration.code + ";"), 0)[0])
+    known = name_of(code_of(declaration.code) + ";")
     operator = re.search(r"operator[^\w(]+", declaration.code)
     return known or (operator[0] if operator else "")
 
@@ -80,7 +81,7 @@ def named_declarations(path: str) -> list[tuple[str, headers.Declaration]]:
     """What a header declares, with each name as the list has it. The comment of a namespace has an
     empty name."""
     return [("::".join([*d.space.split("::")[1:], name(d)]) if d.code else "", d)
-            for d in headers.read_header(supported.INCLUDE / path)]
+            for d in headers.read_header(INCLUDE / path)]
 
 
 def declarations_of(path: str, listed_name: str) -> list[headers.Declaration]:

@@ -17,7 +17,7 @@ import sys
 import typing
 
 import names
-from repository import INCLUDE, header_texts, reachable
+from repository import INCLUDE, code_of, header_texts, reachable, report
 
 FLAGS = ["-std=c++20", "-fsyntax-only",
          "-Wall", "-Wextra", "-Wpedantic", "-Wconversion", "-Wshadow", "-Werror"]
@@ -35,19 +35,19 @@ class Header(typing.NamedTuple):
     declares: set
 
 
-def read_headers():
+def read_headers() -> dict[str, Header]:
     direct, headers = {}, {}
     for name, text in header_texts().items():
         always = BRANCH.sub("", text[text.index("#define QUORATE_"):text.rindex("#endif")])
         direct[name] = re.findall(r"^#include <([^>]+)>", always, re.M)
     for name, text in header_texts().items():
         includes = reachable(direct[name], lambda other: direct.get(other, []))
-        headers[name] = Header(set(includes), set(names.tokens_of(text)),
-                               {word for _, word in names.declared_in(name)})
+        headers[name] = Header(set(includes), set(re.findall(r"\w+", code_of(text))),
+                               {full.split("::")[-1] for full in names.declared_in(name)})
     return headers
 
 
-def chains(headers):
+def chains(headers: dict[str, Header]) -> list[list[str]]:
     """Lists that hold each header once, in which none can help a later one. Those that include the
     most are the slowest to compile, so each header joins the longest way that it can."""
     found = []
@@ -67,14 +67,17 @@ def chains(headers):
     return found
 
 
-def compile_chain(compiler, chain):
+def check_chain(compiler: str, chain: list[str]) -> str:
+    """The problem with these headers; empty if they compile."""
     source = "".join(f"#if __has_include(<{OPTIONAL.get(name, name)}>)\n" +
                      f"#include <{name}>\n" * 2 + "#endif\n" for name in chain) + "int main() {}\n"
     command = [compiler, *FLAGS, "-I", str(INCLUDE), "-x", "c++", "-"]
-    return subprocess.run(command, input=source, capture_output=True, text=True)
+    run = subprocess.run(command, input=source, capture_output=True, text=True)
+    head = f"one of these does not compile alone: {', '.join(chain)}"
+    return "\n".join([head, *run.stderr.splitlines()[:12]]) if run.returncode != 0 else ""
 
 
-def main():
+def main() -> int:
     arguments = argparse.ArgumentParser(
         description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     arguments.add_argument("--compiler", default="g++")
@@ -83,20 +86,13 @@ def main():
     options = arguments.parse_args()
     headers = read_headers()
     if not options.all:
-        public = set(names.read_headers()[0])
-        headers = {name: header for name, header in headers.items() if name in public}
+        headers = {name: headers[name] for name in names.public_names()}
     work = chains(headers)[::-1]  # the slowest first
-    failed = 0
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        runs = pool.map(lambda chain: compile_chain(options.compiler, chain), work)
-        for chain, run in zip(work, runs):
-            if run.returncode != 0:
-                failed += 1
-                print(f"one of these does not compile alone: {', '.join(chain)}\n" +
-                      "\n".join(run.stderr.splitlines()[:12]))
-    print(f"headers: {sum(map(len, work))} headers in {len(work)} chains, {failed} problems "
-          f"({options.compiler})")
-    return 1 if failed or not work else 0
+        results = pool.map(lambda chain: check_chain(options.compiler, chain), work)
+    problems = list(filter(None, results)) if work else ["found no header"]
+    return report("headers", problems, f"{len(headers)} headers in {len(work)} chains",
+                  options.compiler)
 
 
 if __name__ == "__main__":

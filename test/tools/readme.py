@@ -3,150 +3,108 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Checks the documents against the code.
 
-Every block of C++ or Python stands below a line <!-- from PATH --> and is part of that file, which
-CI builds: its pieces, divided by lines that hold only `// ...`, are whole lines of it, in this
-order. A piece may be indented otherwise than there, because a block in a list is. Every link to a
-file of the repository leads to one, and to a heading that it has. The README's tables have each
-page once, and each of its other blocks stands below a line <!-- run by PATH --> that names its
-test. doc/examples.md lists each example. With --rewrite, a piece that is a definition is replaced
-by that definition as it is now."""
+Every block of C++ or Python follows a line <!-- from PATH --> and is part of that file, which CI
+builds: its pieces, divided by lines that hold only `// ...`, are whole lines of it, in this order.
+A piece may be indented differently, because a block in a list is. Every link to a file of the
+repository leads to one, and to a heading that it has. The README's tables have each page once, and
+each of its other blocks follows a line <!-- run by PATH --> that names its test. doc/examples.md
+lists each example."""
+import pathlib
 import re
 import sys
 import textwrap
+from collections.abc import Iterator
 
-from repository import ROOT, pages, report
+from repository import ROOT, find, pages, report
 
-BLOCK = re.compile(r"(?m)^(?P<from>[ ]*<!-- from (?P<source>\S+) -->\n+)?"
-                   r"(?P<indent>[ ]*)```(?P<language>cpp|python)\n(?P<code>(?:.*\n)*?)[ ]*```$")
-FENCED = re.compile(r"(?m)^ *```(?P<language>\w*)\n(?P<code>(?:.*\n)*?) *```$")
-INDENTED = re.compile(r"(?<=\n\n)(?P<code>(?: {4}.*\n)+)")
-GAP = re.compile(r"(?m)^[ ]*// \.\.\.\n")
-
-
-def pieces_of(block):
-    return [textwrap.dedent(piece).strip("\n") for piece in GAP.split(block["code"])]
+PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
+           r" *```(?:cpp|python)\n(?P<code>(?:.*\n)*?) *```$")
+FENCED = re.compile(r"(?m)(?:<!-- run by (?P<test>\S+) -->\n)?"
+                    r"^ *```(?P<language>.*)\n(?P<code>(?:.*\n)*?) *```$")
+INDENTED = re.compile(r"(?<=\n\n)(?: {4}.*\n)+")
+GAP = re.compile(r"(?m)^ *// \.\.\.\n")
 
 
-def find(piece, code, at):
-    """The lines of the piece in the code, all behind the same number of blanks."""
-    first, *others = map(re.escape, piece.split("\n"))
-    lines = [rf"^([ ]*){first}", *(rf"\1{line}" if line else "" for line in others)]
-    return re.compile("\n".join(lines) + "$", re.M).search(code, at)
-
-
-def check_blocks(name, text, problems):
-    blocks = list(BLOCK.finditer(text))
-    for block in blocks:
-        line = text.count("\n", 0, block.start("indent")) + 1
-        if not block["source"]:
-            problems.append(f"{name}:{line}: nothing builds this block: show a part of a file that "
-                            "is built, and name it in a line <!-- from PATH --> above")
-            continue
-        path = ROOT / block["source"]
-        if not path.exists():
-            problems.append(f"{name}:{line}: there is no {block['source']}")
-            continue
-        code, at = path.read_text(), 0
-        for piece in pieces_of(block):
-            found = find(piece, code, at)
-            if not found:
-                problems.append(f"{name}:{line}: this is not in {block['source']} (any more):\n"
-                                f"{piece}")
-                break
+def missing_pieces(shown: str, code: str) -> Iterator[str]:
+    """The pieces of a block that the code does not have, or not in this order."""
+    at = 0
+    for piece in GAP.split(shown):
+        first, *others = map(re.escape, textwrap.dedent(piece).strip("\n").split("\n"))
+        # All lines are indented by the same number of additional blanks.
+        lines = [rf"^( *){first}", *(rf"\1{line}" if line else "" for line in others)]
+        if found := re.compile("\n".join(lines) + "$", re.M).search(code, at):
             at = found.end()
+        else:
+            yield piece
+
+
+def check_blocks(page: str, text: str) -> Iterator[str]:
+    for place, block in find(PROGRAM, page, text):
+        if not block["source"]:
+            yield (f"{place}: nothing builds this block: show a part of a file that is built, and "
+                   "name it in a line <!-- from PATH --> above")
+        elif not (ROOT / block["source"]).exists():
+            yield f"{place}: there is no {block['source']}"
+        else:
+            for piece in missing_pieces(block["code"], (ROOT / block["source"]).read_text()):
+                yield f"{place}: this is not in {block['source']} (any more):\n{piece}"
     plain = [block["code"] for block in FENCED.finditer(text) if block["language"] in ("", "text")]
     for code in plain + INDENTED.findall(FENCED.sub("", text)):
         if re.search(r"(?m)\S;$", code):
-            problems.append(f"{name}: this is C++, and its block does not say so:\n{code}")
-    return len(blocks)
+            yield f"{page}: this is C++, and its block does not say so:\n{code}"
 
 
-def as_it_is_now(piece, code):
-    """The definition that the piece is, or the piece if it is none."""
-    if not re.fullmatch(r"\w[^\n;]*\{[^\n]*\n(.*\n)*\};?", piece):
-        return piece
-    word, name = re.split(r"[ (]", piece)[0], re.search(r"(\w+)\s*[({]", piece).group(1)
-    first = re.escape(word) + ".*" + re.escape(name) + r"\b[^;]*?\{"
-    found = re.search(rf"(?m)^{first}(.|\n)*?^\}};?$", code)
-    return found.group(0) if found else piece
+def anchors_of(path: pathlib.Path) -> set[str]:
+    """The headings of a document, as they appear in a link."""
+    headings = re.findall(r"(?m)^#+ (.*)$", FENCED.sub("", path.read_text()))
+    plain = (re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", heading) for heading in headings)
+    return {re.sub(r"[^\w\- ]", "", heading.lower()).strip().replace(" ", "-") for heading in plain}
 
 
-def rewrite(text):
-    def current(block):
-        if not block["source"]:
-            return block.group(0)
-        code = (ROOT / block["source"]).read_text()
-        lines = "\n// ...\n".join(as_it_is_now(piece, code) for piece in pieces_of(block))
-        return block["from"] + textwrap.indent(
-            f"```{block['language']}\n{lines}\n```", block["indent"])
-    return BLOCK.sub(current, text)
-
-
-def anchors_of(path):
-    """What one may link to in a document: its headings, as they stand in an address."""
-    text = re.sub(r"(?m)^ *```(.*\n)*?^ *```$", "", path.read_text())
-    plain = (re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", head)
-             for head in re.findall(r"(?m)^#+ (.*)$", text))
-    return {re.sub(r"[^\w\- ]", "", head.lower()).strip().replace(" ", "-") for head in plain}
-
-
-def check_links(path, text, problems):
-    name = path.relative_to(ROOT)
+def check_links(page: str, text: str) -> Iterator[str]:
     for target, anchor in re.findall(r"\]\(([^)#:\s]*)(?:#([^)\s]*))?\)", text):
-        to = path.parent / target if target else path
+        to = (ROOT / page).parent / target if target else ROOT / page
         if not to.exists():
-            problems.append(f"{name}: leads to {target}, which does not exist")
+            yield f"{page}: leads to {target}, which does not exist"
         elif anchor and to.suffix == ".md" and anchor not in anchors_of(to):
-            problems.append(f"{name}: leads to {target}#{anchor}, and no heading is named so")
+            yield f"{page}: leads to {target}#{anchor}, and no heading is named so"
 
 
-def check_map(problems):
-    tables = "\n".join(re.findall(r"(?m)^\|.*$", (ROOT / "README.md").read_text()))
-    listed = re.findall(r"\]\((doc/[^)#]*\.md)\)", tables)
-    for page in sorted(p.relative_to(ROOT).as_posix() for p in (ROOT / "doc").rglob("*.md")):
-        if listed.count(page) != 1:
-            problems.append(f"README.md: its tables have {page} {listed.count(page)} times, "
-                            "and not once")
+def is_run_by(test: str | None, commands: str) -> bool:
+    if not test or not (ROOT / test).is_file():
+        return False
+    script = (ROOT / test).read_text()
+    if test == ".ci/run":  # it has the commands themselves
+        return all(line.partition("#")[0].strip() in script.splitlines()
+                   for line in commands.splitlines())
+    return "README.md" in script
 
 
-def check_tested(problems: list[str]) -> None:
-    text = (ROOT / "README.md").read_text()
+def check_readme(text: str) -> Iterator[str]:
+    tables = "\n".join(re.findall(r"(?m)^\|.*$", text))
+    for page in pages():
+        if page != "README.md" and (count := tables.count(f"]({page})")) != 1:
+            yield f"README.md: its tables have {page} {count} times, and not once"
     for block in FENCED.finditer(text):
-        if block["language"] in ("cpp", "python"):
-            continue
-        test = re.search(r"<!-- run by (\S+) -->\n\Z", text[:block.start()])
-        script = (ROOT / test[1]).read_text() if test and (ROOT / test[1]).is_file() else ""
-        if test and test[1] == ".ci/run":  # it has the commands themselves
-            is_run = all(line.partition("#")[0].strip() in script.splitlines()
-                         for line in block["code"].splitlines())
-        else:
-            is_run = "README.md" in script
-        if not is_run:
-            problems.append(f"README.md: no test runs this block:\n{block['code']}")
+        if not (block["language"] in ("cpp", "python") or is_run_by(block["test"], block["code"])):
+            yield f"README.md: no test runs this block:\n{block['code']}"
 
 
-def check_examples(problems: list[str]) -> None:
-    index = (ROOT / "doc" / "examples.md").read_text()
+def check_examples(text: str) -> Iterator[str]:
     for name in sorted({path.parent.name for path in ROOT.glob("example/*/*.*")}):
-        if f"](../example/{name})" not in index:
-            problems.append(f"doc/examples.md: does not list example/{name}")
+        if f"](../example/{name})" not in text:
+            yield f"doc/examples.md: does not list example/{name}"
 
 
-def main():
-    problems, blocks = [], 0
-    for path in pages():
-        text = path.read_text()
-        if "--rewrite" in sys.argv[1:]:
-            text = rewrite(text)
-            path.write_text(text)
-        blocks += check_blocks(path.relative_to(ROOT).as_posix(), text, problems)
-        check_links(path, text, problems)
-    check_map(problems)
-    check_tested(problems)
-    check_examples(problems)
-    if blocks == 0:
+def main() -> int:
+    texts = pages()
+    problems = [*check_readme(texts["README.md"]), *check_examples(texts["doc/examples.md"])]
+    for page, text in texts.items():
+        problems += [*check_blocks(page, text), *check_links(page, text)]
+    count = sum(len(re.findall(PROGRAM, text, re.M)) for text in texts.values())
+    if count == 0:
         problems.append("README.md: shows no program")
-    return report("readme", problems, f"{blocks} blocks of code")
+    return report("readme", problems, f"{count} blocks of code")
 
 
 if __name__ == "__main__":

@@ -4,7 +4,6 @@
 """Makes doc/reference.md from public_names.txt and the comments of the headers. Fails if the page
 is out of date, or if a name has no description."""
 import argparse
-import difflib
 import itertools
 import re
 import sys
@@ -68,8 +67,6 @@ def row(*cells: str) -> str:
 
 def block_of(header: supported.Header) -> str:
     """A table of the names of a header, or a paragraph if it has none."""
-    if not (supported.INCLUDE / header.path).is_file():
-        sys.exit(f"{supported.LIST.name}: there is no header {header.path}")
     link = f"[{header.path}](../include/{header.path})"
     if header.names:
         rows = (row(f"`{name}`", description_of(header, name)) for name in header.names)
@@ -90,18 +87,12 @@ def page() -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the page")
-    options = parser.parse_args()
-    text = page()
-    if options.write:
-        PAGE.write_text(text)
-    written = PAGE.read_text() if PAGE.exists() else ""
-    if written == text:
-        print("reference: doc/reference.md is current")
-        return 0
-    sys.stdout.writelines(difflib.unified_diff(
-        written.splitlines(True), text.splitlines(True), "as it is", "as it should be", n=0))
-    print("reference: doc/reference.md is out of date: run test/tools/reference_page.py --write")
-    return 1
+    if parser.parse_args().write:
+        PAGE.write_text(page())
+    elif not PAGE.exists() or PAGE.read_text() != page():
+        sys.exit("doc/reference.md is out of date: run test/tools/reference_page.py --write")
+    print("reference: doc/reference.md is current")
+    return 0
 
 
 if __name__ == "__main__":

@@ -4,7 +4,8 @@
 import functools
 import pathlib
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
+from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 INCLUDE = ROOT / "include"
@@ -18,8 +19,10 @@ def header_texts() -> dict[str, str]:
             for path in sorted(INCLUDE.rglob("*.hpp"))}
 
 
-def pages() -> list[pathlib.Path]:
-    return [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]
+def pages() -> dict[str, str]:
+    """The text of the README and of each page of doc/, by its path from the root."""
+    paths = [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]
+    return {path.relative_to(ROOT).as_posix(): path.read_text() for path in paths}
 
 
 def source_files() -> dict[str, pathlib.Path]:
@@ -40,6 +43,13 @@ def interpreter_of(name: str) -> str:
     return first.split("/")[-1].split()[-1] if first.startswith("#!") else ""
 
 
+def find(pattern: str, name: str, text: str) -> Iterator[tuple[str, re.Match[str]]]:
+    """Each match in the text of a file, with its place as "name:line". ^ and $ match at lines."""
+    for match in re.finditer(pattern, text, re.M):
+        line = text.count("\n", 0, match.start()) + 1
+        yield f"{name}:{line}", match
+
+
 def blank(match: re.Match[str]) -> str:
     """Keeps the lines and the columns of what it removes."""
     return re.sub(r"[^\n]", " ", match.group(0))
@@ -50,6 +60,32 @@ def without_comments(text: str) -> str:
     pattern = (r'R"(\w*)\((?:.|\n)*?\)\1"|"(?:\\.|[^"\\\n])*"'
                r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'|//[^\n]*|/\*(?:.|\n)*?\*/")
     return re.sub(pattern, blank, text)
+
+
+def code_of(text: str) -> str:
+    """The text with comments, string literals and preprocessor directives blanked."""
+    return DIRECTIVE.sub(blank, without_comments(text))
+
+
+class Block(NamedTuple):
+    """A pair of braces in C++ code."""
+    start: int  # the positions of the two braces
+    end: int
+    head: str  # the text before the block, back to the previous brace or semicolon
+    body: str
+
+
+def blocks(code: str) -> list[Block]:
+    """All blocks of code without comments and literals, in the order in which they open."""
+    found, opened, previous = [], [], 0
+    for mark in re.finditer("[{};]", code):
+        if mark[0] == "{":
+            opened.append((mark.start(), code[previous:mark.start()].lstrip()))
+        elif mark[0] == "}" and opened:
+            start, head = opened.pop()
+            found.append(Block(start, mark.start(), head, code[start + 1:mark.start()]))
+        previous = mark.end()
+    return sorted(found)
 
 
 def reachable(starts: Iterable[str], successors: Callable[[str], Iterable[str]]) -> list[str]:

@@ -2,16 +2,15 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Reads public_names.txt, the list of supported headers and names. Its head describes its form."""
 import dataclasses
-import functools
 import re
 import sys
 
-from repository import INCLUDE, ROOT, reachable
+from repository import ROOT, find, header_texts, reachable
 
 LIST = ROOT / "test/tools/public_names.txt"
 
 # An entry with the lines that continue it, or any other line that is no comment.
-ENTRY = re.compile(r"(?m)^(?!#).*\S.*(?:\n {5,}\S.*)*")
+ENTRY = r"^(?!#).*\S.*(?:\n {5,}\S.*)*"
 TOPIC = re.compile(r"\[(.+)\]")
 HEADER = re.compile(r"([\w/]+\.hpp)(?:: (.+))?")
 NAME = re.compile(r" {4}(\w+(?:::\w+)*)(?:: (.+))?")
@@ -28,18 +27,17 @@ class Header:
 
 def read() -> dict[str, Header]:
     """The headers by their paths, in the order of the list. Exits if the list is malformed."""
-    text = LIST.read_text()
     headers: dict[str, Header] = {}
     topic, header = "", None
-    for entry in ENTRY.finditer(text):
+    for place, entry in find(ENTRY, LIST.name, LIST.read_text()):
         line = re.sub(r"\s*\n\s*", " ", entry[0]).rstrip()
-        number = text.count("\n", 0, entry.start()) + 1
-        place = f"{LIST.name}:{number}"
         if match := TOPIC.fullmatch(line):
             topic, header = match[1], None
         elif topic and (match := HEADER.fullmatch(line)):
             if match[1] in headers:
                 sys.exit(f"{place}: {match[1]} is listed twice")
+            if match[1] not in header_texts():
+                sys.exit(f"{place}: there is no header {match[1]}")
             header = headers[match[1]] = Header(match[1], topic, match[2] or "")
         elif header and (match := NAME.fullmatch(line)):
             if match[1] in header.names:
@@ -51,11 +49,7 @@ def read() -> dict[str, Header]:
     return headers
 
 
-@functools.cache
-def direct_includes(path: str) -> list[str]:
-    return re.findall(r"(?m)^#include <(quorate/[^>]+)>", (INCLUDE / path).read_text())
-
-
 def with_includes(path: str) -> list[str]:
     """A header and all headers of the library that it includes, the nearest first."""
-    return reachable([path], direct_includes)
+    include = re.compile(r"\n#include <(quorate/[^>]+)>")
+    return reachable([path], lambda header: include.findall(header_texts()[header]))
