@@ -6,11 +6,13 @@ classes of driver/ refer to each other.
 
 It reads the #include lines of include/quorate, and then asks g++ which files the headers in
 UNREACHABLE include indirectly."""
+import graphlib
 import re
 import subprocess
 import sys
+from collections.abc import Iterable, Iterator
 
-from repository import INCLUDE, ROOT, header_texts, report
+from repository import INCLUDE, ROOT, blocks, code_of, find, header_texts, report
 
 # Where released programs find what has another name or place now. They lead there, wherever it is.
 FORMER = {"crc32c", "effects", "former_names", "node/node", "splitmix64", "uuid_text"}
@@ -52,6 +54,8 @@ CALLS = ("driver/calls/", "driver/machine/")
 WORDS = {"bits", "vocabulary", "codecs"}
 BASE = WORDS | {"decisions", "contracts"}
 PROTOCOL = BASE | {"quorums", "membership", "core"}
+DRIVER = PROTOCOL | {"status", "node values", "calls", "driver"}
+POLICIES = {"log_stores", "snapshot_stores", "transports", "clocks", "observers"}
 ALLOWED = {
     "bits": {"bits", "vocabulary"},
     "vocabulary": {"bits", "vocabulary"},
@@ -72,26 +76,19 @@ ALLOWED = {
     "status": WORDS | {"membership", "status"},
     "observers": BASE | {"status", "observers"},
     "testing": BASE | {"quorums", "status", "testing"},
-    "node values": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks",
-                               "status", "observers", "node values"},
+    "node values": PROTOCOL | POLICIES | {"status", "node values"},
     "calls": BASE | {"quorums", "membership", "status", "node values", "calls"},
-    "driver": PROTOCOL | {"status", "node values", "calls", "driver"},
-    "node": BASE | {"membership", "core", "quorums", "status", "calls", "driver", "node values",
-                    "node", "former", "clocks", "machines"},
+    "driver": DRIVER,
+    "node": DRIVER | {"node", "former", "clocks", "machines"},
     "former": BASE | {"core", "status", "node values", "node", "log_stores", "observers",
                       "snapshot_stores"},
-    "backups": PROTOCOL | {"log_stores", "snapshot_stores", "status", "calls", "driver",
-                           "node values", "node", "hosting", "backups"},
-    "hosting": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
-                           "status", "calls", "driver", "node values", "node", "hosting"},
+    "backups": DRIVER | {"log_stores", "snapshot_stores", "node", "hosting", "backups"},
+    "hosting": DRIVER | POLICIES | {"node", "hosting"},
     # It instantiates what each of these layers has for hosts.
     "compiled host": {"driver", "node values", "hosting", "backups", "service"},
-    "sim": PROTOCOL | {"log_stores", "snapshot_stores", "transports", "clocks", "observers",
-                       "testing", "status", "calls", "driver", "node values", "node", "machines",
-                       "hosting", "sim"},
-    "service": BASE | {"quorums", "membership", "analysis", "log_stores", "snapshot_stores",
-                       "transports", "observers", "status", "calls", "node values", "node",
-                       "driver", "backups", "machines", "clocks", "service"},
+    "sim": DRIVER | POLICIES | {"testing", "node", "machines", "hosting", "sim"},
+    "service": (DRIVER - {"core"}) | POLICIES | {"analysis", "node", "backups", "machines",
+                                                 "service"},
 }
 
 HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
@@ -129,11 +126,13 @@ OTHERS = {"log_stores/rocksdb": "rocksdb/", "transports/tls": "openssl/"}
 SYSTEM = re.compile(r"^(sys/(?!auxv)|netinet/|arpa/|linux/|unistd\.h|fcntl\.h|netdb\.h|poll\.h)")
 SYSTEM_LAYERS = {"log_stores", "transports", "service"}
 # The one header of another layer that may: it waits for a store on the node's executor.
-SYSTEM_HEADER = "driver/sync_signal.hpp"
+SYSTEM_HEADER = "quorate/driver/sync_signal.hpp"
+INCLUDE_LINE = r'^[ \t]*#\s*include\s*([<"][^>"]+[>"])'
+INCLUDED_FILE = re.compile(r"(?m)^\.+ .*\n")  # as g++ -H prints it, with a dot for each level
 
 
-def layer_of(name):
-    """name: a path below include/quorate."""
+def layer_of(header: str) -> str:
+    name = header.removeprefix("quorate/")
     for layer, members in MEMBERS.items():
         if name.removesuffix(".hpp") in members:
             return layer
@@ -142,144 +141,119 @@ def layer_of(name):
     return name.split("/")[0] if "/" in name else "vocabulary"
 
 
-def others_of(name):
-    return [library for start, library in OTHERS.items() if name.startswith(start)]
-
-
-def edges():
+def includes() -> Iterator[tuple[str, str, str]]:
+    """The place, the header and the target of each #include. A target in quotes keeps them."""
     for header, text in header_texts().items():
-        for number, line in enumerate(text.splitlines(), 1):
-            match = re.match(r'\s*#\s*include\s*([<"])([^>"]+)[>"]', line)
-            if match and header != "quorate.hpp":
-                yield header.removeprefix("quorate/"), number, match.group(1), match.group(2)
+        if header != "quorate.hpp":
+            for place, line in find(INCLUDE_LINE, f"include/{header}", text):
+                yield place, header, line[1].strip("<>")
 
 
-def check_edges(problems):
-    graph = {}
-    for name, number, bracket, target in edges():
-        where = f"include/quorate/{name}:{number}"
-        layer = layer_of(name)
-        if layer not in ALLOWED:
-            problems.append(f"{where}: the folder {layer}/ is not on the map "
-                            "(test/tools/layers.py)")
-            continue
-        if bracket == '"':
-            problems.append(f"{where}: write <{target}>, with its whole path")
-        elif target == "quorate.hpp":
-            problems.append(f"{where}: the umbrella header is for users only")
-        elif target == "boost/asio.hpp":
-            problems.append(f"{where}: include the parts of Asio that are used (the whole costs "
-                            "5 s)")
-        elif target.startswith("quorate/"):
-            target = target.removeprefix("quorate/")
-            graph.setdefault(name, []).append(target)
-            if not (INCLUDE / "quorate" / target).exists():
-                problems.append(f"{where}: there is no {target}")
-            elif layer_of(target) not in ALLOWED[layer]:
-                problems.append(f"{where}: {layer} may not include {layer_of(target)} ({target})")
-        elif SYSTEM.match(target):
-            if layer not in SYSTEM_LAYERS and name != SYSTEM_HEADER:
-                problems.append(f"{where}: {layer} may not include <{target}>")
-        elif "/" in target and not target.startswith(("boost/", "sys/", *others_of(name))):
-            problems.append(f"{where}: <{target}> is neither Boost nor the standard library")
-    check_cycles(graph, problems)
+def problem_of_include(header: str, target: str) -> str:
+    """Why this header may not include the target; empty if it may."""
+    layer = layer_of(header)
+    others = [library for start, library in OTHERS.items() if header.startswith(f"quorate/{start}")]
+    if layer not in ALLOWED:
+        return f"the folder {layer}/ is not on the map (test/tools/layers.py)"
+    if target.startswith('"'):
+        return f"write {target} in angle brackets, with its whole path"
+    if target == "quorate.hpp":
+        return "the umbrella header is for users only"
+    if target == "boost/asio.hpp":
+        return "include the parts of Asio that are used (the whole costs 5 s)"
+    if target.startswith("quorate/"):
+        if target not in header_texts():
+            return f"there is no {target}"
+        if layer_of(target) not in ALLOWED[layer]:
+            return f"{layer} may not include {layer_of(target)} ({target})"
+    elif SYSTEM.match(target):
+        if layer not in SYSTEM_LAYERS and header != SYSTEM_HEADER:
+            return f"{layer} may not include <{target}>"
+    elif "/" in target and not target.startswith(("boost/", "sys/", *others)):
+        return f"<{target}> is neither Boost nor the standard library"
+    return ""
 
 
-def check_port(problems: list[str]) -> None:
+def check_cycles(edges: Iterable[tuple[str, str]]) -> Iterator[str]:
+    graph: graphlib.TopologicalSorter[str] = graphlib.TopologicalSorter()
+    for source, target in edges:
+        graph.add(target, source)
+    try:
+        graph.prepare()
+    except graphlib.CycleError as error:
+        yield "cycle: " + " -> ".join(error.args[1])
+
+
+def check_includes() -> Iterator[str]:
+    for place, header, target in includes():
+        if problem := problem_of_include(header, target):
+            yield f"{place}: {problem}"
+    yield from check_cycles((header, target) for _, header, target in includes())
+
+
+def check_port() -> Iterator[str]:
     """vcpkg installs only the Boost libraries that the port names."""
     port = "packaging/vcpkg/quorate/vcpkg.json"
     text = (ROOT / port).read_text()
     used = {target.split("/")[1].removesuffix(".hpp").replace("_", "-")
-            for *_, target in edges() if target.startswith("boost/")}
+            for *_, target in includes() if target.startswith("boost/")}
     for library in sorted(used - {"version"}):  # that header is part of Boost.Config
         if f'"boost-{library}"' not in text:
-            problems.append(f"{port}: add boost-{library}, which the headers include")
+            yield f"{port}: add boost-{library}, which the headers include"
 
 
-def check_cycles(graph, problems):
-    done, path = set(), []
-
-    def visit(name):
-        if name in path:
-            problems.append("cycle: " + " -> ".join(path[path.index(name):] + [name]))
-        elif name not in done:
-            path.append(name)
-            for target in graph.get(name, []):
-                visit(target)
-            path.pop()
-            done.add(name)
-
-    for name in sorted(graph):
-        visit(name)
+def classes(code: str) -> dict[str, str]:
+    """The body of each class, with the classes in it, but without the bodies of functions."""
+    for block in blocks(code):
+        if not re.search(r"\b(class|struct|namespace)\b[^()=]*$", block.head):
+            code = code[:block.start + 1] + " " * len(block.body) + code[block.end:]
+    bodies = {block.start: block.body for block in blocks(code)}
+    return {head[1]: bodies[head.end()]
+            for head in re.finditer(r"(?m)^(?:class|struct) (\w+)[^;{]*(?={)", code)}
 
 
-def classes(text):
-    """{class: its statements and those of the classes in it, without the bodies of functions};
-    `text` has no comments."""
-    found = {}
-    for head in re.finditer(r"^(?:class|struct) (\w+)[^;{]*{", text, re.M):
-        inside, body = [True], ""  # which of the open braces are of a class
-        for c in text[head.end():]:
-            if c == "{":
-                inner = re.search(r"\b(class|struct)\b[^;()=]*$", body)
-                inside.append(bool(inner) and all(inside))
-            elif c == "}":
-                inside.pop()
-                if not inside:
-                    break
-            if all(inside):
-                body += ";" if c in "{}" else c
-        found[head.group(1)] = body
-    return found
+# The type of a data member. A pointer to a function has the types of its signature.
+MEMBER = re.compile(r"\s*(?!using|friend|static|enum)"
+                    r"([\w:]+[^=(]*)\s[&*]?\w+\s*(=.*)?$|(.*\(\*\w+\)\(.*\))\s*$", re.S)
 
 
-# One datum of a class: its type. A pointer to a function has the types of its signature.
-DATUM = re.compile(r"\s*(?!using|friend|static|enum)"
-                   r"([\w:]+[^=(]*)\s[&*]?\w+\s*(=.*)?$|(.*\(\*\w+\)\(.*\))\s*$", re.S)
-
-
-def check_reach(problems):
-    """No class of driver/ may reach, by its data, one that reaches it: otherwise neither could be
-    read, tested or compiled without the other. `x<y> z_` reaches x, and lets x reach y."""
-    bodies = {}
+def driver_references() -> Iterator[tuple[str, str]]:
+    """Which class of driver/ reaches which other one by its data. `x<y> z_` reaches x, and lets x
+    reach y. Classes in a cycle could not be read, tested or compiled without each other."""
+    bodies: dict[str, str] = {}
     for header in sorted((INCLUDE / "quorate/driver").rglob("*.hpp")):
-        bodies.update(classes(re.sub(r"//.*", "", header.read_text())))
-    graph = {}
+        bodies |= classes(code_of(header.read_text()))
     for name, body in bodies.items():
         aliases = dict(re.findall(r"using (\w+)\s*=([^;]*)", body))
-        for statement in re.sub(r"(public|private):", "", body).split(";"):
-            datum = DATUM.match(statement)
-            kind = (datum.group(1) or datum.group(3)) if datum else ""
-            for _ in aliases:
-                kind = re.sub(r"\w+", lambda m: aliases.get(m.group(), m.group()), kind)
+        for member in filter(None, map(MEMBER.match, re.split("[;{}]|public:|private:", body))):
+            kind = member[1] or member[3]
+            for _ in aliases:  # an alias may use another
+                kind = re.sub(r"\w+", lambda word: aliases.get(word[0], word[0]), kind)
             reached = [word for word in re.findall(r"\w+", kind) if word in bodies]
-            graph.setdefault(name, []).extend(r for r in reached if r != name)
-            for inner in (r for r in reached[1:] if r != reached[0]):
-                graph.setdefault(reached[0], []).append(inner)
-    check_cycles(graph, problems)
+            yield from ((name, other) for other in reached if other != name)
+            yield from ((reached[0], other) for other in reached if other != reached[0])
 
 
-def check_unreachable(problems: list[str]) -> None:
+def check_unreachable() -> Iterator[str]:
+    """Preprocesses the headers of each rule together; the first to include a file is named."""
     for paths, separate, forbidden, why in UNREACHABLE:
         macros = [f"-DQUORATE_SEPARATE_{name}" for name in separate]
-        for path in (INCLUDE / name for name in paths.split()):
-            for header in sorted(path.rglob("*.hpp")) if path.is_dir() else [path]:
-                command = ["g++", "-std=c++20", *macros, "-I", INCLUDE, "-M", "-x", "c++", header]
-                run = subprocess.run(command, capture_output=True, text=True)
-                where = " ".join([header.relative_to(ROOT).as_posix(), *macros])
-                if run.returncode != 0:
-                    problems.append(f"{where}: {run.stderr.strip().splitlines()[0]}")
-                problems += [f"{where}: includes {word}, perhaps through another header: {why}"
-                             for word in forbidden if word in run.stdout]
+        source = "".join(f"#include <{header}>\n" for path in paths.split()
+                         for header in sorted((INCLUDE / path).rglob("*.hpp")) or [path])
+        command = ["g++", "-std=c++20", *macros, "-I", INCLUDE, "-M", "-H", "-x", "c++", "-"]
+        run = subprocess.run(command, input=source, capture_output=True, text=True)
+        if run.returncode != 0:
+            yield f"{' '.join([paths, *macros])}: {INCLUDED_FILE.sub('', run.stderr).strip()}"
+        tree = "".join(INCLUDED_FILE.findall(run.stderr)).replace(f"{ROOT}/", "")
+        for branch in re.split(r"(?m)^\. ", tree)[1:]:
+            where = " ".join([branch.splitlines()[0], *macros])
+            yield from (f"{where}: includes {word}, perhaps through another header: {why}"
+                        for word in forbidden if word in branch)
 
 
-def main():
-    problems = []
-    check_edges(problems)
-    check_port(problems)
-    check_reach(problems)
-    check_unreachable(problems)
-    return report("layers", problems)
+def main() -> int:
+    return report("layers", [*check_includes(), *check_port(), *check_cycles(driver_references()),
+                             *check_unreachable()])
 
 
 if __name__ == "__main__":

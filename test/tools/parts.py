@@ -14,7 +14,7 @@ import shutil
 import sys
 from typing import NamedTuple
 
-from layers import TO_ANALYSIS, edges
+from layers import TO_ANALYSIS, includes
 from repository import INCLUDE, ROOT, report
 
 
@@ -125,11 +125,11 @@ def is_current(shown: str, actual: str) -> bool:
 
 def check() -> int:
     problems = []
-    for header, line, _, target in edges():
-        user, used = owners()[f"quorate/{header}"], owners().get(target)
+    for place, header, target in includes():
+        user, used = owners()[header], owners().get(target.strip('"'))
         if used and used not in with_needs([user]):
-            problems.append(f"include/quorate/{header}:{line}: a copy of the part {user} lacks "
-                            f"{target}, which is in {used}; see PARTS in test/tools/parts.py")
+            problems.append(f"{place}: a copy of the part {user} lacks {target}, which is in "
+                            f"{used}; see PARTS in test/tools/parts.py")
     if not is_current("".join(TABLE.findall(PAGE.read_text())), table()):
         problems.append("doc/vendoring.md: the table is outdated; run test/tools/parts.py --write")
     return report("parts", problems)
