@@ -23,7 +23,7 @@ import sys
 
 import parts
 from layers import FORMER
-from repository import INCLUDE, reachable
+from repository import header_texts, reachable
 
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
@@ -57,10 +57,8 @@ PREFIXES = {
 }
 MACROS = sorted(OPTIONAL | PREFIXES)
 # A header for some systems only. All that it includes stays in it.
-SYSTEMS = {
-    "#ifdef _WIN32": re.compile(r"quorate/log_stores/windows_"),
-    "#ifndef _WIN32": re.compile(r"quorate/log_stores/posix_"),
-}
+SYSTEMS = {"#ifdef _WIN32": "quorate/log_stores/windows_",
+           "#ifndef _WIN32": "quorate/log_stores/posix_"}
 HEAD = re.compile(r"((?://.*\n)+)#ifndef (\w+)\n#define \2\n")
 BRANCH = re.compile(r"^#if.*\n(?s:.*?)^#endif\n", re.M)
 LINE = re.compile(r"^#include <([^>]+)>(?: +//.*)?\n", re.M)
@@ -81,52 +79,50 @@ EMPTY = re.compile(r"^#if.*\n(#else\n)?#endif\n", re.M)
 
 
 class Header:
-    """A header in pieces: its licence, what it includes, and the text behind that. What it includes
-    of others only under a condition stays in the text."""
+    """A header in pieces: its licence, what it includes, and the remaining text. Includes of other
+    libraries stay in the text if they depend on a condition."""
 
-    def __init__(self, name):
-        text = (INCLUDE / name).read_text()
+    def __init__(self, name: str) -> None:
+        text = header_texts()[name]
         head = HEAD.match(text)
         if not head or not text.endswith("\n#endif\n"):
             sys.exit(f"amalgamate: {name} does not begin with a licence and a guard")
         self.license = head[1]
         text = text[head.end():-len("#endif\n")]
         self.calls = LINE.findall(ELSEWHERE.sub("", text))  # what it needs to declare nodes
-        self.system = next((line for line, of in SYSTEMS.items() if of.match(name)), None)
-        kept = [branch.span() for branch in BRANCH.finditer(text)]
-        self.includes, body, end = [], "", 0
-        for line in LINE.finditer(text):
-            if line[1] in IN_PLACE:
-                continue
+        system = next((line for line, start in SYSTEMS.items() if name.startswith(start)), None)
+        branches = [range(*branch.span()) for branch in BRANCH.finditer(text)]
+
+        def stays(line: re.Match[str]) -> bool:
+            if line[1].startswith("quorate/"):
+                return line[1] in IN_PLACE
             # The first header looks at the version of Boost before anything else is read.
-            stays = (name == UMBRELLA or self.system or
-                     any(first <= line.start() < last for first, last in kept))
-            if line[1].startswith("quorate/") or not stays:
-                self.includes.append(line[1])
-                body += text[end:line.start()]
-                end = line.end()
-        self.text = EMPTY.sub("", body + text[end:]).strip("\n") + "\n"
+            return bool(name == UMBRELLA or system or any(line.start() in b for b in branches))
+
+        self.includes = [line[1] for line in LINE.finditer(text) if not stays(line)]
+        text = LINE.sub(lambda line: line[0] if stays(line) else "", text)
+        text = EMPTY.sub("", text).strip("\n") + "\n"
         for other in IN_PLACE:
-            directives = re.sub(r"(?m)^(//.*)?\n", "", (INCLUDE / other).read_text())
-            self.text = self.text.replace(f"#include <{other}>\n", directives)
-        if self.system:
-            self.text = f"{self.system}\n{self.text}#endif\n"
-        self.text = WRAPPERS.get(name, "{}").format(self.text)
+            directives = re.sub(r"(?m)^(//.*)?\n", "", header_texts()[other])
+            text = text.replace(f"#include <{other}>\n", directives)
+        if system:
+            text = f"{system}\n{text}#endif\n"
+        self.text = WRAPPERS.get(name, "{}").format(text)
 
 
-def in_order(headers):
-    """Each behind those that it includes."""
-    order = {}
+def in_order(headers: dict[str, Header]) -> list[str]:
+    """Each header after those that it includes."""
+    order = []
 
-    def visit(name):
+    def visit(name: str) -> None:
         if name in headers and name not in order:
             for other in headers[name].includes:
                 visit(other)
-            order[name] = None
+            order.append(name)
 
     for name in [UMBRELLA, *sorted(headers)]:
         visit(name)
-    return list(order)
+    return order
 
 
 def own_macros(name: str) -> set[str]:
@@ -147,8 +143,8 @@ def group_by_macros(headers: dict[str, Header], absent: set[str]) -> dict[str, l
     return groups
 
 
-def section(names, headers, known):
-    """The text of these headers, behind all that they include of other libraries."""
+def section(names: list[str], headers: dict[str, Header], known: set[str]) -> str:
+    """The text of these headers, after all that they include of other libraries."""
     outside = {other for name in names for other in headers[name].includes} - set(headers) - known
     known |= outside
     lines = "".join(f"#include <{other}>\n" for other in sorted(outside))
@@ -172,7 +168,7 @@ def amalgamate(chosen: set[str]) -> str:
     # The headers that a file needs if it only uses nodes.
     calls = reachable([UMBRELLA, *filter(NAMED.match, names)],
                       lambda name: headers[name].calls if name in headers else [])
-    behind = [name for name in names if name not in calls and name != ENGINE]
+    rest = [name for name in names if name not in calls and name != ENGINE]
     wanted = any_defined(["QUORATE_WITH_ENGINE", *MACROS])
     implied = "".join(f"#if {any_defined(others)}\n#undef {macro}\n#define {macro}\n#endif\n"
                       for macro, others in IMPLIED.items())
@@ -183,7 +179,7 @@ def amalgamate(chosen: set[str]) -> str:
            f"{refusals}{implied}\n"
            f"{umbrella.text}\n{section([name for name in names if name in calls], headers, always)}"
            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
-           f"{section(behind, headers, set(always))}\n#endif\n"
+           f"{section(rest, headers, set(always))}\n#endif\n"
            f"\n#ifdef QUORATE_WITH_ENGINE\n{headers[ENGINE].text}#endif\n")
     for macros in sorted(groups, key=lambda macros: (len(macros.split()), macros)):
         condition = " && ".join(f"defined({macro})" for macro in macros.split())
@@ -192,7 +188,7 @@ def amalgamate(chosen: set[str]) -> str:
     return out + "\n#endif\n"
 
 
-def main():
+def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", type=parts.parse_names, action="extend", metavar="PART,...",

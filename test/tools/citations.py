@@ -4,7 +4,7 @@
 """Every citation leads somewhere.
 
 A comment cites a rule by its name, `(rule: own-term-commits)`, and a case by its number, Z35; what
-else belongs there stands behind the name, `(rule: outsiders-campaign; Z60)`. This fails on
+else belongs there follows the name, `(rule: outsiders-campaign; Z60)`. This fails on
 
  - a rule without an entry in doc/contributing/rules.md, and an entry that no header or no test
    cites: a search for `rule: its-name` leads from the page to both;
@@ -14,8 +14,9 @@ else belongs there stands behind the name, `(rule: outsiders-campaign; Z60)`. Th
  - DESIGN, a paper that no reader of the code has."""
 import re
 import sys
+from collections.abc import Iterator
 
-from repository import report, source_files, without_comments
+from repository import find, report, source_files, without_comments
 
 RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
 NOT_READ = ("test/fuzz/corpus/", "test/tools/citations.py")   # no text; explains what it looks for
@@ -24,95 +25,66 @@ BEFORE_PATHS = ("", "include/quorate/", "test/")              # what a path on t
 PATH = r"`((?:[\w.]+/)*\w+\.(?:hpp|cpp|txt|py|md))`"
 NAME = r"`([A-Za-z_]\w*)`"
 
-
-def read_all():
-    """name -> text of every file that people read."""
-    return {name: "" if name.startswith(NOT_READ) else p.read_text(errors="replace")
-            for name, p in source_files().items()}
+Files = dict[str, str]  # texts by their paths from the root
 
 
-def matches(pattern, files):
-    """(match, "file:line") of each place where the pattern occurs."""
-    for name, text in files.items():
-        for match in re.finditer(pattern, text):
-            yield match, f"{name}:{text.count(chr(10), 0, match.start()) + 1}"
+def find_all(pattern: str, files: Files) -> list[tuple[str, str]]:
+    """The place and the first group of each match."""
+    return [(place, match[1]) for name, text in files.items()
+            for place, match in find(pattern, name, text)]
 
 
-def check_once(page, names, problems):
-    for name in sorted({n for n in names if names.count(n) > 1}):
-        problems.append(f"{page}: {name} is there twice")
+def check_entries(page: str, known: list[str], cited: list[tuple[str, str]]) -> Iterator[str]:
+    """The page has each entry once, and each one that is cited."""
+    yield from (f"{page}: {name} is there twice" for at, name in enumerate(known)
+                if name in known[:at])
+    yield from (f"{place}: {page} has no {name}" for place, name in cited if name not in known)
 
 
-def check_rules(files, problems):
-    known = re.findall(r"(?m)^### ([\w-]+)$", files[RULES])
-    check_once(RULES, known, problems)
-    for match, place in matches(r"(?i)\(rules?:.?[\w-]*", files):
-        if not re.match(r"\(rule: [\w-]+$", match.group(0)):
-            problems.append(f"{place}: write (rule: its-name), one rule, on one line")
-    cited = [(match.group(1), place) for match, place in matches(r"\(rule: ([\w-]+)", files)]
-    linked = [(match.group(1), place) for match, place in matches(r"rules\.md#([\w-]+)", files)]
-    for name, place in cited + linked:
-        if name not in known:
-            problems.append(f"{place}: {RULES} has no rule {name}")
-    for name in known:
-        for kind in ("include/", "test/"):
-            if not any(n == name and place.startswith(kind) for n, place in cited):
-                problems.append(f"{RULES}: nothing in {kind} cites {name}")
-    return len(known)
+def check_rules(rules: list[str], files: Files) -> Iterator[str]:
+    for place, citation in find_all(r"(?i)(\(rules?:.?[\w-]*)", files):
+        if not re.fullmatch(r"\(rule: [\w-]+", citation):
+            yield f"{place}: write (rule: its-name), one rule, on one line"
+    cited = find_all(r"\(rule: ([\w-]+)", files)
+    yield from check_entries(RULES, rules, cited + find_all(r"rules\.md#([\w-]+)", files))
+    for folder in ("include/", "test/"):
+        here = {name for place, name in cited if place.startswith(folder)}
+        yield from (f"{RULES}: nothing in {folder} cites {name}" for name in rules
+                    if name not in here)
+    for place, _ in find_all(r"\b(DESIGN)\b", files):
+        yield f"{place}: cite a rule of {RULES}, not DESIGN"
 
 
-def check_cases(files, problems):
-    known = re.findall(r"(?m)^(Z\d+[a-z]?) ", files[CASES])
-    check_once(CASES, known, problems)
-    for match, place in matches(r"\bZ\d{2,}[a-z]?\b", files):
-        if match.group(0) not in known:
-            problems.append(f"{place}: {CASES} has no {match.group(0)}")
-    return len(known)
-
-
-def check_no_design(files, problems):
-    for _, place in matches(r"\bDESIGN\b", files):
-        problems.append(f"{place}: cite a rule of {RULES}, not DESIGN")
-
-
-def text_of(path, files):
-    return next((files[start + path] for start in BEFORE_PATHS if start + path in files), None)
-
-
-def stands_in(name, path, text):
-    """In C++ a comment does not count, and in a test the name is that of a case or a helper."""
-    if path.endswith((".hpp", ".cpp")):
-        text = without_comments(text)
-    return re.search(rf"\b{name}\b", text)
-
-
-def check_places(page, files, problems):
-    """The names in parentheses behind a file stand in that file; other names stand somewhere."""
-    pages = {page: files[page]}
-    for match, place in matches(rf"{PATH}(?:\s+\(((?:{NAME}(?:,\s+)?)+)\))?", pages):
-        there = text_of(match.group(1), files)
-        if there is None:
-            problems.append(f"{place}: there is no {match.group(1)}")
-            continue
-        for name in re.findall(NAME, match.group(2) or ""):
-            if not stands_in(name, match.group(1), there):
-                problems.append(f"{place}: {match.group(1)} has no {name} (any more)")
-    others = "\n".join(without_comments(text) if name.endswith((".hpp", ".cpp")) else text
-                       for name, text in files.items() if not name.startswith("doc/"))
-    words = set(re.findall(r"\w+", others))
-    for match, place in matches(NAME, pages):
-        if match.group(1) not in words:
-            problems.append(f"{place}: nothing has the name {match.group(1)} (any more)")
-
-
-def main():
-    files, problems = read_all(), []
-    rules = check_rules(files, problems)
-    cases = check_cases(files, problems)
-    check_no_design(files, problems)
+def check_names(files: Files) -> Iterator[str]:
+    """A name in parentheses after a file is in that file, and any other name is somewhere outside
+    doc/. Comments in C++ do not count."""
+    words = {name: set(re.findall(r"\w+", without_comments(text)
+                                  if name.endswith((".hpp", ".cpp")) else text))
+             for name, text in files.items()}
+    anywhere = set().union(*(words[name] for name in files if not name.startswith("doc/")))
     for page in (RULES, CASES):
-        check_places(page, files, problems)
-    return report("citations", problems, f"{rules} rules", f"{cases} cases")
+        for place, match in find(rf"{PATH}(?:\s+\(((?:{NAME}(?:,\s+)?)+)\))?", page, files[page]):
+            paths = [start + match[1] for start in BEFORE_PATHS if start + match[1] in files]
+            if not paths:
+                yield f"{place}: there is no {match[1]}"
+                continue
+            for name in re.findall(NAME, match[2] or ""):
+                if name not in words[paths[0]]:
+                    yield f"{place}: {match[1]} has no {name} (any more)"
+        for place, match in find(NAME, page, files[page]):
+            if match[1] not in anywhere:
+                yield f"{place}: nothing has the name {match[1]} (any more)"
+
+
+def main() -> int:
+    files = {name: "" if name.startswith(NOT_READ) else path.read_text(errors="replace")
+             for name, path in source_files().items()}
+    rules = re.findall(r"(?m)^### ([\w-]+)$", files[RULES])
+    cases = re.findall(r"(?m)^(Z\d+[a-z]?) ", files[CASES])
+    problems = [*check_rules(rules, files),
+                *check_entries(CASES, cases, find_all(r"\b(Z\d{2,}[a-z]?)\b", files)),
+                *check_names(files)]
+    return report("citations", problems, f"{len(rules)} rules", f"{len(cases)} cases")
 
 
 if __name__ == "__main__":

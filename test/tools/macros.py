@@ -11,7 +11,7 @@ import pathlib
 import re
 import sys
 
-from repository import DIRECTIVE, ROOT, without_comments
+from repository import ROOT, code_of
 
 INCLUDE = ROOT / "include" / "quorate"
 PUSH = "// Hides macros of other libraries from this header.\n#include <quorate/macros/push.hpp>\n"
@@ -52,7 +52,7 @@ def wanted_texts() -> dict[pathlib.Path, str]:
     macros, used, wanted = foreign_macros(), set(), {}
     for path in sorted(set(INCLUDE.rglob("*.hpp")) - set((INCLUDE / "macros").iterdir())):
         text = path.read_text()
-        code = DIRECTIVE.sub("", without_comments(text))
+        code = code_of(text)
         names = {name for name, use in macros.items() if name in code and use.search(code)}
         if path.name.startswith("windows_"):  # these mean the constants of windows.h
             names = {name for name in names if not name.isupper()}
