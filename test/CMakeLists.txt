@@ -36,7 +36,12 @@ quorate_unit(quorums unit/analysis unit/bench unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
     node/released.cpp node/rolling.cpp node/slow_snapshots.cpp)
-quorate_unit(sim_engines sim/engines.cpp)
+if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
+    list(APPEND elsewhere sim/engines.cpp)
+    target_sources(quorate_sim PRIVATE sim/engines.cpp)
+    target_include_directories(quorate_sim PRIVATE . ../example)
+    set_target_properties(quorate_sim PROPERTIES UNITY_BUILD ON)
+endif()
 
 # --- test/run: compiled by clang, without optimization --------------------------------------------
 # The largest suites come first, so that no large unit is left alone on one CPU at the end. ASan
@@ -122,7 +127,7 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(released_data 600 "${here}/released/stored.py"
         <stock> <shard_server> <quoratectl>)
 
-    # Two units include all headers, so a definition that is not inline does not link.
+    # Two units include quorate.hpp, so a definition that is not inline does not link.
     quorate_program(link link WITHOUT_BASE LINK $<LINK_ONLY:quorate::compiled>)
     quorate_check(link 30 <link>)
 endif()
@@ -176,7 +181,7 @@ released(own_quorum "now 5")
 
 # --- test/run --rest: searches, compiled by g++ with optimization ---------------------------------
 quorate_stage(optimized)
-quorate_suite(simulation 1800 sim ${simulating} LINK quorate_sim_engine quorate_sim_fleet)
+quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} ${simulating} LINK quorate_sim)
 quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 cores OPTIMIZED)
 quorate_check(conformance 120 <conformance> SAYS "state machine: findings

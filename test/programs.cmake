@@ -135,12 +135,10 @@ set(simulating OPTIMIZED)
 if(QUORATE_SANITIZE)
     set(simulating "")
 endif()
-foreach(part engine fleet)
-    add_library(quorate_sim_${part} STATIC EXCLUDE_FROM_ALL test/support/simulated_${part}.cpp)
-    quorate_compile(quorate_sim_${part} ${simulating})
-    target_compile_definitions(quorate_sim_${part} PUBLIC QUORATE_SEPARATE_COMPILATION)
-endforeach()
-target_compile_definitions(quorate_sim_fleet PUBLIC QUORATE_SEPARATE_HOST)
+add_library(quorate_sim STATIC EXCLUDE_FROM_ALL
+    test/support/simulated_fleet.cpp test/support/simulated_engine.cpp)
+quorate_compile(quorate_sim ${simulating})
+target_compile_definitions(quorate_sim PUBLIC QUORATE_SEPARATE_COMPILATION QUORATE_SEPARATE_HOST)
 
 # main.cpp is the one file that includes the whole of Boost.Test. It is compiled once and linked to
 # every test program. It has no code of ours, and to optimize or sanitize it would take minutes. An

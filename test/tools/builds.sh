@@ -29,7 +29,7 @@ newest=$PWD/build/newest-tools
 configure() { # configure BUILD
     local debug=(-DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 -DQUORATE_TESTS_BY_FOLDER=ON)
     local asan="-DQUORATE_SANITIZE=address,undefined" servers=-DQUORATE_SERVERS_FROM=$PWD/build
-    local compiler
+    local compiler gcc=-DCMAKE_CXX_COMPILER=g++
     compiler=$(command -v clang++-16 g++ | head -n 1)
     local clang=("${debug[@]}" "-DCMAKE_CXX_COMPILER=$compiler")
     if command -v ld.lld-16 >/dev/null; then clang+=(-DCMAKE_EXE_LINKER_FLAGS=-fuse-ld=lld); fi
@@ -44,14 +44,14 @@ configure() { # configure BUILD
     clang-tsan) options=("${base[@]}" -DQUORATE_SANITIZE=thread) ;;
     mutants) options=("${clang[@]}" -DQUORATE_MUTANTS=ON) ;;
     demo | gcc-release) options=(--preset "${1#gcc-}") ;;
-    gcc) options=("${debug[@]}" -DCMAKE_CXX_COMPILER=g++ "$servers/gcc-release/bin") ;;
+    gcc) options=("${debug[@]}" -DQUORATE_PRECOMPILE=ON "$servers/gcc-release/bin" "$gcc") ;;
     newest) # the libraries of this system do not fit that compiler
         options=("${debug[@]}" "-DCMAKE_CXX_COMPILER=$newest/bin/g++" "-DBOOST_ROOT=$newest"
             "-DCMAKE_PREFIX_PATH=$newest" "-DCMAKE_BUILD_RPATH=$newest/lib"
             -DCMAKE_DISABLE_FIND_PACKAGE_{SQLite3,Boost}"=ON" -DQUORATE_{ROCKSDB,JEMALLOC}"=OFF") ;;
     esac
     # ccache cannot cache a file that uses the base.
-    if [[ $1 != clang* ]] && command -v ccache >/dev/null; then
+    if [[ ${options[*]} != *PRECOMPILE* ]] && command -v ccache >/dev/null; then
         options+=(-DCMAKE_CXX_COMPILER_LAUNCHER=ccache)
     fi
     cmake -S . -B "build/$1" -G Ninja -DQUORATE_WERROR=ON "${options[@]}" >"build/$1.log" 2>&1 ||

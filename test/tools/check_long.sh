@@ -107,16 +107,15 @@ run_gcc() {
     built gcc-release servers && built gcc quick rest && run_tests gcc quick rest
 }
 
-start_sanitizers() { # CI has compiled the files without sanitizers, and many with them
-    configure clang-asan-ubsan-all &&
-        compiles clang-asan-ubsan backup billing grow stock_client three_nodes
-}
+start_sanitizers() { configure clang-asan-ubsan-all; } # CI has built all its files
 run_sanitizers() {
     built clang-asan-ubsan-all quick rest optimized && run_tests clang-asan-ubsan-all
 }
 
 start_fuzz() {
-    compiles clang-asan-ubsan fuzz_codec fuzz_core fuzz_host_log fuzz_json fuzz_recovery fuzz_record
+    flags="-O0 -include-pch CMakeFiles/quorate_base.dir/cmake_pch.hxx.pch" \
+        compiles clang-asan-ubsan fuzz_{codec,core,host_log,json,recovery} &&
+        compiles clang fuzz_record
 }
 run_fuzz() {
     check "fuzz: the corpora are what the recorder gives" test/fuzz/record --check
@@ -124,7 +123,10 @@ run_fuzz() {
         check "fuzz: 60 s of each target" test/fuzz/run build/clang-asan-ubsan/bin 60
 }
 
-start_killers() { compiles mutants noticing; } # CI runs the killers that are scripts
+start_killers() { # CI has built its tests without the mutants, and run the killers that are scripts
+    ninja -C build/mutants -t commands noticing >/dev/null && compiling clang++-16 -std=c++20 -w \
+        -fsyntax-only -Ibuild/mutants/include -DQUORATE_BASE_HAS_CODE -xc++ test/base.hpp
+}
 run_killers() {
     built mutants noticing scripts &&
         check "mutants: each is noticed" test/mutants/run build/mutants --quick

@@ -26,14 +26,15 @@ check_code() {
     check "mirrors: each header has its unit test or its line" python3 test/tools/mirrors.py
 }
 
-# g++ reads all files that only clang builds in CI. It uses no base, which would hide a missing
-# include. The long part `gcc` builds and runs them.
+# g++ reads all files that only clang builds in CI. Its base has none of quorate's headers, so it
+# finds a missing include. The long part `gcc` builds and runs these files.
 #
 # Defining its include guard hides the node's engine, which would take a third of the time. g++
 # compiles it in build/demo, and here for the default policies and for the least that a user writes.
 gcc_compiles_the_rest() {
     local files whole='contract|quorate_compiled'
-    files=$(objects gcc quick rest | grep -vxFf <(objects demo servers optimized)) || return 1
+    files=$(objects gcc quick rest | grep -vxFf <(objects demo servers optimized)) &&
+        compiling ninja -C build/gcc quorate_base || return 1
     # shellcheck disable=SC2046  # these paths have no spaces
     flags=-DQUORATE_DRIVER_ENGINE_HPP compiles gcc $(grep -vE "$whole" <<<"$files") &&
         compiles gcc $(grep -E "$whole" <<<"$files")
@@ -51,10 +52,15 @@ queue_checks() {
         "${fixed_addresses[@]}" test/coroutines/run g++ clang++-16
 }
 
+# Boost.System requires this one. Those of other libraries' templates do not start with our name.
+has_one_vtable() {
+    diff <(echo 'quorate::v1::error_category()::category') \
+        <(nm -C "$1" | grep -oP 'vtable for \Kquorate::.*' | sort -u)
+}
+
 check_servers() {
     run_tests clang rest
-    check "vtables: parts are composed at compile time" \
-        python3 test/tools/vtables.py build/demo/bin/kv
+    check "vtables: parts are composed at compile time" has_one_vtable build/demo/bin/kv
     check "monitoring: Prometheus reads the metrics, and the alerts come when they should" \
         with_prometheus test/monitoring/run build/demo/bin
     check "status page: Chromium shows a real cluster, healthy and with a member down" \
@@ -85,8 +91,7 @@ rest() {
     packages_install build demo all lint || exit 1
     local group
     for group in browser clients stores service; do
-        packages_install "$group" || skip "the tests of $(packages_of_group "$group")" \
-            "they cannot be installed"
+        packages_install "$group" || skip "the tests of $group" "its packages cannot be installed"
     done
     install_redis_py
     configure demo && configure gcc # the queue reads their build files

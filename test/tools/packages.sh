@@ -4,61 +4,40 @@
 # Which Debian packages our scripts need; sourced, not run. `packages_install GROUP...` installs the
 # packages of the groups that are missing. If none is, it touches neither apt nor the network. It
 # never removes a package: a Boost for which another one would have to go is unpacked below build/.
-#   build   compiler, CMake, Boost, OpenSSL: everything to build and run the tests
-#   clang   the compiler and linker of test/run; without them it uses g++, which takes longer
-#   demo    what example/demo needs besides
-#   all     what test/run --all needs besides
-#   lint    the linters of new files
-#   python  what the tests of the Python examples need; without it they are skipped
-#   clients Redis clients of others, and
-#   go      one more; without them their tests are skipped
-#   sqlite  what example/sqlite needs; without it that is not built
-#   stores  what optional log stores need; without it they are not tested
-#   devices gVisor and more file systems, for power cuts; without them these cases are skipped
-#   peers   what the benchmark compares with; without it that line is missing
-#   service systemd, which judges the unit of the key-value server; without it nobody does
-#   browser Chromium, which shows the status page; without it that test is skipped
-#   book    what doc/build needs
-#   others  Wine and qemu, which run programs for Windows and arm64, and what builds libxcrypt for
-#           macOS
-#   ways    a bare Debian, containers of it, and clang's own standard library, for test/run --long
 
 packages_beside="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/packages"
 
-packages_of_group() {
+# Without a group from `python` on, the tests or benchmarks that need it are skipped.
+packages_of() { # packages_of GROUP...
     case "$1" in
     build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev openssl ;;
-    clang) echo clang-16 lld-16 ;;
+    clang) echo clang-16 lld-16 ;; # without them, test/run uses g++ and takes longer
     demo) echo curl redis-tools ;;
-    all)
-        echo clang-16 lld-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev \
-            python3 iproute2 curl
-        ;;
+    all) echo clang-16 lld-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev \
+        python3 iproute2 curl ;; # for test/run --all
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
+    book) echo python3-sphinx python3-myst-parser furo ;; # for doc/build
     python) echo python3 python3-pip python3-redis ;;
     clients) echo libhiredis-dev ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     sqlite) echo libsqlite3-dev ;;
     stores) echo librocksdb-dev ;;
-    devices) echo runsc xfsprogs btrfs-progs ;;
-    peers) echo libraft-dev libuv1-dev ;;
-    service) echo systemd ;;
-    browser) echo chromium ;;
-    book) echo python3-sphinx python3-myst-parser furo ;;
-    others)
-        echo wine64 qemu-user libc6-arm64-cross autoconf automake libtool libltdl-dev pkg-config
-        ;;
-    ways) echo debootstrap systemd-container libc++-16-dev libc++abi-16-dev ;;
-    *) echo "packages.sh: no group '$1'" >&2; return 1 ;;
+    devices) echo runsc xfsprogs btrfs-progs ;; # for power cuts
+    peers) echo libraft-dev libuv1-dev ;;       # the benchmark compares with cowsql/raft
+    service) echo systemd ;;                    # it verifies the unit files
+    browser) echo chromium ;;                   # it shows the status page
+    # Wine and qemu run the programs for Windows and arm64. The others build libxcrypt for macOS.
+    others) echo wine64 qemu-user libc6-arm64-cross autoconf automake libtool libltdl-dev \
+        pkg-config ;;
+    ways) echo debootstrap systemd-container libc++-16-dev libc++abi-16-dev ;; # doc/vendoring.md
+    *) echo "packages.sh: no group '$1'" >&2 && return 1 ;;
     esac
+    [ $# = 1 ] || packages_of "${@:2}"
 }
 
 # package_present NAME: whether it is installed, from Debian or from elsewhere
 package_present() {
-    if command -v dpkg-query >/dev/null &&
-        dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed; then
-        return 0
-    fi
+    dpkg-query -W -f='${db:Status-Status}' "$1" 2>/dev/null | grep -qx installed && return
     case "$1" in
     g++ | cmake | chromium | curl | openssl | python3 | shellcheck | clang-*-[0-9]*)
         command -v "$1" >/dev/null ;;
@@ -99,73 +78,49 @@ package_unpack() { # package_unpack NAME DIRECTORY: its files, without installin
         rm -rf "$2" && mv "$2.new" "$2"
 }
 
-# Only headers are needed of Boost, so they do not have to be installed.
-boost_unpack() { package_unpack libboost1.81-dev "$packages_beside" && boost_use_unpacked; }
-
 # Two programs are needed of Prometheus. If it were installed, it would run from now on.
 prometheus_unpack() {
-    local to
-    to="$(dirname "$packages_beside")/prometheus"
+    local to=${packages_beside%/*}/prometheus
     if command -v promtool >/dev/null || [ -x "$to/usr/bin/promtool" ]; then return 0; fi
     package_unpack prometheus "$to" || { apt-get -qq update && package_unpack prometheus "$to"; }
 }
 
 # Debian's redis-py is old, and the current release has other defaults. The tests run with both.
 redis_py_install() {
-    local to
-    to="$(dirname "$packages_beside")/redis-py"
+    local to=${packages_beside%/*}/redis-py
     [ -d "$to/redis" ] ||
         PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --target "$to" redis
 }
 
-# packages_removed_for NAME...: what apt-get would remove to install them
-packages_removed_for() {
-    apt-get install -s --no-install-recommends "$@" | awk '$1 == "Remv" { print $2 }' | xargs
-}
-
 # packages_exist GROUP...: whether apt knows their packages; 77 if it knows none at all.
 packages_exist() {
-    local group name
     apt-cache show debootstrap >/dev/null 2>&1 || { echo "apt has no lists" && return 77; }
-    for group in "$@"; do
-        for name in $(packages_of_group "$group"); do
-            apt-cache show "$name" >/dev/null || return 1
-        done
-    done
+    packages_of "$@" | xargs -n 1 apt-cache show >/dev/null
 }
 
 packages_install() {
-    local group name missing=() as_root=()
-    for group in "$@"; do
-        for name in $(packages_of_group "$group"); do
-            package_present "$name" || missing+=("$name")
-        done
-    done
+    local name names removed missing=() install=() sudo=()
+    names=$(packages_of "$@") || return 1
+    for name in $names; do package_present "$name" || missing+=("$name"); done
     [ ${#missing[@]} -gt 0 ] || return 0
-    if ! command -v apt-get >/dev/null; then
-        echo "missing: ${missing[*]} (these are the Debian names;" \
-            "there is no apt-get here to install them)" >&2
+    [ "$(id -u)" = 0 ] || sudo=(sudo)
+    for name in apt-get "${sudo[@]}"; do
+        command -v "$name" >/dev/null && continue
+        echo "missing: ${missing[*]}; there is no $name here, so please install these Debian" \
+            "packages (as root: apt-get install --no-remove ...) or their equivalents" >&2
         return 1
-    fi
-    if [ "$(id -u)" != 0 ]; then
-        if ! command -v sudo >/dev/null; then
-            echo "missing: ${missing[*]};" \
-                "to install them, run as root: apt-get install --no-remove ${missing[*]}" >&2
-            return 1
-        fi
-        as_root=(sudo)
-    fi
-    local apt=("${as_root[@]}" env DEBIAN_FRONTEND=noninteractive apt-get
+    done
+    local apt=("${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get
         -o DPkg::Lock::Timeout=300 -o Acquire::Retries=3 -qq)
     "${apt[@]}" update || return 1
-    local removed install=()
     for name in "${missing[@]}"; do
-        removed=$(packages_removed_for "$name")
+        removed=$(apt-get install -s --no-install-recommends "$name" |
+            awk '$1 == "Remv" { print $2 }' | xargs)
         if [ -z "$removed" ]; then
             install+=("$name")
-        elif [ "$name" = libboost1.81-dev ]; then
+        elif [ "$name" = libboost1.81-dev ]; then # only its headers are needed
             echo "unpacking $name to $packages_beside: to install it would remove $removed"
-            boost_unpack || return 1
+            package_unpack "$name" "$packages_beside" && boost_use_unpacked || return 1
         else
             echo "missing: $name; to install it would remove $removed, so that is left to you" >&2
             return 1
@@ -173,9 +128,6 @@ packages_install() {
     done
     [ ${#install[@]} -gt 0 ] || return 0
     echo "installing ${install[*]}"
-    "${apt[@]}" install -y --no-remove --no-install-recommends "${install[@]}" \
-        </dev/null >/dev/null || {
-        echo "apt-get could not install ${install[*]}" >&2
-        return 1
-    }
+    "${apt[@]}" install -y --no-remove --no-install-recommends "${install[@]}" </dev/null \
+        >/dev/null || { echo "apt-get could not install ${install[*]}" >&2 && return 1; }
 }
