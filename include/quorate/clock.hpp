@@ -4,7 +4,9 @@
 #define QUORATE_CLOCK_HPP
 
 #include <concepts>
+#include <quorate/optional_members.hpp>
 #include <quorate/time.hpp>
+#include <type_traits>
 
 namespace quorate::inline v1 {
 
@@ -44,6 +46,16 @@ consteval bool check_clock() {
     static_assert(clock_for<C, Executor>,
                   "clock: needs a member template timer<Executor>, made from (clock&, executor), "
                   "with async_wait(instant, handler) and cancel()");
+    if constexpr (!requires { typename std::bool_constant<C::counts_sleep>; })
+        QUORATE_WARN_IF_DECLARED(C, counts_sleep,
+                                 "clock: counts_sleep cannot be used; it must be public static "
+                                 "constexpr bool");
+    if constexpr (!requires(C const& c) {
+                      { c.now_with_sleep() } -> std::convertible_to<instant>;
+                  })
+        QUORATE_WARN_IF_DECLARED(C, now_with_sleep,
+                                 "clock: now_with_sleep cannot be used; it must be public instant "
+                                 "now_with_sleep() const");
     return true;
 }
 

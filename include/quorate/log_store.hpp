@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
@@ -213,6 +214,42 @@ concept log_sharer = std::same_as<typename S::sharer, S> && requires(S& s, void 
     { s.when_durable(handler) } -> std::same_as<bool>;
 };
 
+/// Warns of optional members that a node would not use. A store whose `submitter` or `sharer` is
+/// another type has declined that refinement.
+template <class S>
+constexpr void warn_of_ignored_store_members() {
+    if constexpr (!log_maintainer<S>)
+        QUORATE_WARN_IF_DECLARED(S, maintain,
+                                 "log_store: maintain is ignored; it needs public failure "
+                                 "maintain() and bool is_maintenance_due()");
+    if constexpr (!log_maintainer<S> && !requires { &S::maintain; })
+        QUORATE_WARN_IF_DECLARED(S, is_maintenance_due,
+                                 "log_store: is_maintenance_due is ignored; it needs public "
+                                 "failure maintain() and bool is_maintenance_due()");
+    if constexpr (!log_submitter<S> &&
+                  !requires { requires !std::same_as<typename S::submitter, S>; })
+        QUORATE_WARN_IF_DECLARED(S, submit_sync,
+                                 "log_store: submit_sync is ignored; it needs the store's own type "
+                                 "as submitter, and public bool submits(), bool submit_sync(int) "
+                                 "and bool confirm_sync()");
+    if constexpr (!log_sharer<S> && !requires { requires !std::same_as<typename S::sharer, S>; })
+        QUORATE_WARN_IF_DECLARED(S, when_durable,
+                                 "log_store: when_durable is ignored; it needs the store's own "
+                                 "type as sharer, and public bool when_durable(handler)");
+    if constexpr (!requires(S const& s) {
+                      { s.has_sync_ended() } -> std::convertible_to<bool>;
+                  })
+        QUORATE_WARN_IF_DECLARED(S, has_sync_ended,
+                                 "log_store: has_sync_ended cannot be used; it must be public bool "
+                                 "has_sync_ended() const");
+    if constexpr (!requires(S const& s) {
+                      { s.last_sync_path() } -> std::convertible_to<sync_path>;
+                  })
+        QUORATE_WARN_IF_DECLARED(S, last_sync_path,
+                                 "log_store: last_sync_path cannot be used; it must be public "
+                                 "sync_path last_sync_path() const");
+}
+
 /// Stands for the node in the store of a host. No node has this id, so nodes and hosts refuse each
 /// other's directories before they write anything.
 inline constexpr node_id owner_host{};
@@ -241,6 +278,7 @@ consteval bool check_log_store() {
                   "log_store: needs load -> uint32_t, read -> failure and release");
     static_assert(log_stores::log_opener<S>,
                   "log_store: needs open(open_request) -> pair<recovered_log, failure> and close");
+    log_stores::warn_of_ignored_store_members<S>();
     return true;
 }
 

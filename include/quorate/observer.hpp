@@ -8,6 +8,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -149,6 +150,16 @@ struct overloaded {
 template <class O, class Event>
 inline constexpr bool heard_by = requires(O& o, Event const& e) { o.on(e); };
 
+template <class O, class... Event>
+inline constexpr bool hears_one_of = (heard_by<O, Event> || ...);
+/// Does `O` want to hear of any event? A new event must be added here.
+template <class O>
+inline constexpr bool hears_any =
+    hears_one_of<O, state_changed, opening, waiting, office_changed, configuration_changed,
+                 change_ended, peer_met, peer_lost, peer_refused, disk_used, direct_write_ended,
+                 work_stalled, snapshot_made, snapshot_installed, states_differ, applied, notice,
+                 machine_warning, overloaded>;
+
 /// Tells the observer, if it wants to hear of this.
 template <class O, class Event>
 void notify(O& o, Event const& e) noexcept {
@@ -170,6 +181,16 @@ concept observer = std::copy_constructible<O>;
 template <class O>
 consteval bool check_observer() {
     static_assert(observer<O>, "observer: must be copyable; keep what it writes to by pointer");
+    if constexpr (!events::hears_any<O>)
+        QUORATE_WARN_IF_DECLARED(O, on,
+                                 "observer: on is never called; it must be public void on(event "
+                                 "const&), for a type of quorate::events");
+    if constexpr (!requires(O const& o, group_id group) {
+                      { o.for_group(group) } -> std::convertible_to<O>;
+                  })
+        QUORATE_WARN_IF_DECLARED(O, for_group,
+                                 "observer: for_group cannot be used; it must be public, const, "
+                                 "take a group_id and return the observer");
     return true;
 }
 

@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/quorum_kind.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
@@ -123,14 +124,26 @@ concept quorum_system = std::regular<Q> && quorum_rule<Q>;
 template <quorum_rule Q>
 constexpr bool commits(Q const& q, slot_set acked) {
     if constexpr (quorums::split_quorum_rule<Q>) return q.commits(acked);
-    else return q.is_quorum(acked);
+    else {
+        QUORATE_WARN_IF_DECLARED(Q, commits,
+                                 "quorum_system: commits is ignored, and is_quorum decides; it "
+                                 "needs both bool commits(slot_set) const and bool "
+                                 "elects(slot_set) const");
+        return q.is_quorum(acked);
+    }
 }
 
 /// Do the members in these slots elect?
 template <quorum_rule Q>
 constexpr bool elects(Q const& q, slot_set votes) {
     if constexpr (quorums::split_quorum_rule<Q>) return q.elects(votes);
-    else return q.is_quorum(votes);
+    else {
+        QUORATE_WARN_IF_DECLARED(Q, elects,
+                                 "quorum_system: elects is ignored, and is_quorum decides; it "
+                                 "needs both bool commits(slot_set) const and bool "
+                                 "elects(slot_set) const");
+        return q.is_quorum(votes);
+    }
 }
 
 /// The slots whose member satisfies `pred(node_id)`. Convenient, but it asks for each member, so it
@@ -159,7 +172,11 @@ std::string kind_of(Q const& q) {
                       { q.kind() } -> std::convertible_to<std::string>;
                   })
         return q.kind();
-    else return std::string{std::string_view{Q::name}};
+    else {
+        QUORATE_WARN_IF_DECLARED(
+            Q, kind, "quorum_system: kind is ignored; it must be public std::string kind() const");
+        return std::string{std::string_view{Q::name}};
+    }
 }
 
 }  // namespace quorate::inline v1
@@ -175,7 +192,12 @@ constexpr bool is_symmetric(Q const& q) {
                            { q.symmetric() } -> std::same_as<bool>;
                        })
         return q.symmetric();
-    else return false;
+    else {
+        QUORATE_WARN_IF_DECLARED(
+            Q, symmetric,
+            "quorum_system: symmetric is ignored; it must be public bool symmetric() const");
+        return false;
+    }
 }
 
 /// Answers one of the two questions.
@@ -197,6 +219,9 @@ void encode_quorum(writer& out, Q const& q) {
     if constexpr (requires { q.encode_named(out); }) {
         q.encode_named(out);
     } else {
+        QUORATE_WARN_IF_DECLARED(Q, encode_named,
+                                 "quorum_system: encode_named is ignored; it must be public void "
+                                 "encode_named(writer&) const");
         out.text(name_head(Q::name));
         q.encode(out);
     }
@@ -207,8 +232,13 @@ void encode_quorum(writer& out, Q const& q) {
 template <encodable_quorum Q>
 std::optional<Q> decode_quorum(reader& in) {
     if constexpr (requires { Q::decode_named(in); }) {
+        static_assert(std::convertible_to<decltype(Q::decode_named(in)), std::optional<Q>>,
+                      "quorum_system: decode_named must return std::optional<Q>");
         return Q::decode_named(in);
     } else {
+        QUORATE_WARN_IF_DECLARED(Q, decode_named,
+                                 "quorum_system: decode_named is ignored; it must be public static "
+                                 "std::optional<Q> decode_named(reader&)");
         if (in.text() != name_head(Q::name)) return std::nullopt;
         return Q::decode(in);
     }

@@ -13,9 +13,11 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -214,6 +216,13 @@ concept snapshot_maker =
         { s.abandon(draft) } -> std::same_as<void>;
     };
 
+/// A store may set the size of its chunks with `static constexpr std::uint32_t chunk_bytes`.
+template <class S>
+concept has_constant_chunk_bytes = requires {
+    requires !requires { requires std::is_member_pointer_v<decltype(&S::chunk_bytes)>; };
+    typename std::integral_constant<std::uint32_t, static_cast<std::uint32_t>(S::chunk_bytes)>;
+};
+
 }  // namespace quorate::inline v1::snapshot_stores
 
 namespace quorate::inline v1 {
@@ -247,6 +256,14 @@ consteval bool check_snapshot_store() {
         static_assert(snapshot_stores::snapshot_maker<S>,
                       "snapshot_store: needs begin, receive, finish -> pair<snapshot_id, failure> "
                       "and abandon");
+    }
+    if constexpr (requires { S::chunk_bytes; }) {
+        static_assert(snapshot_stores::has_constant_chunk_bytes<S>,
+                      "snapshot_store: chunk_bytes must be static constexpr std::uint32_t");
+    } else {
+        QUORATE_WARN_IF_DECLARED(S, chunk_bytes,
+                                 "snapshot_store: chunk_bytes is ignored; it must be public static "
+                                 "constexpr std::uint32_t");
     }
     return true;
 }

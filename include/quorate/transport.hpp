@@ -5,15 +5,19 @@
 
 #include <concepts>
 #include <cstdint>
+#include <optional>
 #include <quorate/certificate_status.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/message.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -144,6 +148,23 @@ namespace quorate::inline v1::transports {
 template <class T>
 concept peer_watcher = requires { requires T::watches_peers; };
 
+/// Says what the endpoint of a peer_watcher lacks.
+template <class E>
+consteval bool check_watching_endpoint() {
+    constexpr bool is_complete = requires(E& e, bool is_awake, std::uint32_t count) {
+        e.set_awake(is_awake);
+        e.set_pending_writes(count);
+        static_cast<bool>(e.may_wake());
+        static_cast<bool>(e.may_write());
+        static_cast<bool>(e.has_full_member());
+    };
+    static_assert(is_complete,
+                  "transport: with watches_peers, its endpoint needs set_awake(bool), "
+                  "set_pending_writes(std::uint32_t), and may_wake, may_write and has_full_member "
+                  "-> bool");
+    return true;
+}
+
 /// Reports that an attempt to connect found no process at that node's address: the other host
 /// refused it, or closed it before the handshake. Do not call it for a timeout or a local error.
 /// After `on_lost(id, false)` it lets a follower replace its leader early. Without it, a dead
@@ -197,6 +218,19 @@ consteval bool check_transport() {
                   "listen -> failure, "
                   "bind_cluster, introduce, connect, disconnect, ask, send -> bool, flush, close "
                   "and local_address");
+    if constexpr (!requires { typename std::bool_constant<T::watches_peers>; })
+        QUORATE_WARN_IF_DECLARED(T, watches_peers,
+                                 "transport: watches_peers cannot be used; it must be public "
+                                 "static constexpr bool");
+    if constexpr (transport<T, Executor>) {
+        using endpoint = typename T::template endpoint<Executor, transports::archetype_receiver>;
+        if constexpr (!requires(endpoint& e, node_id id) {
+                          { e.round_trip(id) } -> std::convertible_to<std::optional<duration>>;
+                      })
+            QUORATE_WARN_IF_DECLARED(endpoint, round_trip,
+                                     "transport: round_trip cannot be used; it must be public "
+                                     "std::optional<duration> round_trip(node_id)");
+    }
     return true;
 }
 

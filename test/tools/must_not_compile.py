@@ -5,6 +5,10 @@
 prints, or a note of it, must have the text that the first line of the file names:
 // error: <regex>
 
+A file with the first line `// warnings` must compile instead. Exactly those of its lines that
+follow a comment `// warning: <regex>` must cause a warning, with that text. The library is included
+as a system header, as an installed one is, because compilers hide most warnings of those.
+
   must_not_compile.py [compiler...] [--only word]
 
 The files are compiled as one unit, each in its own namespace, because parsing the headers takes
@@ -22,13 +26,15 @@ import sys
 from repository import ROOT, report
 
 FOLDER = ROOT / "test" / "must_not_compile"
-FLAGS = ["-std=c++20", "-I", str(ROOT / "include"), "-I", str(ROOT / "test"), "-fsyntax-only",
-         "-ftemplate-backtrace-limit=0"]
+FLAGS = ["-std=c++20", "-isystem", str(ROOT / "include"), "-I", str(ROOT / "test"),
+         "-fsyntax-only", "-ftemplate-backtrace-limit=0"]
 NO_LIMIT = {True: "-ferror-limit=0", False: "-fmax-errors=0"}  # clang's word, and g++'s
 
 WANTED = re.compile(r"// error: (.+)")
+WANTED_WARNING = re.compile(r" *// warning: (.+)")
 INCLUDE = re.compile(r"^#include <.*>.*$", re.M)
 ERROR = re.compile(r"^\S.*?: (?:fatal )?error: ")
+WARNING = re.compile(r"^\S.*?: warning: ")
 NOTE = re.compile(r"^\S.*?: note: ")
 CONTEXT = re.compile(r"^\S.*?: +(?:In instantiation of|required (?:from|by)|in .constexpr. exp)")
 SHOWN = re.compile(r"(?s)<!-- from (test/must_not_compile/\S+) -->.*?"
@@ -44,20 +50,44 @@ def one_source(files):
     return "\n".join(dict.fromkeys(includes)) + "\n" + "".join(bodies)
 
 
-def errors_of(output):
-    """Each error as a list of lines: the instantiations that it is in, itself, and its notes. The
-    code that a compiler shows beside them is none of what it says."""
+def diagnostics_of(output: str, kind: re.Pattern[str]) -> list[list[str]]:
+    """Each error or warning as a list of lines: the instantiations that it is in, itself, and its
+    notes. The code that a compiler shows beside them is none of what it says."""
     errors, waiting = [], []
     for line in output.splitlines():
         if CONTEXT.match(line):
             waiting.append(line)
-        elif ERROR.match(line):
+        elif ERROR.match(line) or WARNING.match(line):
             errors.append(waiting + [line])
             waiting = []
         elif NOTE.match(line) and errors:
             errors[-1] += waiting + [line]
             waiting = []
-    return errors
+    return [lines for lines in errors if any(map(kind.match, lines))]
+
+
+def warning_problems(compiler: str, path: pathlib.Path, errors: list[list[str]],
+                     warnings: list[list[str]]) -> list[str]:
+    name = path.relative_to(ROOT).as_posix()
+    problems = [f"{name}: {compiler} refuses it:\n{text}"
+                for text in map("\n".join, errors) if f"{path}:" in text]
+    lines = path.read_text().splitlines()
+    for number, previous in enumerate(lines, start=2):
+        said = [line for warning in warnings for line in warning
+                if WARNING.match(line) and warning_place(path, warning) == number]
+        wanted = WANTED_WARNING.match(previous)
+        if wanted and not any(re.search(wanted[1], line) for line in said):
+            problems.append(f"{name}:{number}: {compiler} does not warn '{wanted[1]}'")
+        problems += [f"{name}:{number}: {compiler} warns, and must not:\n{line}"
+                     for line in said if not wanted]
+    return problems
+
+
+def warning_place(path: pathlib.Path, warning: list[str]) -> int | None:
+    """The line of this file from which the template with the warning was instantiated."""
+    place = re.compile(rf"{re.escape(str(path))}:(\d+):.*"
+                       r"(?:required from here|requested here|in .constexpr. expansion)")
+    return next((int(found[1]) for found in map(place.match, warning) if found), None)
 
 
 def problem_of(compiler, path, errors):
@@ -96,8 +126,13 @@ def check(compiler, files):
     command = [compiler, *FLAGS, NO_LIMIT["clang" in compiler], "-x", "c++", "-"]
     run = subprocess.run(command, input=one_source(files), capture_output=True, text=True,
                          env=os.environ | {"LC_ALL": "C"})
-    errors = errors_of(run.stderr)
-    problems = [problem for path in files if (problem := problem_of(compiler, path, errors))]
+    errors, warnings = diagnostics_of(run.stderr, ERROR), diagnostics_of(run.stderr, WARNING)
+    problems = []
+    for path in files:
+        if path.read_text().startswith("// warnings\n"):
+            problems += warning_problems(compiler, path, errors, warnings)
+        elif problem := problem_of(compiler, path, errors):
+            problems.append(problem)
     return problems + readme_problems(compiler, files, errors)
 
 

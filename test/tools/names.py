@@ -37,7 +37,8 @@ FAMILIES = {"quorate/message.hpp": "messages", "quorate/codec.hpp": "codecs",
             "quorate/node/rehearsal.hpp": "rehearsals",
             "quorate/node/announced_address.hpp": "announcements",
             "quorate/node/options.hpp": "option_checks",
-            "quorate/known_types.hpp": "levels",
+            "quorate/known_types.hpp": "levels", "quorate/command_guards.hpp": "machines",
+            "quorate/optional_members.hpp": "optional_members",
             "quorate/state_machine.hpp": "machines", "quorate/observer.hpp": "events"}
 
 # At namespace scope, clang-format starts a statement in the first column and indents the rest. Only

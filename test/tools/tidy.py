@@ -124,7 +124,8 @@ def check_directives(name: str, text: str) -> Iterator[str]:
         yield f"{name}:3: the guard is {guard}, follows the license, and ends with a bare #endif"
     defined = set(re.findall(r"(?m)^ *#\s*define\s+(\w+)", text)) - {guard}
     removed = set(re.findall(r"(?m)^ *#\s*undef\s+(\w+)", text))
-    if name not in ("include/quorate/assert.hpp", "include/quorate/version.hpp"):
+    if name not in ("include/quorate/assert.hpp", "include/quorate/optional_members.hpp",
+                    "include/quorate/version.hpp"):
         for macro in sorted(defined - removed):
             yield f"{name}: leaves the macro {macro} defined"
 

@@ -236,8 +236,10 @@ public:
     // For a transport that watches its peers.
 
     void set_awake([[maybe_unused]] bool is_awake) {
-        if constexpr (transports::peer_watcher<Transport>)
+        if constexpr (transports::peer_watcher<Transport>) {
+            static_assert(transports::check_watching_endpoint<decltype(*endpoint_)>());
             if (endpoint_) endpoint_->set_awake(is_awake);
+        }
     }
     bool may_wake()
         requires transports::peer_watcher<Transport>

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/failure.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <span>
 #include <string>
@@ -139,6 +140,59 @@ inline failure moved_directory(std::string const& directory) {
                                 "node again with the directory that has the log now"};
 }
 
+/// Warns of optional members of `F::direct_writer` that a log would not use.
+template <class F, class Writer = typename F::direct_writer>
+constexpr void warn_of_ignored_writer_members() {
+    if constexpr (!direct_files<F> &&
+                  !requires { requires !std::same_as<typename Writer::files, F>; })
+        QUORATE_WARN_IF_DECLARED(Writer, submit,
+                                 "files: direct_writer is ignored; it must name the policy as "
+                                 "files, and have all that log_stores::direct_files lists");
+    if constexpr (!requires(Writer& w, typename F::file const& lock) { w.keep_locked(lock); })
+        QUORATE_WARN_IF_DECLARED(Writer, keep_locked,
+                                 "files: keep_locked is ignored; it must be public void "
+                                 "keep_locked(file const&)");
+    if constexpr (!requires(Writer const& w) {
+                      { w.has_ended() } -> std::convertible_to<bool>;
+                  })
+        QUORATE_WARN_IF_DECLARED(Writer, has_ended,
+                                 "files: has_ended cannot be used; it must be public bool "
+                                 "has_ended() const");
+}
+
+/// Warns of optional members that a store would not use.
+template <class F, class File = typename F::file>
+constexpr void warn_of_ignored_file_members() {
+    if constexpr (!requires(F& f, std::string const& path) { f.remove_directory(path); })
+        QUORATE_WARN_IF_DECLARED(F, remove_directory,
+                                 "files: remove_directory is ignored; it must be public failure "
+                                 "remove_directory(std::string const&)");
+    if constexpr (!requires(F& f, File& file) {
+                      { f.next_data(file, std::uint64_t{}) } -> std::convertible_to<std::uint64_t>;
+                  })
+        QUORATE_WARN_IF_DECLARED(F, next_data,
+                                 "files: next_data cannot be used; it must be public std::uint64_t "
+                                 "next_data(file const&, std::uint64_t)");
+    if constexpr (!requires {
+                      { F::page_bytes() } -> std::convertible_to<std::size_t>;
+                  })
+        QUORATE_WARN_IF_DECLARED(F, page_bytes,
+                                 "files: page_bytes cannot be used; it must be public static "
+                                 "std::size_t page_bytes()");
+    if constexpr (!requires(File& file) { file.renamed(std::string{}); })
+        QUORATE_WARN_IF_DECLARED(File, renamed,
+                                 "files: renamed is ignored; it must be public void "
+                                 "renamed(std::string)");
+    if constexpr (!resolving_files<F> &&
+                  !requires { requires !std::same_as<typename F::resolver, F>; })
+        QUORATE_WARN_IF_DECLARED(F, has_moved,
+                                 "files: resolve and has_moved are ignored; they need the policy's "
+                                 "own type as resolver, and public static std::string "
+                                 "resolve(path) and static bool has_moved(file const&)");
+    if constexpr (requires { sizeof(typename F::direct_writer); })
+        warn_of_ignored_writer_members<F>();
+}
+
 /// Says in our words what a file policy lacks; `wal` calls it.
 template <class F>
 consteval bool check_files() {
@@ -149,6 +203,7 @@ consteval bool check_files() {
     static_assert(
         file_bytes<F>,
         "files: needs a movable F::file and lock, open, write, read, sync and size -> failure");
+    if constexpr (file_bytes<F>) warn_of_ignored_file_members<F>();
     return true;
 }
 

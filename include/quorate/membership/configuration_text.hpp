@@ -6,6 +6,7 @@
 #include <chrono>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/time.hpp>
@@ -36,12 +37,17 @@ inline std::string lease_text(duration lease) {
 /// A lease stands behind: "majority of {1, 2, 3} with a lease of 750 ms".
 template <class Quorum>
 std::string rule_text(Quorum const& q) {
-    if constexpr (requires { std::string{q.text()}; }) return q.text();
+    if constexpr (requires { std::string{q.text()}; }) return std::string{q.text()};
     else if constexpr (quorums::lease_holder<Quorum> && requires { q.rule(); })
         return rule_text(q.rule()) + lease_text(q.lease());
     else if constexpr (requires { q.visit([](auto const&) { return 0; }); })
         return q.visit([](auto const& held) { return rule_text(held); });
-    else return codecs::concat({kind_of(q), " of ", ids_text(q.members())});
+    else {
+        QUORATE_WARN_IF_DECLARED(
+            Quorum, text,
+            "quorum_system: text is ignored; it must be public std::string text() const");
+        return codecs::concat({kind_of(q), " of ", ids_text(q.members())});
+    }
 }
 
 /// "majority of {1, 2, 3}, learners {4}"

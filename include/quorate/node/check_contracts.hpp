@@ -35,6 +35,9 @@ consteval bool check_contracts() {
             "policies: leased<Q> trusts the clock, which must go on while the machine sleeps: "
             "write "
             "using clock = quorate::clocks::boottime, or say counts_sleep = true in your own one");
+    // Warns of a `lease` of the wrong form, since a node without leases never calls this function.
+    if constexpr (!quorums::lease_holder<quorum_of<P>>)
+        static_cast<void>(&quorums::lease_of<quorum_of<P>>);
     using strand = boost::asio::strand<typename P::executor>;
     return check_quorum_system<quorum_of<P>>() &&
            quorums::check_fixed_quorum<quorum_of<P>, typename P::terms>() &&

@@ -7,6 +7,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
 #include <ranges>
 #include <utility>
@@ -191,7 +192,13 @@ constexpr std::uint64_t commit_index_by_selection(Q const& q, Held const& held) 
 template <quorum_rule Q, held_by_slot Held>
 constexpr std::uint64_t commit_index(Q const& q, Held const& held) {
     if constexpr (has_commit_index<Q, Held>) return q.commit_index(held);
-    else return commit_index_by_selection(q, held);
+    else {
+        QUORATE_WARN_IF_DECLARED(
+            Q, commit_index,
+            "quorum_system: commit_index is ignored; it must be public template <class Held> "
+            "std::uint64_t commit_index(Held const&) const");
+        return commit_index_by_selection(q, held);
+    }
 }
 
 }  // namespace quorate::inline v1::quorums

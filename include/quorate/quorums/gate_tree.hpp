@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/slot_map.hpp>
 #include <span>
@@ -252,7 +253,12 @@ concept gate_described = requires(Q const& q, question which) {
 template <quorum_rule Q>
 constexpr std::optional<gate_tree> gates_of(Q const& q, question which) {
     if constexpr (gate_described<Q>) return q.gates(which);
-    else return std::nullopt;
+    else {
+        QUORATE_WARN_IF_DECLARED(Q, gates,
+                                 "quorum_system: gates is ignored; it must be public "
+                                 "std::optional<gate_tree> gates(question) const");
+        return std::nullopt;
+    }
 }
 
 /// The rule "`threshold` of the first `count` slots", of which systems that count their members

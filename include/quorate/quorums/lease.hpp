@@ -4,6 +4,7 @@
 #define QUORATE_QUORUMS_LEASE_HPP
 
 #include <concepts>
+#include <quorate/optional_members.hpp>
 #include <quorate/time.hpp>
 
 namespace quorate::inline v1::quorums {
@@ -19,7 +20,12 @@ concept lease_holder = requires(Q const& q) {
 template <class Q>
 constexpr duration lease_of(Q const& q) {
     if constexpr (lease_holder<Q>) return q.lease();
-    else return {};
+    else {
+        QUORATE_WARN_IF_DECLARED(
+            Q, lease,
+            "quorum_system: lease is ignored; it must be public quorate::duration lease() const");
+        return {};
+    }
 }
 
 }  // namespace quorate::inline v1::quorums

@@ -7,6 +7,7 @@
 #include <concepts>
 #include <cstddef>
 #include <optional>
+#include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/leased.hpp>
@@ -67,8 +68,13 @@ bool is_majority(Quorum const& q) {
 template <class Quorum>
 std::optional<Quorum> from_tree(threshold_tree const& tree, Quorum const& /* now */) {
     if constexpr (requires { Quorum::from_tree(tree); }) {
+        static_assert(std::convertible_to<decltype(Quorum::from_tree(tree)), std::optional<Quorum>>,
+                      "quorum_system: from_tree must return std::optional<Q>");
         return Quorum::from_tree(tree);
     } else {
+        QUORATE_WARN_IF_DECLARED(Quorum, from_tree,
+                                 "quorum_system: from_tree is ignored; it must be public static "
+                                 "std::optional<Q> from_tree(threshold_tree const&)");
         // A majority is preferred, because servers that know only majorities can read it, too.
         if constexpr (std::constructible_from<Quorum, majority>)
             if (is_majority(tree)) return Quorum{majority{tree.members()}};

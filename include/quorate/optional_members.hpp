@@ -1,0 +1,76 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_OPTIONAL_MEMBERS_HPP
+#define QUORATE_OPTIONAL_MEMBERS_HPP
+
+#include <type_traits>
+
+/// Warns of a member of a state machine or policy that has the name of an optional member, but a
+/// form that the library cannot use. It is no error, because released programs with such a member
+/// compile, and the member may have another purpose.
+namespace quorate::inline v1::optional_members {
+
+// NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names.
+/// Warns with `message` if `Type` has a function or variable named `member`. Write it in a function
+/// template, in the branch of an `if constexpr` that found no usable member.
+///
+/// Taking the address finds only a single, public member. Overloaded and private members are found
+/// because they make the name ambiguous in a class that inherits it twice. Nested types and
+/// enumerators do not count, since a command may be called `freeze`.
+#define QUORATE_WARN_IF_DECLARED(Type, member, message)                                        \
+    do {                                                                                       \
+        struct rival {                                                                         \
+            int member;                                                                        \
+        };                                                                                     \
+        struct probe : ::quorate::optional_members::searched<Type>, rival {};                  \
+        struct ignored_member {                                                                \
+            [[deprecated(message)]] static constexpr void warning() {}                         \
+        };                                                                                     \
+        constexpr bool is_single_member = requires { &Type::member; };                         \
+        constexpr bool is_ambiguous = !requires { &probe::member; };                           \
+        constexpr bool is_nested_type = requires { typename Type::member; };                   \
+        constexpr bool is_enumerator =                                                         \
+            requires { requires std::is_enum_v<decltype(Type::member)>; };                     \
+        if constexpr (is_single_member || (is_ambiguous && !is_nested_type && !is_enumerator)) \
+            ::quorate::optional_members::warn<ignored_member, Type>();                         \
+    } while (false)
+// NOLINTEND(bugprone-macro-parentheses)
+
+struct no_members {};
+
+/// `T`, if a class can derive from it.
+template <class T>
+using derivable = std::conditional_t<std::is_class_v<T> && !std::is_final_v<T>, T, no_members>;
+
+template <class T>
+inline constexpr bool is_template_instance = false;
+template <template <class...> class Template, class... Types>
+inline constexpr bool is_template_instance<Template<Types...>> = true;
+template <template <auto, auto...> class Template, auto First, auto... Values>
+inline constexpr bool is_template_instance<Template<First, Values...>> = true;
+template <template <class, auto, auto...> class Template, class T, auto First, auto... Values>
+inline constexpr bool is_template_instance<Template<T, First, Values...>> = true;
+
+/// The class in which overloaded and private members are searched. A class template may disable a
+/// member with a constraint, which would look like a wrong form.
+template <class T>
+using searched = std::conditional_t<is_template_instance<T>, no_members, derivable<T>>;
+
+// Compilers hide the warnings of system headers, which an installed library's headers are. The line
+// marker makes the rest of this file an ordinary header, and the pragma keeps -Wpedantic from
+// reporting the marker. The amalgamated header lacks this include guard, and so keeps its lines.
+#if defined(__GNUC__) && defined(QUORATE_OPTIONAL_MEMBERS_HPP) && __INCLUDE_LEVEL__ > 0
+#pragma GCC system_header
+# 65 __FILE__
+#endif
+
+/// Makes the compiler print the message of the deprecated function `Message::warning`, once for
+/// each `Culprit`, and name that type.
+template <class Message, class Culprit>
+constexpr void warn() {
+    Message::warning();  // fix the member that the message names, or rename it
+}
+
+}  // namespace quorate::inline v1::optional_members
+
+#endif
