@@ -55,10 +55,6 @@ private:
 struct journal {
     using command = std::variant<std::string, serialized<note>>;  // a string holds any bytes
     using result = std::uint64_t;                                 // the number of records
-    /// Protobuf serializes some messages that it cannot parse. In the log, they would stop a node.
-    static bool admissible(command const& c) {
-        return quorate::decode_value<command>(quorate::encode_value(c)).has_value();
-    }
     result apply(command const& c) {
         if (auto const* bytes = std::get_if<std::string>(&c)) records.push_back(*bytes);
         else records.push_back(std::get<serialized<note>>(c).message.text());

@@ -178,7 +178,8 @@ public:
     }
 
     /// Appends a command to the log, which every node applies, once. A follower forwards it to the
-    /// leader. The command is encoded before this returns.
+    /// leader. The command is encoded before this returns. If it would not decode, as with an
+    /// enumerator that `is_known` refuses, it is rejected with command_not_decodable.
     ///
     /// Completes when the command is committed and applied here (at the leader, if it was
     /// forwarded), or when it is known to have failed. Signature: void(error_code, result), or

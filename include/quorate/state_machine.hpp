@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <type_traits>
@@ -29,6 +30,9 @@ struct renewal {
         static_assert(is_possible,
                       "state_machine: needs a default constructor or M fresh() const, since a "
                       "snapshot is loaded into a fresh machine; or give the node a factory");
+        constexpr bool returns_machine = requires { static_cast<M>(initial.fresh()); };
+        static_assert(!has_fresh || returns_machine,
+                      "state_machine: fresh must return the machine: M fresh() const");
         if constexpr (has_fresh) return static_cast<M>(initial.fresh());
         else if constexpr (is_copied) return M(initial);
         else if constexpr (is_possible) return M();
@@ -50,8 +54,10 @@ namespace quorate::inline v1 {
 /// throw (doc/repair.md).
 ///
 /// A machine may keep commands out of the log by `static bool admissible(command const&)`, which
-/// must depend on the command alone. It is asked where a command is proposed, and by the leader
-/// again if it was forwarded. After a "no" the write ends with command_refused.
+/// must depend on the command alone. If the command is a variant, `admissible` may instead be
+/// overloaded for each alternative; if both forms exist, both must agree. It is asked where a
+/// command is proposed, and by the leader again if it was forwarded, but never for a command that
+/// is in the log. After a "no" the write ends with command_refused.
 template <class M>
 concept state_machine =
     std::movable<M> &&
@@ -183,6 +189,117 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
     { c.fresh() } -> std::same_as<M>;
 };
 
+/// A machine around another one, of type `wrapped`. The commands of that one keep their numbers, so
+/// a log of it can be read; those of the wrapper are numbered from the end.
+///
+/// - `level_bit` stands for them in a level (known_types.hpp), and `static std::uint32_t
+///   level_of(bytes_view)` gives the level that a command needs.
+/// - `version_bit` in the version of a snapshot says that the state of the wrapper is in it.
+/// - `second_level_bit` and `second_version_bit` are optional. They do the same for what a later
+///   release of the wrapper has added.
+template <class M>
+concept wrapping_machine = requires {
+    typename M::wrapped;
+    M::level_bit;
+    M::version_bit;
+};
+
+}  // namespace quorate::inline v1
+
+namespace quorate::inline v1::machines {
+
+/// Whether a single `admissible` takes the first alternative of a variant. `get` is found by
+/// argument-dependent lookup, so that this header need not include <variant>.
+template <class M>
+constexpr bool admits_first_alternative() {
+    if constexpr (requires { &M::admissible; })
+        return requires(typename M::command const& c) { M::admissible(get<0>(c)); };
+    else return false;
+}
+
+/// Warns of overloads of `apply` that are close to a refinement, but would never be called.
+template <class M, class Command = typename M::command, class Result = typename M::result>
+constexpr void warn_of_ignored_apply() {
+    // The braces exclude templates, which might not compile with these arguments.
+    constexpr bool takes_place = requires(M& m, Command& c, entry_place& at) {
+        m.apply(std::move(c), at);
+    } || requires(M& m, Command& c, entry_place& at) { m.apply(c, {at}); };
+    if constexpr (takes_place && !placing_machine<M>)
+        QUORATE_WARN_IF_DECLARED(M, apply,
+                                 "state_machine: apply with an entry_place is ignored; it must be "
+                                 "result apply(command, entry_place const&)");
+    constexpr bool takes_spans = [] {
+        if constexpr (std::is_void_v<Result>)
+            return requires(M& m, std::span<Command> all) { m.apply({all}); } &&
+                   !requires(std::span<Command> all) { Command{all}; };
+        else
+            return requires(M& m, std::span<Command> all, std::span<Result> out) {
+                m.apply({all}, {out});
+            };
+    }();
+    if constexpr (takes_spans && !batching_machine<M>)
+        QUORATE_WARN_IF_DECLARED(M, apply,
+                                 "state_machine: apply for batches is ignored; it must be void "
+                                 "apply(std::span<command>, std::span<result>), without the "
+                                 "second span if the result is void");
+}
+
+/// Warns of the optional members that check_state_machine does not refuse, but a node would ignore.
+template <class M>
+constexpr void warn_of_ignored_members() {
+    if constexpr (state_machine<M>) warn_of_ignored_apply<M>();
+    if constexpr (!requires(M& m, std::uint32_t level) { m.use_level(level); })
+        QUORATE_WARN_IF_DECLARED(M, use_level,
+                                 "state_machine: use_level is ignored; it must be public void "
+                                 "use_level(std::uint32_t)");
+    if constexpr (!requires(std::uint32_t level) { M::snapshot_version_at(level); })
+        QUORATE_WARN_IF_DECLARED(M, snapshot_version_at,
+                                 "state_machine: snapshot_version_at is ignored; it must be public "
+                                 "static std::uint32_t snapshot_version_at(std::uint32_t level)");
+    if constexpr (!requires { M::snapshot_version; })
+        QUORATE_WARN_IF_DECLARED(M, snapshot_version,
+                                 "state_machine: snapshot_version is ignored; it must be public "
+                                 "static constexpr std::uint32_t");
+    if constexpr (!requires { M::level_at_first; })
+        QUORATE_WARN_IF_DECLARED(M, level_at_first,
+                                 "state_machine: level_at_first is ignored; it must be public "
+                                 "static constexpr std::uint32_t");
+    // A wrapper has the others only if its machine does.
+    if constexpr (!wrapping_machine<M>) {
+        if constexpr (!renewal<M>::has_fresh)
+            QUORATE_WARN_IF_DECLARED(
+                M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");
+        if constexpr (!freezable_machine<M>)
+            QUORATE_WARN_IF_DECLARED(M, freeze,
+                                     "state_machine: freeze is ignored; it must be public and "
+                                     "const, and return a value with void save(writer&) const");
+        if constexpr (!durable_machine<M>) {
+            QUORATE_WARN_IF_DECLARED(M, commit,
+                                     "state_machine: commit is ignored; a durable machine needs "
+                                     "public void commit(machine_position const&), "
+                                     "machine_position position() const and M fresh() const");
+            QUORATE_WARN_IF_DECLARED(M, position,
+                                     "state_machine: position is ignored; a durable machine needs "
+                                     "public void commit(machine_position const&), "
+                                     "machine_position position() const and M fresh() const");
+        }
+        if constexpr (!requires(M const& m) { m.payload_bytes(); })
+            QUORATE_WARN_IF_DECLARED(M, payload_bytes,
+                                     "state_machine: payload_bytes may be ignored; it must be "
+                                     "public std::uint64_t payload_bytes() const");
+        else if constexpr (durable_machine<M> && !requires(M& m, machine_position const& to) {
+                               m.commit(to, std::uint64_t{});
+                           })
+            QUORATE_WARN_IF_DECLARED(M, payload_bytes,
+                                     "state_machine: payload_bytes needs void "
+                                     "commit(machine_position const&, std::uint64_t)");
+    }
+}
+
+}  // namespace quorate::inline v1::machines
+
+namespace quorate::inline v1 {
+
 /// Says in our words what a state machine lacks. `node` calls it, and you may call it under your
 /// own type.
 template <class M>
@@ -216,8 +333,10 @@ consteval bool check_state_machine() {
     constexpr bool can_be_asked = requires(typename M::command const& c) {
         { M::admissible(c) } -> std::same_as<bool>;
     };
-    static_assert(!has_admissible || can_be_asked,
-                  "state_machine: admissible must be static bool admissible(command const&)");
+    // machines::is_admissible checks that no other alternative lacks an overload.
+    static_assert(!has_admissible || can_be_asked || machines::admits_first_alternative<M>(),
+                  "state_machine: admissible must be static bool admissible(command const&), or "
+                  "have such an overload for each alternative");
     constexpr bool has_level = requires { &M::use_level; };
     constexpr bool takes_level = requires(M& m) { m.use_level(std::uint32_t{}); };
     static_assert(!has_level || takes_level,
@@ -250,23 +369,9 @@ consteval bool check_state_machine() {
     static_assert(!loads_older || has_version,
                   "state_machine: load(reader&, std::uint32_t) needs a snapshot_version that says "
                   "what save writes now");
+    machines::warn_of_ignored_members<M>();
     return true;
 }
-
-/// A machine around another one, of type `wrapped`. The commands of that one keep their numbers, so
-/// a log of it can be read; those of the wrapper are numbered from the end.
-///
-/// - `level_bit` stands for them in a level (known_types.hpp), and `static std::uint32_t
-///   level_of(bytes_view)` gives the level that a command needs.
-/// - `version_bit` in the version of a snapshot says that the state of the wrapper is in it.
-/// - `second_level_bit` and `second_version_bit` are optional. They do the same for what a later
-///   release of the wrapper has added.
-template <class M>
-concept wrapping_machine = requires {
-    typename M::wrapped;
-    M::level_bit;
-    M::version_bit;
-};
 
 }  // namespace quorate::inline v1
 

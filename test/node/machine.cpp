@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <variant>
 #include <vector>
 #include "node_cluster.hpp"
 
@@ -173,6 +174,37 @@ BOOST_AUTO_TEST_CASE(a_command_that_the_machine_does_not_admit_never_gets_into_t
     BOOST_TEST(bad.ec == errc::command_refused);
     BOOST_TEST((outcome_of(bad.ec) == outcome::rejected));
     BOOST_TEST(good.value == 1);
+    BOOST_TEST(node.status().commit.value == 3u);
+}
+
+namespace {
+
+enum class color : std::uint8_t { red = 1 };
+bool is_known(color c) { return c == color::red; }
+
+struct lamp : counter {
+    using command = std::variant<color, std::int64_t>;
+    static bool admissible(color /*any*/) { return true; }
+    static bool admissible(std::int64_t delta) { return delta >= 0; }
+    result apply(command const& /*any*/) { return counter::apply(1); }
+};
+
+}  // namespace
+
+// (rule: only-decodable-commands)
+BOOST_AUTO_TEST_CASE(the_leader_rejects_what_does_not_decode_or_an_overload_does_not_admit) {
+    basic_cluster<test_policies> c{1};
+    quorate::node<lamp, test_policies> node{c.context.get_executor(), c.options(1, c)};
+    node.async_bootstrap(c.list(), c.everyone(), [](error_code, start_report) {});
+    BOOST_REQUIRE(c.until([&] { return node.status().commit.value == 2; }));
+    outcome_of_call<std::int64_t> refused, unknown, good;
+    node.async_propose(std::int64_t{-1}, refused.handler());
+    node.async_propose(color{}, unknown.handler());
+    node.async_propose(color::red, good.handler());
+    BOOST_REQUIRE(c.until([&] { return refused.calls + unknown.calls + good.calls == 3; }));
+    BOOST_TEST(refused.ec == errc::command_refused);
+    BOOST_TEST(unknown.ec == errc::command_not_decodable);
+    BOOST_TEST((!good.ec && good.value == 1));
     BOOST_TEST(node.status().commit.value == 3u);
 }
 

@@ -16,6 +16,7 @@
 #include <quorate/codecs/obstacles.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/optional_members.hpp>
 #include <ranges>
 #include <span>
 #include <tuple>
@@ -151,6 +152,9 @@ void read_ordered(reader& in, Container& values) {
     constexpr bool is_map = shape<Container>::is == kind::map;
     auto const count = read_count(in, least_size<key>());
     values.clear();
+    // A comparator is not encoded, so a pointer to a function is null in a new container.
+    if constexpr (std::is_pointer_v<typename Container::key_compare>)
+        if (1 < count && values.key_comp() == nullptr) return in.fail();
     for (std::size_t i = 0; i < count && in.ok(); ++i) {
         key k{};
         codecs::read(in, k);
@@ -181,15 +185,34 @@ inline bool read_flag(reader& in) {
     return flag == 1;
 }
 
+/// An enum whose author says which values are known. `is_known` is found by argument-dependent
+/// lookup.
+template <class T>
+concept checked_enum = requires(T& value) {
+    { is_known(value) } -> std::same_as<bool>;
+};
+
+struct ignored_is_known {
+    [[deprecated("quorate codec: is_known is ignored; it must return bool")]]  //
+    static constexpr void
+    warning() {}
+};
+
+/// Whether decoding accepts this value of an enum.
+template <class T>
+bool is_accepted([[maybe_unused]] T value) {
+    if constexpr (checked_enum<T>) {
+        return is_known(value);
+    } else {
+        if constexpr (requires { is_known(value); }) optional_members::warn<ignored_is_known, T>();
+        return true;
+    }
+}
+
 template <class T>
 void read_enum(reader& in, T& value) {
     value = read_scalar<T>(in);
-    // is_known is found by argument-dependent lookup. If the author of an enum says which values
-    // are known, no others are accepted.
-    if constexpr (requires {
-                      { is_known(value) } -> std::same_as<bool>;
-                  })
-        if (in.ok() && !is_known(value)) in.fail();
+    if (in.ok() && !codecs::is_accepted(value)) in.fail();
 }
 
 /// The reader fails if the count does not fit into the duration's own type.

@@ -9,11 +9,14 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/crc32c.hpp>
+#include <quorate/codecs/decodable.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/command_guards.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/session_records.hpp>
 #include <quorate/machines/session_table.hpp>
@@ -156,6 +159,12 @@ public:
 
     std::variant<Command, once<Command>, open_session, limit_sessions> what;
     window_fields const& window() const { return window_; }
+    /// The command of the machine, alone or in a `once`; null if there is none.
+    Command const* own_command() const {
+        if (auto const* const o = std::get_if<1>(&what))
+            return o->what ? std::addressof(*o->what) : nullptr;
+        return std::get_if<0>(&what);
+    }
 
     /// Of the bytes of the command in a `once`, as the log has them; 0: there is none.
     std::uint64_t digest() const {
@@ -277,6 +286,21 @@ constexpr bool wrapper_uses(std::uint32_t level_bits, std::uint32_t version_bits
 
 }  // namespace quorate::inline v1::machines
 
+namespace quorate::inline v1::codecs {
+
+// Sessions add no reason to decode a command before it is proposed.
+template <class Command>
+struct hook_check<machines::session_command<Command>> {
+    static bool surely_decodes(machines::session_command<Command> const& c) {
+        auto const* const own = c.own_command();
+        // `what` is public, so it may have been changed to something that cannot close a session.
+        if (c.window().closes) return c.what.index() == 1 && !own;
+        return !own || codecs::surely_decodes(*own);
+    }
+};
+
+}  // namespace quorate::inline v1::codecs
+
 namespace quorate::inline v1 {
 
 /// The machine `M`, and the sessions of its clients. A cluster that runs with `M` can get it if the
@@ -336,11 +360,8 @@ public:
     }
 
     static bool admissible(command const& c) {
-        if constexpr (requires(typename M::command const& own) { M::admissible(own); }) {
-            if (auto const* const own = std::get_if<0>(&c.what)) return M::admissible(*own);
-            auto const* const o = std::get_if<1>(&c.what);
-            return !o || !o->what || M::admissible(*o->what);
-        } else return static_cast<void>(c), true;
+        auto const* const own = c.own_command();
+        return !own || machines::is_admissible<M>(*own);
     }
     void use_level(std::uint32_t level) {
         has_sessions_ = levels::covers(level, level_bit);

@@ -13,6 +13,8 @@
 #include <memory>
 #include <optional>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/decodable.hpp>
+#include <quorate/command_guards.hpp>
 #include <quorate/driver/calls/encoding_buffer.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
@@ -225,10 +227,13 @@ struct initiate_propose : initiation<Engine> {
                               result_map<typename Machine::result>, error_code, write_result>;
         auto const id = connect_cancellation<&Engine::cancel>(handler, engine);
         auto op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
-        if (!is_admissible<Machine>(command))
+        if (!machines::is_admissible<Machine>(command))
             return complete(op, errc::command_refused, write_result{});
         encoding_buffer buffer;
         encode_value(buffer.out, command);
+        // (rule: only-decodable-commands)
+        if (!codecs::decodes_again(command, buffer.out.view()))
+            return complete(op, errc::command_not_decodable, write_result{});
         engine->submit(buffer.out.view(), std::move(op), id);
     }
 };

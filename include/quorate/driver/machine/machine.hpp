@@ -67,9 +67,12 @@ public:
     }
     /// What made that state; 0: it is not known.
     std::uint64_t payload_bytes() {
-        if constexpr (requires { at_work_.machine().payload_bytes(); })
+        if constexpr (requires { at_work_.machine().payload_bytes(); }) {
+            static_assert(
+                std::is_convertible_v<decltype(at_work_.machine().payload_bytes()), std::uint64_t>,
+                "state_machine: payload_bytes must return std::uint64_t");
             return at_work_.machine().payload_bytes();
-        else return 0;
+        } else return 0;
     }
     void freeze() { frozen_.take(at_work_.machine()); }
     failure save(writer& out) {

@@ -14,6 +14,7 @@
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 /// Calls a machine about its state, and never throws. snapshots/saved_state.hpp takes the state to
@@ -78,9 +79,12 @@ std::uint32_t snapshot_version_at(std::uint32_t level) {
         auto const inner = level & ~machines::level_bits_of<Machine>();
         return snapshot_version_at<typename Machine::wrapped>(inner) |
                machines::version_bits_of<Machine>(level);
-    } else if constexpr (requires { Machine::snapshot_version_at(level); })
+    } else if constexpr (requires { Machine::snapshot_version_at(level); }) {
+        static_assert(
+            std::is_convertible_v<decltype(Machine::snapshot_version_at(level)), std::uint32_t>,
+            "state_machine: snapshot_version_at must return std::uint32_t");
         return Machine::snapshot_version_at(level);
-    else return machines::version_of<Machine>();
+    } else return machines::version_of<Machine>();
 }
 
 /// Lets a machine write its state, or what it froze of it.

@@ -4,12 +4,14 @@
 #define QUORATE_DRIVER_MACHINE_MACHINE_TRAITS_HPP
 
 #include <array>
+#include <boost/core/no_exceptions_support.hpp>
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/type_text.hpp>
+#include <quorate/command_guards.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/known_types.hpp>
@@ -28,11 +30,19 @@ namespace quorate::inline v1::driver {
 /// What a machine gives whose result is void.
 struct no_result {};
 
-/// May this command get into the log? See state_machine.hpp.
+/// ok, or why these bytes must not get into the log. A check that throws has failed: the sender may
+/// run another release, and must not be able to stop the leader.
 template <class Machine>
-bool is_admissible(typename Machine::command const& c) {
-    if constexpr (requires { Machine::admissible(c); }) return Machine::admissible(c);
-    else return static_cast<void>(c), true;
+errc check_forwarded(bytes_view bytes) {
+    auto failed = errc::command_not_decodable;
+    BOOST_TRY {
+        typename Machine::command decoded{};
+        if (!decode_value(bytes, decoded)) return failed;
+        failed = errc::command_refused;
+        return machines::is_admissible<Machine>(decoded) ? errc::ok : failed;
+    }
+    BOOST_CATCH(...) { return failed; }
+    BOOST_CATCH_END
 }
 
 /// What the driver knows of a state machine. Its type is known only where commands are applied,
@@ -102,12 +112,23 @@ struct first_alternatives<std::variant<T...>, Count, std::index_sequence<I...>> 
     using type = std::variant<std::variant_alternative_t<I, std::variant<T...>>...>;
 };
 
+template <class Machine>
+concept has_constant_first_level = requires {
+    requires !requires { requires std::is_member_pointer_v<decltype(&Machine::level_at_first)>; };
+    typename std::integral_constant<std::uint32_t,
+                                    static_cast<std::uint32_t>(Machine::level_at_first)>;
+};
+
 /// See `level_at_first` in state_machine.hpp.
 template <class Machine>
 constexpr std::uint32_t level_at_first() {
     using inner = typename innermost<Machine>::type;
-    if constexpr (requires { inner::level_at_first; }) return inner::level_at_first;
-    else return static_cast<std::uint32_t>(fingerprints<numbered_command<Machine>>.size());
+    if constexpr (requires { inner::level_at_first; }) {
+        static_assert(has_constant_first_level<inner>,
+                      "state_machine: level_at_first must be static constexpr std::uint32_t");
+        if constexpr (has_constant_first_level<inner>) return inner::level_at_first;
+        else return 0;
+    } else return static_cast<std::uint32_t>(fingerprints<numbered_command<Machine>>.size());
 }
 
 template <class Machine>
@@ -148,11 +169,7 @@ constexpr machine_traits traits_of() {
     traits.freezes = freezable_machine<Machine>;
     traits.is_durable = durable_machine<Machine>;
     traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
-    traits.judge = [](bytes_view bytes) {
-        typename Machine::command decoded{};
-        if (!decode_value(bytes, decoded)) return errc::command_not_decodable;
-        return is_admissible<Machine>(decoded) ? errc::ok : errc::command_refused;
-    };
+    traits.judge = check_forwarded<Machine>;
     traits.decodes = [](bytes_view bytes) {
         typename Machine::command decoded{};
         return decode_value(bytes, decoded);

@@ -10,6 +10,8 @@
 #include <memory>
 #include <optional>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/decodable.hpp>
+#include <quorate/command_guards.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/json.hpp>
 #include <quorate/machines/sessions.hpp>
@@ -41,18 +43,54 @@ struct served<sessions<M>> {
     static type const& in(sessions<M> const& m) { return m.machine(); }
 };
 
+/// The ways in which machines::guard uses the name `needs`; see machines::admissible_name.
+struct needs_name {
+    using answer = right;
+    struct rival {
+        int needs;
+    };
+    template <class M, class T>
+    static auto call(T const& c) -> decltype(M::needs(c)) {
+        return M::needs(c);
+    }
+    template <class M, class T>
+    static auto call_non_template(T const& c) -> decltype(M::needs({c}));
+    template <class M, class T>
+    static auto call_on_object(M& m, T& c) -> decltype(m.needs(c));
+    template <class M>
+    static auto address() -> decltype(&M::needs);
+    template <class M, class Pointer>
+    static auto address_as() -> decltype(static_cast<Pointer>(&M::needs));
+    template <class M>
+    static auto nested_type() -> typename M::needs*;
+
+    struct ignored_member {
+        [[deprecated(
+            "service: needs is ignored for some or all commands, so any writer can send them; it "
+            "must be public static quorate::right needs(command const&), or have such an overload "
+            "for each alternative")]] static constexpr void
+        warning() {}
+    };
+    struct unclear_template {
+        [[deprecated(
+            "service: the template needs gets the whole command, not its alternative; declare it "
+            "with command const&, or constrain it to the alternatives")]] static constexpr void
+        warning() {}
+    };
+};
+
 template <class M>
 right right_for(typename M::command const& c) {
-    constexpr bool is_usable = requires {
-        { M::needs(c) } -> std::same_as<right>;
-    };
+    using needs = machines::guard<needs_name, M>;
     // A mistake in its form must not open a reserved command to every writer.
-    static_assert(is_usable || !(
-                                   requires(M& m, typename M::command& any) { m.needs(any); } ||
-                                   requires { &M::needs; }),
-                  "service: needs must be `static quorate::right needs(command const&)`");
-    if constexpr (is_usable) return std::max(M::needs(c), right::write);
-    else return static_cast<void>(c), right::write;
+    constexpr bool is_wrong =
+        needs::is_single || needs::template loosely_takes<typename M::command>;
+    static_assert(needs::covers_all() || !is_wrong,
+                  "service: needs must be `static quorate::right needs(command const&)`, or have "
+                  "such an overload for each alternative");
+    if constexpr (!is_wrong || needs::covers_all()) needs::warn_of_wrong_form();
+    return std::max({right::write, needs::ask_for_command(c, right::write),
+                     needs::ask_for_alternative(c, right::write)});
 }
 
 template <class Command>
@@ -74,12 +112,19 @@ write_check prepare_write(client_write const& w, writer& entry) {
         // (rule: commands-need-their-right)
         if (auto const needs = service::right_for<M>(*own); w.may < needs)
             return {errc::access_denied, needs};
-        if (!driver::is_admissible<M>(*own)) return {errc::command_refused};
+        if (!machines::is_admissible<M>(*own)) return {errc::command_refused};
     }
-    if constexpr (served<Machine>::has_sessions)
-        encode_value(entry, service::wrap_in_session(w, std::move(own)));
-    else entry.bytes(w.command);
-    return {};
+    if constexpr (served<Machine>::has_sessions) {
+        auto const wrapped = service::wrap_in_session(w, std::move(own));
+        encode_value(entry, wrapped);
+        // These are other bytes than the client's (rule: only-decodable-commands).
+        if (codecs::decodes_again(wrapped, entry.view())) return {};
+        entry.clear();
+        return {.error = errc::command_not_decodable};
+    } else {
+        entry.bytes(w.command);
+        return {};
+    }
 }
 
 template <class Machine>

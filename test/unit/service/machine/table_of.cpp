@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <optional>
 #include <quorate/service/machine/table_of.hpp>
+#include <stdexcept>
 #include <string>
 #include <support/served_machine.hpp>
 #include <variant>
@@ -17,9 +18,10 @@ using with_sessions = quorate::sessions<tally>;
 
 namespace {
 
+template <class Machine = with_sessions>
 errc prepared(std::string const& command, right may, quorate::session_id session = {}) {
     quorate::writer entry;
-    auto const check = prepare_write<with_sessions>(
+    auto const check = prepare_write<Machine>(
         {.session = session, .number = 1, .lowest = 1, .command = bytes_of(command), .may = may},
         entry);
     BOOST_TEST((entry.size() == 0) == (check.error != errc::ok));
@@ -39,6 +41,26 @@ struct other_answer : without_result {
     std::string answer(int) const;
 };
 
+/// It takes all remaining bytes, so it decodes alone, but not inside a session's command.
+struct greedy {
+    void encode(quorate::writer& /*out*/) const {}
+    static std::optional<greedy> decode(quorate::reader& in) {
+        in.bytes(in.remaining());
+        return greedy{};
+    }
+};
+struct overloaded : without_result {
+    using command = std::variant<int, bool, greedy>;
+    static right needs(int /*any*/) { return right::read; }
+    static right needs(bool /*any*/) { return right::program; }
+    static right needs(greedy const& /*any*/) { return right::write; }
+    static bool admissible(int n) { return n != 13 && (n != 14 || throws()); }
+    static bool admissible(bool /*any*/) { return true; }
+    static bool admissible(greedy const& /*any*/) { return true; }
+    static bool throws() { throw std::runtime_error{"bad number"}; }
+    void apply(command const& /*any*/) {}
+};
+
 }  // namespace
 
 // (rule: commands-need-their-right)
@@ -55,6 +77,37 @@ BOOST_AUTO_TEST_CASE(a_command_needs_the_right_that_the_machine_names) {
         BOOST_TEST((prepared(command_bytes(tally::add{13}), right::admin, session) ==
                     errc::command_refused));
     }
+}
+
+// (rule: commands-need-their-right)
+BOOST_AUTO_TEST_CASE(guards_may_be_overloaded_for_each_alternative) {
+    auto const check = [](overloaded::command const& c, right may) {
+        return prepared<overloaded>(encoded(c), may);
+    };
+    BOOST_TEST((check(1, right::write) == errc::ok));
+    BOOST_TEST((check(1, right::read) == errc::access_denied));
+    BOOST_TEST((check(true, right::admin) == errc::access_denied));
+    BOOST_TEST((check(13, right::write) == errc::command_refused));
+}
+
+BOOST_AUTO_TEST_CASE(the_leader_asks_the_overloads_through_sessions_and_survives_an_exception) {
+    using machine = quorate::sessions<overloaded>;
+    auto const check = [](int n) {
+        machine::command const c = quorate::once<overloaded::command>{{{1, 1}, 1}, 1, n};
+        return quorate::driver::traits_of<machine>().judge(quorate::encode_value(c));
+    };
+    BOOST_TEST((check(1) == errc::ok));
+    BOOST_TEST((check(13) == errc::command_refused));
+    BOOST_TEST((check(14) == errc::command_refused));
+}
+
+// (rule: only-decodable-commands)
+BOOST_AUTO_TEST_CASE(a_command_must_also_decode_inside_its_session) {
+    using machine = quorate::sessions<overloaded>;
+    auto const bytes = encoded(overloaded::command{greedy{}});
+    BOOST_TEST((prepared<machine>(bytes, right::write) == errc::ok));
+    BOOST_TEST(
+        (prepared<machine>(bytes, right::write, {{1, 1}, 1}) == errc::command_not_decodable));
 }
 
 // (rule: clients-send-only-commands)

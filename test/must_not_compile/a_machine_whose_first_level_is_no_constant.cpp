@@ -1,0 +1,11 @@
+// error: level_at_first must be static constexpr
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <cstdint>
+#include <quorate/driver/machine/machine_traits.hpp>
+
+struct counter {
+    using command = int;
+    std::uint32_t level_at_first = 1;
+};
+auto const level = quorate::driver::level_at_first<counter>();

@@ -1,0 +1,59 @@
+// warnings
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#define QUORATE_SEPARATE_SERVICE
+#include <quorate/service/machine/table_of.hpp>
+#include <variant>
+
+using quorate::service::right;
+struct add {};
+struct tick {};
+struct take {};
+struct base {
+    using command = std::variant<add, tick, take>;
+};
+
+struct incomplete : base {
+    static bool admissible(add const&);
+    static bool admissible(tick const&);
+    static right needs(add const&);
+    static right needs(tick const&);
+};
+// warning: admissible is ignored for some or all commands
+auto const incomplete_admits = quorate::machines::is_admissible<incomplete>({});
+// warning: needs is ignored for some or all commands
+auto const incomplete_needs = quorate::service::right_for<incomplete>({});
+
+struct hidden : base {
+private:
+    static bool admissible(command const&);
+    static right needs(command const&);
+};
+// warning: admissible is ignored
+auto const hidden_admits = quorate::machines::is_admissible<hidden>({});
+// warning: needs is ignored
+auto const hidden_needs = quorate::service::right_for<hidden>({});
+
+struct not_static final : base {
+    bool admissible(add const&) const;
+    bool admissible(tick const&) const;
+};
+// warning: admissible is ignored
+auto const not_static_admits = quorate::machines::is_admissible<not_static>({});
+
+struct one_not_static : base {
+    static bool admissible(command const&);
+    bool admissible(tick const&) const;
+};
+// warning: admissible is ignored
+auto const one_not_static_admits = quorate::machines::is_admissible<one_not_static>({});
+
+struct catch_all : base {
+    static bool admissible(auto const&) { return true; }
+    static right needs(auto const&) { return right::write; }
+    static right needs(tick const&);
+};
+// warning: the template admissible gets the whole command
+auto const catch_all_admits = quorate::machines::is_admissible<catch_all>({});
+// warning: the template needs gets the whole command
+auto const catch_all_needs = quorate::service::right_for<catch_all>({});

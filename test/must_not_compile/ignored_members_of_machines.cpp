@@ -1,0 +1,120 @@
+// warnings
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <cstdint>
+#include <quorate/machines/sessions.hpp>
+#include <span>
+#include <variant>
+
+struct base {
+    using command = int;
+    using result = int;
+    result apply(command);
+    void save(quorate::writer&) const;
+    void load(quorate::reader&);
+};
+
+struct place : base {
+    using base::apply;
+    result apply(command, quorate::entry_place&);
+};
+// warning: apply with an entry_place is ignored
+static_assert(quorate::check_state_machine<place>());
+
+struct batch : base {
+    using base::apply;
+    void apply(std::span<command const>, std::span<result>);
+};
+// warning: apply for batches is ignored
+static_assert(quorate::check_state_machine<batch>());
+
+struct level : base {
+    void use_level();
+    void use_level(int, int);
+};
+// warning: use_level is ignored
+static_assert(quorate::check_state_machine<level>());
+
+struct version_at : base {
+    std::uint32_t snapshot_version_at(std::uint32_t) const;
+};
+// warning: snapshot_version_at is ignored
+static_assert(quorate::check_state_machine<version_at>());
+
+struct version : base {
+private:
+    static constexpr std::uint32_t snapshot_version = 1;
+};
+// warning: snapshot_version is ignored
+static_assert(quorate::check_state_machine<version>());
+
+struct first_level : base {
+private:
+    static constexpr std::uint32_t level_at_first = 1;
+};
+// warning: level_at_first is ignored
+static_assert(quorate::check_state_machine<first_level>());
+
+struct renewed final : base {
+    renewed fresh();
+};
+// warning: fresh is ignored
+static_assert(quorate::check_state_machine<renewed>());
+
+struct frozen : base {
+private:
+    base freeze() const;
+};
+// warning: freeze is ignored
+static_assert(quorate::check_state_machine<frozen>());
+
+struct committing : base {
+    void commit(quorate::machine_position const&);
+    void commit(quorate::machine_position const&, std::uint64_t);
+};
+// warning: commit is ignored
+static_assert(quorate::check_state_machine<committing>());
+
+struct positioned : base {
+private:
+    quorate::machine_position position() const;
+};
+// warning: position is ignored
+static_assert(quorate::check_state_machine<positioned>());
+
+struct counting : base {
+    std::uint64_t payload_bytes();
+};
+// warning: payload_bytes may be ignored
+static_assert(quorate::check_state_machine<counting>());
+
+struct never_told : base {
+    void commit(quorate::machine_position const&);
+    quorate::machine_position position() const;
+    never_told fresh() const;
+    std::uint64_t payload_bytes() const;
+};
+// warning: payload_bytes needs void commit
+static_assert(quorate::check_state_machine<never_told>());
+
+enum class color : std::uint8_t {};
+int is_known(color);
+// warning: is_known is ignored
+auto const accepted = quorate::codecs::is_accepted(color{});
+
+// These are correct.
+struct with_such_commands : base {
+    struct freeze {};
+    enum operation { commit, fresh };
+};
+static_assert(quorate::check_state_machine<with_such_commands>());
+struct derived_wrapper : quorate::sessions<base> {};
+static_assert(quorate::check_state_machine<derived_wrapper>());
+
+struct single : base {
+    using command = std::variant<int>;
+    result apply(command);
+    static bool admissible(int);
+};
+static_assert(quorate::check_state_machine<single>());
+auto const admitted = quorate::machines::is_admissible<single>(1);
