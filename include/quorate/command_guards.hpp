@@ -4,7 +4,6 @@
 #define QUORATE_COMMAND_GUARDS_HPP
 
 #include <concepts>
-#include <cstddef>
 #include <quorate/optional_members.hpp>
 #include <type_traits>
 #include <variant>
@@ -14,75 +13,83 @@
 /// variant. If a machine has both forms, both are asked, so that neither is ignored.
 namespace quorate::inline v1::machines {
 
-/// The ways in which `guard` uses the name `admissible`.
+enum class guard_fault {
+    none,
+    skips_commands,  ///< an overload is missing, or has a wrong form
+    takes_any_type,  ///< a template gets the variant, although it may be written for alternatives
+    not_callable,    ///< no call compiles, which is correct only if there is no such member
+};
+
+/// The expressions in which `guard` needs the name `admissible`.
 struct admissible_name {
     using answer = bool;
-    struct rival {
-        int admissible;
-    };
     template <class M, class T>
     static auto call(T const& c) -> decltype(M::admissible(c)) {
         return M::admissible(c);
     }
-    /// No template argument is deduced from braces.
     template <class M, class T>
     static auto call_non_template(T const& c) -> decltype(M::admissible({c}));
     template <class M, class T>
     static auto call_on_object(M& m, T& c) -> decltype(m.admissible(c));
     template <class M>
     static auto address() -> decltype(&M::admissible);
-    template <class M, class Pointer>
-    static auto address_as() -> decltype(static_cast<Pointer>(&M::admissible));
-    template <class M>
-    static auto nested_type() -> typename M::admissible*;
+    template <class M, class Finder>
+    static auto find() -> decltype(Finder::find(&M::admissible));
 
-    struct ignored_member {
-        [[deprecated(
-            "state_machine: admissible is ignored for some or all commands; it must be public "
-            "static bool admissible(command const&), or have such an overload for each "
-            "alternative")]] static constexpr void
-        warning() {}
-    };
-    struct unclear_template {
-        [[deprecated(
-            "state_machine: the template admissible gets the whole command, not its alternative; "
-            "declare it with command const&, or constrain it to the "
-            "alternatives")]] static constexpr void
-        warning() {}
-    };
+    template <class M, guard_fault Fault>
+    static constexpr void warn() {
+        if constexpr (Fault == guard_fault::skips_commands)
+            QUORATE_WARN(
+                M,
+                "state_machine: admissible is ignored for some or all commands; it must be static "
+                "bool admissible(command const&), or have such an overload for each alternative");
+        else if constexpr (Fault == guard_fault::takes_any_type)
+            QUORATE_WARN(
+                M,
+                "state_machine: the template admissible gets the whole command, not its "
+                "alternative; declare it with command const&, or constrain it to the alternatives");
+        else if constexpr (Fault == guard_fault::not_callable)
+            QUORATE_WARN_IF_DECLARED(M, admissible,
+                                     "state_machine: admissible is ignored; it must be public "
+                                     "static bool admissible(command const&)");
+    }
 };
 
-template <class... T>
-struct alternative_list {
-    static constexpr std::size_t count = sizeof...(T);
-};
-/// The alternatives of a variant; none for any other type.
-template <class Command>
-struct alternatives_of {
-    using type = alternative_list<>;
-};
-template <class... T>
-struct alternatives_of<std::variant<T...>> {
-    using type = alternative_list<T...>;
+/// Deduces whether a set of overloads has one for exactly `T`; the result is true if it is static.
+/// Nothing is deduced from a set with a template, so the template is not instantiated. It may be
+/// written for other types, and with a return type of `auto` it would not compile.
+template <class T>
+struct overload_finder {
+    template <class R>
+    static std::true_type find(R (*)(T const&));
+    template <class R>
+    static std::true_type find(R (*)(T));
+    template <class R, class C>
+    static std::false_type find(R (C::*)(T const&) const);
+    template <class R, class C>
+    static std::false_type find(R (C::*)(T const&));
+    template <class R, class C>
+    static std::false_type find(R (C::*)(T) const);
+    template <class R, class C>
+    static std::false_type find(R (C::*)(T));
 };
 
 /// Finds and calls the guard of `M` that `Name` describes.
-template <class Name, class M>
+template <class Name, class M, class... Alternative>
 class guard {
     using command = typename M::command;
     using answer = typename Name::answer;
-    using alternatives = typename alternatives_of<command>::type;
 
     template <class T>
     static constexpr bool takes = requires(T const& c) {
         { Name::template call<M>(c) } -> std::convertible_to<answer>;
     };
+    /// No template argument is deduced from braces.
     template <class T>
     static constexpr bool non_template_takes =
         requires(T const& c) { Name::template call_non_template<M>(c); };
-    template <class... Pointer>
-    static constexpr bool has_one_of =
-        (requires { Name::template address_as<M, Pointer>(); } || ...);
+    template <class T>
+    using found = decltype(Name::template find<M, overload_finder<T>>());
 
 public:
     /// The name belongs to one public member, which is no template.
@@ -94,16 +101,18 @@ public:
     /// Whether every command reaches the guard.
     static constexpr bool covers_all() {
         if constexpr (takes<command>) return true;
-        else return has_all_overloads(alternatives{});
+        else return sizeof...(Alternative) != 0 && (takes<Alternative> && ...);
     }
 
-    /// Warns if `M` has a member with this name that some command does not reach.
-    static constexpr void warn_of_wrong_form() {
-        if constexpr (alternatives::count != 0 && template_takes_command())
-            optional_members::warn<typename Name::unclear_template, M>();
-        else if constexpr (covers_all() ? has_wrong_overload(alternatives{})
-                                        : is_declared(alternatives{}))
-            optional_members::warn<typename Name::ignored_member, M>();
+    static constexpr guard_fault fault() {
+        if constexpr (template_takes_variant()) return guard_fault::takes_any_type;
+        else if constexpr (takes<command>)
+            return (has_wrong_overload<Alternative>() || ...) ? guard_fault::skips_commands
+                                                              : guard_fault::none;
+        else if constexpr (covers_all()) return guard_fault::none;
+        else if constexpr ((loosely_takes<command> || ... || loosely_takes<Alternative>))
+            return guard_fault::skips_commands;
+        else return guard_fault::not_callable;
     }
 
     /// The answer of the function for the whole command, or `otherwise` if there is none.
@@ -114,7 +123,7 @@ public:
     }
     /// The answer of the overload for the alternative in `c`, or `otherwise` if there is none.
     static answer ask_for_alternative([[maybe_unused]] command const& c, answer otherwise) {
-        if constexpr (has_any_overload(alternatives{}))
+        if constexpr ((has_overload<Alternative>() || ...))
             if (!c.valueless_by_exception())
                 return std::visit(
                     [&]<class T>([[maybe_unused]] T const& alternative) -> answer {
@@ -126,72 +135,45 @@ public:
     }
 
 private:
-    struct probe : optional_members::derivable<M>, Name::rival {};
-    struct unrelated {};
-
-    /// See QUORATE_WARN_IF_DECLARED. In a final class, only a call finds overloads.
-    template <class... T>
-    static constexpr bool is_declared(alternative_list<T...> /*all*/) {
-        if constexpr (std::is_final_v<M>)
-            return (loosely_takes<command> || ... || loosely_takes<T>);
-        else
-            return !requires { Name::template address<probe>(); } &&
-                   !requires { Name::template nested_type<M>(); };
-    }
-    static constexpr bool template_takes_command() {
-        if constexpr (takes<command> && !is_single) return !non_template_takes<command>;
+    static constexpr bool template_takes_variant() {
+        if constexpr (sizeof...(Alternative) != 0 && takes<command> && !is_single)
+            return !non_template_takes<command>;
         else return false;
     }
-
-    /// Whether the function for the command has overloads that may be tried with an alternative. An
-    /// unconstrained template beside it may be written for other types, and might not compile.
-    static constexpr bool has_more_overloads() {
-        if constexpr (alternatives::count == 0 || !takes<command> || is_single ||
-                      template_takes_command())
-            return false;
-        else return !takes<unrelated>;
-    }
-
     /// An alternative also converts to the command, so a valid call alone proves no overload.
     template <class T>
     static constexpr bool has_overload() {
-        if constexpr (!takes<command>) return takes<T>;
-        else if constexpr (template_takes_command()) return non_template_takes<T>;
-        else if constexpr (has_more_overloads())
-            return has_one_of<answer (*)(T const&), answer (*)(T)>;
+        if constexpr (template_takes_variant()) return non_template_takes<T>;
+        else if constexpr (!takes<command> || requires { requires !is_single && found<T>::value; })
+            return takes<T>;
         else return false;
     }
-    template <class... T>
-    static constexpr bool has_any_overload(alternative_list<T...> /*all*/) {
-        return (has_overload<T>() || ...);
-    }
-    template <class... T>
-    static constexpr bool has_all_overloads(alternative_list<T...> /*all*/) {
-        return sizeof...(T) != 0 && (has_overload<T>() && ...);
-    }
-    /// An overload that is not static, or returns another type. clang does not even consider the
-    /// former in a static call.
-    template <class... T>
-    static constexpr bool has_wrong_overload(alternative_list<T...> /*all*/) {
-        if constexpr (!has_more_overloads()) return false;
-        else
-            return (((loosely_takes<T> && !takes<T>) ||
-                     has_one_of<answer (M::*)(T const&), answer (M::*)(T const&) const,
-                                answer (M::*)(T), answer (M::*)(T) const>) ||
-                    ...);
+    /// An overload beside the function for the command is not static, or returns another type.
+    template <class T>
+    static constexpr bool has_wrong_overload() {
+        return requires {
+            requires !is_single;
+            typename found<T>;
+        } && !has_overload<T>();
     }
 };
+
+template <class Name, class M, class Command = typename M::command>
+struct guard_of : guard<Name, M> {};
+template <class Name, class M, class... Alternative>
+struct guard_of<Name, M, std::variant<Alternative...>> : guard<Name, M, Alternative...> {};
 
 /// Whether the machine lets this command into the log (state_machine.hpp). Throws what the
 /// machine's `admissible` throws.
 template <class M>
 bool is_admissible(typename M::command const& c) {
-    using admissible = guard<admissible_name, M>;
+    using admissible = guard_of<admissible_name, M>;
     constexpr bool is_wrong = admissible::is_single || requires { M::admissible(c); };
     static_assert(admissible::covers_all() || !is_wrong,
                   "state_machine: admissible must be static bool admissible(command const&), or "
                   "have such an overload for each alternative");
-    if constexpr (!is_wrong || admissible::covers_all()) admissible::warn_of_wrong_form();
+    if constexpr (!is_wrong || admissible::covers_all())
+        admissible_name::warn<M, admissible::fault()>();
     return admissible::ask_for_command(c, true) && admissible::ask_for_alternative(c, true);
 }
 

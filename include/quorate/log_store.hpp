@@ -248,6 +248,10 @@ constexpr void warn_of_ignored_store_members() {
         QUORATE_WARN_IF_DECLARED(S, last_sync_path,
                                  "log_store: last_sync_path cannot be used; it must be public "
                                  "sync_path last_sync_path() const");
+    if constexpr (!requires { S::mark_bytes; })
+        QUORATE_WARN_IF_DECLARED(
+            S, mark_bytes,
+            "log_store: mark_bytes is ignored; it must be public static std::uint64_t const");
 }
 
 /// Stands for the node in the store of a host. No node has this id, so nodes and hosts refuse each

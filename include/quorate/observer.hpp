@@ -13,6 +13,7 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string_view>
+#include <type_traits>
 
 /// The contract of an observer: it is told what happens at a node, for a log, for metrics, for an
 /// alarm.
@@ -181,7 +182,9 @@ concept observer = std::copy_constructible<O>;
 template <class O>
 consteval bool check_observer() {
     static_assert(observer<O>, "observer: must be copyable; keep what it writes to by pointer");
-    if constexpr (!events::hears_any<O>)
+    constexpr bool is_field =
+        requires { requires std::is_member_object_pointer_v<decltype(&O::on)>; };
+    if constexpr (!events::hears_any<O> && !is_field)
         QUORATE_WARN_IF_DECLARED(O, on,
                                  "observer: on is never called; it must be public void on(event "
                                  "const&), for a type of quorate::events");

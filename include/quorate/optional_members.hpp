@@ -11,36 +11,46 @@
 namespace quorate::inline v1::optional_members {
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names.
-/// Warns with `message` if `Type` has a function or variable named `member`. Write it in a function
-/// template, in the branch of an `if constexpr` that found no usable member.
-///
-/// Taking the address finds only a single, public member. Overloaded and private members are found
-/// because they make the name ambiguous in a class that inherits it twice. Nested types and
-/// enumerators do not count, since a command may be called `freeze`.
+/// Warns with `message`, and names `Type`. Write these macros in a function template, in the branch
+/// of an `if constexpr` that found no usable member.
+#define QUORATE_WARN(Type, message)                                    \
+    do {                                                               \
+        struct ignored_member {                                        \
+            [[deprecated(message)]] static constexpr void warning() {} \
+        };                                                             \
+        ::quorate::optional_members::warn<ignored_member, Type>();     \
+    } while (false)
+
+/// Warns if `member` is a single public function or static variable of `Type`. Use it for common
+/// words, such as `text`, which a correct type may use for a field or a private function.
+#define QUORATE_WARN_IF_PUBLIC(Type, member, message)                                         \
+    do {                                                                                      \
+        if constexpr (requires {                                                              \
+                          requires !std::is_member_object_pointer_v<decltype(&Type::member)>; \
+                      })                                                                      \
+            QUORATE_WARN(Type, message);                                                      \
+    } while (false)
+
+/// Warns if `Type` has any function or variable named `member`. Overloaded and private members are
+/// found because they make the name ambiguous in a class that inherits it twice. Nested types and
+/// enumerators do not count, since a command may be called `needs`.
 #define QUORATE_WARN_IF_DECLARED(Type, member, message)                                        \
     do {                                                                                       \
         struct rival {                                                                         \
             int member;                                                                        \
         };                                                                                     \
         struct probe : ::quorate::optional_members::searched<Type>, rival {};                  \
-        struct ignored_member {                                                                \
-            [[deprecated(message)]] static constexpr void warning() {}                         \
-        };                                                                                     \
         constexpr bool is_single_member = requires { &Type::member; };                         \
         constexpr bool is_ambiguous = !requires { &probe::member; };                           \
         constexpr bool is_nested_type = requires { typename Type::member; };                   \
         constexpr bool is_enumerator =                                                         \
             requires { requires std::is_enum_v<decltype(Type::member)>; };                     \
         if constexpr (is_single_member || (is_ambiguous && !is_nested_type && !is_enumerator)) \
-            ::quorate::optional_members::warn<ignored_member, Type>();                         \
+            QUORATE_WARN(Type, message);                                                       \
     } while (false)
 // NOLINTEND(bugprone-macro-parentheses)
 
 struct no_members {};
-
-/// `T`, if a class can derive from it.
-template <class T>
-using derivable = std::conditional_t<std::is_class_v<T> && !std::is_final_v<T>, T, no_members>;
 
 template <class T>
 inline constexpr bool is_template_instance = false;
@@ -51,17 +61,20 @@ inline constexpr bool is_template_instance<Template<First, Values...>> = true;
 template <template <class, auto, auto...> class Template, class T, auto First, auto... Values>
 inline constexpr bool is_template_instance<Template<T, First, Values...>> = true;
 
-/// The class in which overloaded and private members are searched. A class template may disable a
-/// member with a constraint, which would look like a wrong form.
+/// The class in which overloaded and private members are searched. Deriving from a polymorphic
+/// class may fail or cause warnings. A class template may disable a member with a constraint, which
+/// would look like a wrong form.
 template <class T>
-using searched = std::conditional_t<is_template_instance<T>, no_members, derivable<T>>;
+using searched = std::conditional_t<std::is_class_v<T> && !std::is_final_v<T> &&
+                                        !std::is_polymorphic_v<T> && !is_template_instance<T>,
+                                    T, no_members>;
 
 // Compilers hide the warnings of system headers, which an installed library's headers are. The line
 // marker makes the rest of this file an ordinary header, and the pragma keeps -Wpedantic from
 // reporting the marker. The amalgamated header lacks this include guard, and so keeps its lines.
 #if defined(__GNUC__) && defined(QUORATE_OPTIONAL_MEMBERS_HPP) && __INCLUDE_LEVEL__ > 0
 #pragma GCC system_header
-# 65 __FILE__
+# 78 __FILE__
 #endif
 
 /// Makes the compiler print the message of the deprecated function `Message::warning`, once for

@@ -173,7 +173,7 @@ std::string kind_of(Q const& q) {
                   })
         return q.kind();
     else {
-        QUORATE_WARN_IF_DECLARED(
+        QUORATE_WARN_IF_PUBLIC(
             Q, kind, "quorum_system: kind is ignored; it must be public std::string kind() const");
         return std::string{std::string_view{Q::name}};
     }
@@ -193,7 +193,7 @@ constexpr bool is_symmetric(Q const& q) {
                        })
         return q.symmetric();
     else {
-        QUORATE_WARN_IF_DECLARED(
+        QUORATE_WARN_IF_PUBLIC(
             Q, symmetric,
             "quorum_system: symmetric is ignored; it must be public bool symmetric() const");
         return false;

@@ -216,12 +216,11 @@ concept snapshot_maker =
         { s.abandon(draft) } -> std::same_as<void>;
     };
 
-/// A store may set the size of its chunks with `static constexpr std::uint32_t chunk_bytes`.
+/// A store may set the size of its chunks with a static `std::uint32_t chunk_bytes`.
 template <class S>
-concept has_constant_chunk_bytes = requires {
-    requires !requires { requires std::is_member_pointer_v<decltype(&S::chunk_bytes)>; };
-    typename std::integral_constant<std::uint32_t, static_cast<std::uint32_t>(S::chunk_bytes)>;
-};
+concept has_static_chunk_bytes =
+    std::convertible_to<decltype(S::chunk_bytes), std::uint32_t> &&
+    !requires { requires std::is_member_pointer_v<decltype(&S::chunk_bytes)>; };
 
 }  // namespace quorate::inline v1::snapshot_stores
 
@@ -258,7 +257,7 @@ consteval bool check_snapshot_store() {
                       "and abandon");
     }
     if constexpr (requires { S::chunk_bytes; }) {
-        static_assert(snapshot_stores::has_constant_chunk_bytes<S>,
+        static_assert(snapshot_stores::has_static_chunk_bytes<S>,
                       "snapshot_store: chunk_bytes must be static constexpr std::uint32_t");
     } else {
         QUORATE_WARN_IF_DECLARED(S, chunk_bytes,

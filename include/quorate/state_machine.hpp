@@ -189,21 +189,6 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
     { c.fresh() } -> std::same_as<M>;
 };
 
-/// A machine around another one, of type `wrapped`. The commands of that one keep their numbers, so
-/// a log of it can be read; those of the wrapper are numbered from the end.
-///
-/// - `level_bit` stands for them in a level (known_types.hpp), and `static std::uint32_t
-///   level_of(bytes_view)` gives the level that a command needs.
-/// - `version_bit` in the version of a snapshot says that the state of the wrapper is in it.
-/// - `second_level_bit` and `second_version_bit` are optional. They do the same for what a later
-///   release of the wrapper has added.
-template <class M>
-concept wrapping_machine = requires {
-    typename M::wrapped;
-    M::level_bit;
-    M::version_bit;
-};
-
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::machines {
@@ -217,17 +202,17 @@ constexpr bool admits_first_alternative() {
     else return false;
 }
 
-/// Warns of overloads of `apply` that are close to a refinement, but would never be called.
+/// Warns of overloads of `apply` that are close to a refinement, but would never be called. The
+/// braces exclude templates, which might not compile with these arguments.
 template <class M, class Command = typename M::command, class Result = typename M::result>
 constexpr void warn_of_ignored_apply() {
-    // The braces exclude templates, which might not compile with these arguments.
-    constexpr bool takes_place = requires(M& m, Command& c, entry_place& at) {
-        m.apply(std::move(c), at);
-    } || requires(M& m, Command& c, entry_place& at) { m.apply(c, {at}); };
+    constexpr bool takes_place = requires(M& m, Command c, entry_place at) {
+        m.apply(std::move(c), {at});
+    } || requires(M& m, Command c, entry_place at) { m.apply(c, {at}); };
     if constexpr (takes_place && !placing_machine<M>)
-        QUORATE_WARN_IF_DECLARED(M, apply,
-                                 "state_machine: apply with an entry_place is ignored; it must be "
-                                 "result apply(command, entry_place const&)");
+        QUORATE_WARN(M,
+                     "state_machine: apply with an entry_place is ignored; it must be "
+                     "result apply(command, entry_place const&)");
     constexpr bool takes_spans = [] {
         if constexpr (std::is_void_v<Result>)
             return requires(M& m, std::span<Command> all) { m.apply({all}); } &&
@@ -238,10 +223,10 @@ constexpr void warn_of_ignored_apply() {
             };
     }();
     if constexpr (takes_spans && !batching_machine<M>)
-        QUORATE_WARN_IF_DECLARED(M, apply,
-                                 "state_machine: apply for batches is ignored; it must be void "
-                                 "apply(std::span<command>, std::span<result>), without the "
-                                 "second span if the result is void");
+        QUORATE_WARN(M,
+                     "state_machine: apply for batches is ignored; it must be void "
+                     "apply(std::span<command>, std::span<result>), without the "
+                     "second span if the result is void");
 }
 
 /// Warns of the optional members that check_state_machine does not refuse, but a node would ignore.
@@ -264,35 +249,35 @@ constexpr void warn_of_ignored_members() {
         QUORATE_WARN_IF_DECLARED(M, level_at_first,
                                  "state_machine: level_at_first is ignored; it must be public "
                                  "static constexpr std::uint32_t");
-    // A wrapper has the others only if its machine does.
-    if constexpr (!wrapping_machine<M>) {
-        if constexpr (!renewal<M>::has_fresh)
-            QUORATE_WARN_IF_DECLARED(
-                M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");
-        if constexpr (!freezable_machine<M>)
-            QUORATE_WARN_IF_DECLARED(M, freeze,
-                                     "state_machine: freeze is ignored; it must be public and "
-                                     "const, and return a value with void save(writer&) const");
-        if constexpr (!durable_machine<M>) {
-            QUORATE_WARN_IF_DECLARED(M, commit,
-                                     "state_machine: commit is ignored; a durable machine needs "
-                                     "public void commit(machine_position const&), "
-                                     "machine_position position() const and M fresh() const");
-            QUORATE_WARN_IF_DECLARED(M, position,
-                                     "state_machine: position is ignored; a durable machine needs "
-                                     "public void commit(machine_position const&), "
-                                     "machine_position position() const and M fresh() const");
-        }
-        if constexpr (!requires(M const& m) { m.payload_bytes(); })
-            QUORATE_WARN_IF_DECLARED(M, payload_bytes,
-                                     "state_machine: payload_bytes may be ignored; it must be "
-                                     "public std::uint64_t payload_bytes() const");
-        else if constexpr (durable_machine<M> && !requires(M& m, machine_position const& to) {
-                               m.commit(to, std::uint64_t{});
-                           })
-            QUORATE_WARN_IF_DECLARED(M, payload_bytes,
-                                     "state_machine: payload_bytes needs void "
-                                     "commit(machine_position const&, std::uint64_t)");
+    if constexpr (!requires(M const& m) { m.fresh(); })
+        QUORATE_WARN_IF_PUBLIC(
+            M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");
+    // A single public freeze, commit or position of a wrong form is an error. Private members often
+    // have these names, so only a call shows that an overload was meant for the node.
+    if constexpr (!freezable_machine<M> && requires(M& m) { m.freeze(); })
+        QUORATE_WARN(M,
+                     "state_machine: freeze is ignored; it must be const, and return a value with "
+                     "void save(writer&) const");
+    if constexpr (!durable_machine<M>) {
+        if constexpr (
+            requires(M& m, machine_position to) { m.commit({to}); } ||
+            requires(M& m) {
+                { m.position() } -> std::convertible_to<machine_position>;
+            })
+            QUORATE_WARN(M,
+                         "state_machine: commit and position are ignored; a durable machine needs "
+                         "public void commit(machine_position const&), "
+                         "machine_position position() const and M fresh() const");
+    } else if constexpr (!requires(M const& m) { m.payload_bytes(); }) {
+        QUORATE_WARN_IF_PUBLIC(M, payload_bytes,
+                               "state_machine: payload_bytes may be ignored; it must be "
+                               "public std::uint64_t payload_bytes() const");
+    } else if constexpr (!requires(M& m, machine_position const& to) {
+                             m.commit(to, std::uint64_t{});
+                         }) {
+        QUORATE_WARN(M,
+                     "state_machine: payload_bytes needs void commit(machine_position const&, "
+                     "std::uint64_t)");
     }
 }
 
@@ -372,6 +357,21 @@ consteval bool check_state_machine() {
     machines::warn_of_ignored_members<M>();
     return true;
 }
+
+/// A machine around another one, of type `wrapped`. The commands of that one keep their numbers, so
+/// a log of it can be read; those of the wrapper are numbered from the end.
+///
+/// - `level_bit` stands for them in a level (known_types.hpp), and `static std::uint32_t
+///   level_of(bytes_view)` gives the level that a command needs.
+/// - `version_bit` in the version of a snapshot says that the state of the wrapper is in it.
+/// - `second_level_bit` and `second_version_bit` are optional. They do the same for what a later
+///   release of the wrapper has added.
+template <class M>
+concept wrapping_machine = requires {
+    typename M::wrapped;
+    M::level_bit;
+    M::version_bit;
+};
 
 }  // namespace quorate::inline v1
 

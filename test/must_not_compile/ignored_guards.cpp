@@ -48,6 +48,13 @@ struct one_not_static : base {
 // warning: admissible is ignored
 auto const one_not_static_admits = quorate::machines::is_admissible<one_not_static>({});
 
+struct other_answer : base {
+    static right needs(command const&);
+    static bool needs(tick const&);
+};
+// warning: needs is ignored
+auto const other_answer_needs = quorate::service::right_for<other_answer>({});
+
 struct catch_all : base {
     static bool admissible(auto const&) { return true; }
     static right needs(auto const&) { return right::write; }

@@ -62,8 +62,8 @@ struct renewed final : base {
 static_assert(quorate::check_state_machine<renewed>());
 
 struct frozen : base {
-private:
-    base freeze() const;
+    base freeze();
+    void freeze(int account);
 };
 // warning: freeze is ignored
 static_assert(quorate::check_state_machine<frozen>());
@@ -72,17 +72,20 @@ struct committing : base {
     void commit(quorate::machine_position const&);
     void commit(quorate::machine_position const&, std::uint64_t);
 };
-// warning: commit is ignored
+// warning: commit and position are ignored
 static_assert(quorate::check_state_machine<committing>());
 
 struct positioned : base {
-private:
     quorate::machine_position position() const;
+    int position(int account) const;
 };
-// warning: position is ignored
+// warning: commit and position are ignored
 static_assert(quorate::check_state_machine<positioned>());
 
 struct counting : base {
+    void commit(quorate::machine_position const&, std::uint64_t = 0);
+    quorate::machine_position position() const;
+    counting fresh() const;
     std::uint64_t payload_bytes();
 };
 // warning: payload_bytes may be ignored
@@ -108,6 +111,22 @@ struct with_such_commands : base {
     enum operation { commit, fresh };
 };
 static_assert(quorate::check_state_machine<with_such_commands>());
+struct with_such_fields : base {
+    bool fresh = true;
+    std::uint64_t payload_bytes = 0;
+
+private:
+    void commit();
+    void freeze(int account);
+    int position = 0;
+};
+static_assert(quorate::check_state_machine<with_such_fields>());
+struct with_helper : base {
+    using base::apply;
+    auto apply(command, auto& text) { return text.size(); }
+    result apply(command, quorate::entry_place const&);
+};
+static_assert(quorate::check_state_machine<with_helper>());
 struct derived_wrapper : quorate::sessions<base> {};
 static_assert(quorate::check_state_machine<derived_wrapper>());
 

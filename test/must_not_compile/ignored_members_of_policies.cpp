@@ -7,6 +7,8 @@
 #include <quorate.hpp>
 #include <quorate/clocks/manual.hpp>
 #include <quorate/log_stores/memory.hpp>
+#include <quorate/observers/trace.hpp>
+#include <quorate/service/json/names.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/transports/in_process.hpp>
 #include <span>
@@ -56,6 +58,12 @@ struct with_path : store {
 };
 // warning: last_sync_path cannot be used
 static_assert(quorate::check_log_store<with_path>());
+
+struct marking : store {
+    std::uint64_t mark_bytes() const;
+};
+// warning: mark_bytes is ignored
+static_assert(quorate::check_log_store<marking>());
 
 struct removing : files {
     void remove_directory();
@@ -113,6 +121,11 @@ private:
 // warning: chunk_bytes is ignored
 static_assert(quorate::check_snapshot_store<chunked>());
 
+struct adjustable : quorate::snapshot_stores::memory {
+    static inline std::uint32_t chunk_bytes = 512;
+};
+static_assert(quorate::check_snapshot_store<adjustable>());
+
 struct sleeping : quorate::clocks::manual {
     static constexpr bool counts_sleep() { return true; }
 };
@@ -153,6 +166,26 @@ struct grouping {
 // warning: for_group cannot be used
 static_assert(quorate::check_observer<grouping>());
 
+struct switched {
+    bool on = false;
+};
+static_assert(quorate::check_observer<switched>());
+
+struct named {
+    static std::string_view json_name();
+};
+// warning: json_name is ignored
+auto const name = quorate::service::json_name_of<named>("");
+
+class untimed {
+    static std::int64_t unix_ms();
+
+public:
+    void operator()(std::string_view) const;
+};
+// warning: unix_ms is ignored
+void tell(quorate::observers::trace<untimed>& t) { t.on(quorate::events::notice{}); }
+
 // A derived policy declines the refinements that name its base.
 struct derived_files : files {};
 static_assert(quorate::log_stores::check_files<derived_files>());
@@ -182,6 +215,22 @@ struct split_system {
     bool elects(slot_set) const;
     static constexpr bool symmetric = true;
 };
+struct with_such_fields {
+    static constexpr std::string_view name = "with_such_fields";
+    std::span<quorate::node_id const> members() const;
+    bool is_quorum(slot_set) const;
+    void encode(quorate::writer&) const;
+    static std::optional<with_such_fields> decode(quorate::reader&);
+    std::string text;
+
+private:
+    int kind = 0;
+    int lease = 0;
+};
+void use(with_such_fields const& q) {
+    quorums::lease_of(q);
+    quorate::membership::rule_text(q);
+}
 void use(wrong_system const& q, quorate::writer& out, quorate::reader& in) {
     // warning: commits is ignored
     quorate::commits(q, {});

@@ -39,18 +39,18 @@ struct constrained : base {
 };
 struct both_forms : base {
     static bool admissible(command const& c) { return c.index() != 0 || std::get<0>(c).count != 1; }
-    static bool admissible(take const& t) { return t.count != 2; }
+    static bool admissible(take t) noexcept { return t.count != 2; }
 };
 /// Its template is not written for alternatives, and would not compile with one.
 struct with_helper : base {
+    template <class Number>
+    static auto admissible(Number n) {
+        return n != 1;
+    }
     static bool admissible(command const& c) {
         return std::visit(
             [&](auto const& each) { return admissible(each.count - static_cast<int>(c.index())); },
             c);
-    }
-    template <class Number>
-    static bool admissible(Number n) {
-        return n != 1;
     }
 };
 

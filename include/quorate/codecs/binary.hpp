@@ -192,19 +192,14 @@ concept checked_enum = requires(T& value) {
     { is_known(value) } -> std::same_as<bool>;
 };
 
-struct ignored_is_known {
-    [[deprecated("quorate codec: is_known is ignored; it must return bool")]]  //
-    static constexpr void
-    warning() {}
-};
-
 /// Whether decoding accepts this value of an enum.
 template <class T>
 bool is_accepted([[maybe_unused]] T value) {
     if constexpr (checked_enum<T>) {
         return is_known(value);
     } else {
-        if constexpr (requires { is_known(value); }) optional_members::warn<ignored_is_known, T>();
+        if constexpr (requires { is_known(value); })
+            QUORATE_WARN(T, "quorate codec: is_known is ignored; it must return bool");
         return true;
     }
 }

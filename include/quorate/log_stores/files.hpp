@@ -180,9 +180,9 @@ constexpr void warn_of_ignored_file_members() {
                                  "files: page_bytes cannot be used; it must be public static "
                                  "std::size_t page_bytes()");
     if constexpr (!requires(File& file) { file.renamed(std::string{}); })
-        QUORATE_WARN_IF_DECLARED(File, renamed,
-                                 "files: renamed is ignored; it must be public void "
-                                 "renamed(std::string)");
+        QUORATE_WARN_IF_PUBLIC(File, renamed,
+                               "files: renamed is ignored; it must be public void "
+                               "renamed(std::string)");
     if constexpr (!resolving_files<F> &&
                   !requires { requires !std::same_as<typename F::resolver, F>; })
         QUORATE_WARN_IF_DECLARED(F, has_moved,

@@ -43,7 +43,7 @@ std::string rule_text(Quorum const& q) {
     else if constexpr (requires { q.visit([](auto const&) { return 0; }); })
         return q.visit([](auto const& held) { return rule_text(held); });
     else {
-        QUORATE_WARN_IF_DECLARED(
+        QUORATE_WARN_IF_PUBLIC(
             Quorum, text,
             "quorum_system: text is ignored; it must be public std::string text() const");
         return codecs::concat({kind_of(q), " of ", ids_text(q.members())});

@@ -11,6 +11,7 @@
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/observers/text.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -167,6 +168,10 @@ private:
             line_.begin();
             if constexpr (requires { write_.unix_ms(); })
                 line_.number("unix_ms", static_cast<std::uint64_t>(write_.unix_ms()));
+            else
+                QUORATE_WARN_IF_DECLARED(
+                    Write, unix_ms,
+                    "trace: unix_ms is ignored; it must be public std::int64_t unix_ms()");
             line_.text("event", event);
             put_fields();
             write_(line_.end());

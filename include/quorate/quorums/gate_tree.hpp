@@ -254,9 +254,9 @@ template <quorum_rule Q>
 constexpr std::optional<gate_tree> gates_of(Q const& q, question which) {
     if constexpr (gate_described<Q>) return q.gates(which);
     else {
-        QUORATE_WARN_IF_DECLARED(Q, gates,
-                                 "quorum_system: gates is ignored; it must be public "
-                                 "std::optional<gate_tree> gates(question) const");
+        QUORATE_WARN_IF_PUBLIC(Q, gates,
+                               "quorum_system: gates is ignored; it must be public "
+                               "std::optional<gate_tree> gates(question) const");
         return std::nullopt;
     }
 }

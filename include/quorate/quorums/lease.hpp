@@ -21,7 +21,7 @@ template <class Q>
 constexpr duration lease_of(Q const& q) {
     if constexpr (lease_holder<Q>) return q.lease();
     else {
-        QUORATE_WARN_IF_DECLARED(
+        QUORATE_WARN_IF_PUBLIC(
             Q, lease,
             "quorum_system: lease is ignored; it must be public quorate::duration lease() const");
         return {};

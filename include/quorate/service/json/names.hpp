@@ -8,6 +8,7 @@
 #include <concepts>
 #include <cstddef>
 #include <memory>
+#include <quorate/optional_members.hpp>
 #include <string_view>
 #include <type_traits>
 
@@ -151,6 +152,9 @@ constexpr std::string_view json_name_of(std::string_view unnamed) {
                       "'.', and is not empty");
         return T::json_name;
     } else {
+        QUORATE_WARN_IF_PUBLIC(
+            T, json_name,
+            "quorate json: json_name is ignored; it must be static constexpr std::string_view");
         return stored_type_name<T>.view().empty() ? unnamed : stored_type_name<T>.view();
     }
 }

@@ -15,6 +15,7 @@
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/json.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <quorate/optional_members.hpp>
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <string>
@@ -43,12 +44,9 @@ struct served<sessions<M>> {
     static type const& in(sessions<M> const& m) { return m.machine(); }
 };
 
-/// The ways in which machines::guard uses the name `needs`; see machines::admissible_name.
+/// The expressions in which machines::guard needs the name `needs`.
 struct needs_name {
     using answer = right;
-    struct rival {
-        int needs;
-    };
     template <class M, class T>
     static auto call(T const& c) -> decltype(M::needs(c)) {
         return M::needs(c);
@@ -59,36 +57,38 @@ struct needs_name {
     static auto call_on_object(M& m, T& c) -> decltype(m.needs(c));
     template <class M>
     static auto address() -> decltype(&M::needs);
-    template <class M, class Pointer>
-    static auto address_as() -> decltype(static_cast<Pointer>(&M::needs));
-    template <class M>
-    static auto nested_type() -> typename M::needs*;
+    template <class M, class Finder>
+    static auto find() -> decltype(Finder::find(&M::needs));
 
-    struct ignored_member {
-        [[deprecated(
-            "service: needs is ignored for some or all commands, so any writer can send them; it "
-            "must be public static quorate::right needs(command const&), or have such an overload "
-            "for each alternative")]] static constexpr void
-        warning() {}
-    };
-    struct unclear_template {
-        [[deprecated(
-            "service: the template needs gets the whole command, not its alternative; declare it "
-            "with command const&, or constrain it to the alternatives")]] static constexpr void
-        warning() {}
-    };
+    template <class M, machines::guard_fault Fault>
+    static constexpr void warn() {
+        if constexpr (Fault == machines::guard_fault::skips_commands)
+            QUORATE_WARN(M,
+                         "service: needs is ignored for some or all commands, so any writer can "
+                         "send reserved commands; it must be static quorate::right needs(command "
+                         "const&), or have such an overload for each alternative");
+        else if constexpr (Fault == machines::guard_fault::takes_any_type)
+            QUORATE_WARN(M,
+                         "service: the template needs gets the whole command, not its alternative; "
+                         "declare it with command const&, or constrain it to the alternatives");
+        else if constexpr (Fault == machines::guard_fault::not_callable)
+            QUORATE_WARN_IF_DECLARED(
+                M, needs,
+                "service: needs is ignored, so any writer can send reserved commands; it must be "
+                "public static quorate::right needs(command const&)");
+    }
 };
 
 template <class M>
 right right_for(typename M::command const& c) {
-    using needs = machines::guard<needs_name, M>;
+    using needs = machines::guard_of<needs_name, M>;
     // A mistake in its form must not open a reserved command to every writer.
     constexpr bool is_wrong =
         needs::is_single || needs::template loosely_takes<typename M::command>;
     static_assert(needs::covers_all() || !is_wrong,
                   "service: needs must be `static quorate::right needs(command const&)`, or have "
                   "such an overload for each alternative");
-    if constexpr (!is_wrong || needs::covers_all()) needs::warn_of_wrong_form();
+    if constexpr (!is_wrong || needs::covers_all()) needs_name::warn<M, needs::fault()>();
     return std::max({right::write, needs::ask_for_command(c, right::write),
                      needs::ask_for_alternative(c, right::write)});
 }
