@@ -23,6 +23,7 @@ struct sqlite_error : std::runtime_error {
 
     /// True if the statement and the data are the cause, so that every node gets this error. Any
     /// other code, such as SQLITE_IOERR, SQLITE_FULL or SQLITE_NOMEM, is a failure of this node.
+    /// SQLITE_CORRUPT can be either; `database::apply` finds out.
     bool is_deterministic() const {
         return code == SQLITE_ERROR || code == SQLITE_CONSTRAINT || code == SQLITE_MISMATCH ||
                code == SQLITE_TOOBIG;
@@ -30,6 +31,21 @@ struct sqlite_error : std::runtime_error {
 
     int code;
 };
+
+/// A statement of a client has failed, and does so on every node. This is a result.
+struct refusal : std::runtime_error {
+    using std::runtime_error::runtime_error;
+};
+
+/// Precondition: the value is a text.
+inline std::string const& text_of(value const& v) { return std::get<std::string>(v.value()); }
+
+/// A name as an SQL identifier.
+inline std::string identifier(std::string const& name) {
+    std::string text = "\"";
+    for (char const c : name) text.append(c == '"' ? 2 : 1, c);
+    return text + '"';
+}
 
 /// A prepared statement. It must not outlive its connection.
 class cursor {
@@ -82,7 +98,12 @@ private:
     using owner = std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)>;
 
     void check(int code) const {
-        if (code != SQLITE_OK) throw sqlite_error{code, sqlite3_errmsg(db_)};
+        if (code == SQLITE_OK) return;
+        sqlite_error error{code, sqlite3_errmsg(db_)};
+        if (error.is_deterministic()) throw error;
+        // A text such as "disk I/O error" does not say which operation failed.
+        throw sqlite_error{code, error.what() + std::string{" (SQLite's extended result code "} +
+                                     std::to_string(sqlite3_extended_errcode(db_)) + ")"};
     }
     static char const* not_null(char const* text) {
         return text ? text : throw sqlite_error{SQLITE_NOMEM, "out of memory"};
@@ -122,6 +143,10 @@ public:
     }
     sqlite3* handle() const { return handle_.get(); }
     bool in_transaction() const { return sqlite3_get_autocommit(handle()) == 0; }
+    /// Makes SQLite read the schema again, and forget what it has derived from it.
+    void clear_schema_cache() const noexcept {
+        sqlite3_exec(handle(), "PRAGMA writable_schema = RESET", nullptr, nullptr, nullptr);
+    }
 
     /// Runs a statement of this program. Statements of clients go through `guard`.
     std::vector<row> run(std::string const& text, row const& parameters = {}) const {
@@ -134,6 +159,23 @@ public:
 
 private:
     std::unique_ptr<sqlite3, int (*)(sqlite3*)> handle_{nullptr, sqlite3_close};
+};
+
+/// Sets a flag of `sqlite3_db_config` while it exists.
+class scoped_option {
+public:
+    scoped_option(connection const& db, int option, bool is_on) : db_{db}, option_{option} {
+        sqlite3_db_config(db.handle(), option, -1, &old_value_);
+        sqlite3_db_config(db.handle(), option, is_on ? 1 : 0, nullptr);
+    }
+    scoped_option(scoped_option const&) = delete;
+    scoped_option& operator=(scoped_option const&) = delete;
+    ~scoped_option() { sqlite3_db_config(db_.handle(), option_, old_value_, nullptr); }
+
+private:
+    connection const& db_;
+    int option_;
+    int old_value_ = 0;
 };
 
 }  // namespace sql

@@ -17,17 +17,19 @@
 #include "connection.hpp"
 #include "dump.hpp"
 #include "folders.hpp"
+#include "foreign_keys.hpp"
 #include "guard.hpp"
 #include "interface.hpp"
+#include "rebuild.hpp"
 
 namespace sql {
 
 /// A SQLite database as a durable state machine (doc/durable_machines.md). The commands between two
 /// calls of `commit` share a transaction with the position and the session records. An error in a
-/// client's SQL is a result; any other error is an exception, which stops this node only.
+/// client's SQL is a result; any other error is an exception, which stops this node.
 class database {
 public:
-    using command = std::variant<execute>;
+    using command = std::variant<execute, migrate>;
     using result = execution;
     using query = std::variant<select>;
 
@@ -48,18 +50,22 @@ public:
     }
     database fresh() const { return database{place_}; }
 
+    /// Each command runs under the rules of the level that the cluster had at its entry.
+    void use_level(std::uint32_t level) { level_ = level; }
+
     result apply(command c) {
-        auto& wanted = std::get<execute>(c);
-        transaction().run("SAVEPOINT command");
+        job wanted{std::move(c), level_};
         try {
-            auto done = run(wanted);
-            db().run("RELEASE command");
-            uncommitted_.push_back(std::move(wanted));
-            return done;
-        } catch (refusal const& why) {
-            undo_command();
-            return {.error = why.what()};
+            return attempt(wanted);
+        } catch (sqlite_error const& error) {
+            if (error.code != SQLITE_CORRUPT) throw;
         }
+        // Either this node's file is damaged, or a defect of SQLite has given an index wrong
+        // entries. Stopping for a defect would stop every node.
+        if (db().in_transaction()) db().run("ROLLBACK");
+        undo_command();
+        wanted.repairs_indexes = true;
+        return attempt(wanted);
     }
     selection answer(select const& q) const {
         try {
@@ -112,6 +118,7 @@ private:
             db.run("PRAGMA journal_mode = WAL");
             db.run("PRAGMA synchronous = NORMAL");  // the node's log has what a power cut takes
             db.run("CREATE TABLE IF NOT EXISTS quorate_records(key INTEGER PRIMARY KEY, value)");
+            create_orphan_table(db);
         }
         std::shared_ptr<folder> files;
         connection db;
@@ -123,6 +130,12 @@ private:
         std::uint64_t payload_bytes = 0;
     };
     static constexpr std::int64_t stamp_key = -1;
+    /// A command, with all that is needed to run it again.
+    struct job {
+        command what;
+        std::uint32_t level = 0;
+        bool repairs_indexes = false;
+    };
 
     explicit database(std::shared_ptr<place> p) : place_{std::move(p)} {}
 
@@ -135,28 +148,67 @@ private:
         if (!db().in_transaction()) db().run("BEGIN");
         return db();
     }
-    result run(execute const& wanted) {
-        guard rules{db(), guard::access::write};
+    /// Moves from `wanted` if it succeeds.
+    result attempt(job& wanted) {
+        transaction().run("SAVEPOINT command");
+        try {
+            auto done = run(wanted);
+            db().run("RELEASE command");
+            uncommitted_.push_back(std::move(wanted));
+            return done;
+        } catch (refusal const& why) {
+            undo_command();
+            return {.error = why.what()};
+        }
+    }
+    result run(job const& wanted) {
+        if (wanted.repairs_indexes) repair_indexes();
+        bool const migrates = std::holds_alternative<migrate>(wanted.what);
+        auto const& statements = migrates ? std::get<migrate>(wanted.what).statements
+                                          : std::get<execute>(wanted.what).statements;
+        guard rules{db(), migrates ? guard::access::migrate : guard::access::write, wanted.level};
         result done;
-        for (auto const& s : wanted.statements) try {
-                auto const before = sqlite3_total_changes64(db().handle());
+        auto const refuse = [&](std::string const& why) {
+            return refusal{"statements[" + std::to_string(done.statements.size()) + "]: " + why};
+        };
+        for (auto const& s : statements) try {
                 auto rows = rules.run(s.sql, s.parameters).rows;
-                done.statements.push_back(
-                    {sqlite3_total_changes64(db().handle()) - before, std::move(rows)});
+                done.statements.push_back({rules.changes(), std::move(rows)});
             } catch (refusal const& why) {
-                auto const index = std::to_string(done.statements.size());
-                throw refusal{"statements[" + index + "]: " + why.what()};
+                throw refuse(why.what());
+            } catch (sqlite_error const& error) {
+                if (error.code != SQLITE_CORRUPT || !wanted.repairs_indexes) throw;
+                // The database was intact when the command began, so the command is the cause.
+                throw refuse(
+                    "SQLite fails to keep an index up to date in this command; avoid "
+                    "REPLACE in it, and drop indexes on JSON functions");
             }
-        rules.check_deferred_keys();
+        rules.check_foreign_keys();
         return done;
     }
+    /// Gives the indexes the entries that a snapshot would give them, so the command has the same
+    /// outcome as on a node that has loaded one. Throws if the file is damaged in another way.
+    void repair_indexes() {
+        for (auto const& table :
+             db().run("SELECT name FROM sqlite_schema WHERE type = 'table' ORDER BY rowid"))
+            rebuild_indexes(db(), text_of(table[0]));
+        db().run("PRAGMA ignore_check_constraints = ON");  // their violation is no damage
+        auto const found = text_of(db().run("PRAGMA main.integrity_check(1)")[0][0]);
+        db().run("PRAGMA ignore_check_constraints = OFF");
+        if (found != "ok")
+            throw std::runtime_error{storage_->files->file() + " is damaged (" + found +
+                                     "); delete its directory, and the node rebuilds it from a "
+                                     "snapshot and the log"};
+    }
     void undo_command() {
+        // After a failed ALTER TABLE, a rollback may leave undone changes in the cached schema.
+        db().clear_schema_cache();
         if (db().in_transaction()) {
             db().run("ROLLBACK TO command");
             db().run("RELEASE command");
             return;
         }
-        // OR ROLLBACK, or the limit of steps, has also undone the commands before this one.
+        // OR ROLLBACK, a limit or corruption has also undone the commands before this one.
         transaction();
         for (auto const& earlier : uncommitted_) run(earlier);
     }
@@ -172,7 +224,8 @@ private:
     std::shared_ptr<place> place_;
     mutable std::unique_ptr<storage> storage_;
     stamp stamp_;
-    std::vector<execute> uncommitted_;
+    std::uint32_t level_ = guard::newest_level;
+    std::vector<job> uncommitted_;
 };
 
 }  // namespace sql

@@ -22,13 +22,16 @@ inline void dump_statement(quorate::writer& out, std::string const& text) {
     out(dump_tag::statement, text);
 }
 
-/// Rowids are kept, because statements can see them.
+/// Rowids are kept, because statements can see them. Only a table WITHOUT ROWID has `index_info`.
+/// (`table_list` would tell, too, but it expands every view, without a limit on memory.)
 inline void dump_rows(connection const& db, quorate::writer& out, value const& table) {
     auto const texts = db.run(
-        R"(SELECT printf('INSERT INTO "%w"(%s%s) VALUES(%s%s)', t.name, iif(wr, '', '_rowid_,'),
-                      group_concat(printf('"%w"', c.name)), iif(wr, '', '?,'), group_concat('?')),
-                  printf('SELECT %s* FROM "%w" NOT INDEXED', iif(wr, '', '_rowid_,'), t.name)
-           FROM pragma_table_list(?) AS t, pragma_table_info(t.name) AS c)",
+        R"(SELECT printf('INSERT INTO "%w"(%s%s) VALUES(%s%s)', ?1, iif(wr, '', '_rowid_,'), names,
+                      iif(wr, '', '?,'), marks),
+                  printf('SELECT %s%s FROM "%w" NOT INDEXED', iif(wr, '', '_rowid_,'), names, ?1)
+           FROM (SELECT count(*) AS wr FROM pragma_index_info(?1)),
+                (SELECT group_concat(printf('"%w"', name)) AS names, group_concat('?') AS marks
+                 FROM pragma_table_info(?1)))",
         {table})[0];
     dump_statement(out, std::get<std::string>(*texts[0]));
     for (cursor rows{db.handle(), std::get<std::string>(*texts[1])}; rows.next();)
@@ -49,10 +52,15 @@ inline void dump(connection const& db, quorate::writer& out) {
 
 /// Fails `in` if the bytes are no dump. Throws sqlite_error if this node fails.
 inline void load_dump(connection const& db, quorate::reader& in) try {
+    // At level 1, ADD COLUMN accepts a CHECK with a string in double quotes.
+    scoped_option const quoted_strings{db, SQLITE_DBCONFIG_DQS_DDL, true};
     std::optional<cursor> current;
     for (dump_tag tag{}; in(tag), in.ok() && tag != dump_tag::end;) {
         if (tag == dump_tag::statement) {
-            current.emplace(db.handle(), std::string{in.text()});
+            std::string text{in.text()};
+            // SQLite stores an index or view without its last ';', even if that is in a comment.
+            if (text.ends_with(';') && !text.starts_with("CREATE TABLE")) text += ';';
+            current.emplace(db.handle(), text);
         } else if (tag == dump_tag::run && current) {
             row parameters;
             in(parameters);

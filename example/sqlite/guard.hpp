@@ -4,29 +4,28 @@
 #define QUORATE_EXAMPLE_SQLITE_GUARD_HPP
 
 #include <sqlite3.h>
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
 #include <optional>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
 #include "connection.hpp"
+#include "foreign_keys.hpp"
 #include "interface.hpp"
+#include "memory_limit.hpp"
+#include "rebuild.hpp"
+#include "replace_repair.hpp"
 
 namespace sql {
 
-/// A statement of a client has failed, and does so on every node. This is a result.
-struct refusal : std::runtime_error {
-    using std::runtime_error::runtime_error;
-};
-
 /// Runs the statements of one command or query so that every node gets the same outcome. Its limits
 /// count steps and bytes, never time. They are a part of the log's meaning: nodes with other limits
-/// would come to other states.
+/// would come to other states. So a new rule for commands needs a new level (doc/upgrading.md).
 class guard {
 public:
     static constexpr int steps_max = 10'000'000;  ///< of SQLite's virtual machine
@@ -34,11 +33,14 @@ public:
     static constexpr int columns_max = 1000;
     static constexpr std::size_t query_bytes_max = 4U << 20U;
     static constexpr std::size_t command_bytes_max = 64U << 10U;  ///< sessions store the results
+    static constexpr int memory_bytes_max = 256 << 20;
+    static constexpr std::uint32_t newest_level = 2;
 
-    enum class access : std::uint8_t { read, write };
+    enum class access : std::uint8_t { read, write, migrate };
 
     /// Opens a database without the SQL features whose results differ from node to node.
     static connection open(std::string const& path) {
+        memory_limit::install();
         connection db{path, vfs_without_clock()};
         char const* modules[] = {"json_each", "json_tree", nullptr};
         sqlite3_drop_modules(db.handle(), modules);
@@ -54,21 +56,25 @@ public:
     }
 
     /// `db` comes from `open`. The guard applies to it, on this thread, until it is destroyed.
-    guard(connection const& db, access may)
+    guard(connection const& db, access may, std::uint32_t level = newest_level)
         : db_{db},
           may_{may},
+          level_{level},
           bytes_left_{may == access::read ? query_bytes_max : command_bytes_max},
           old_length_{sqlite3_limit(db.handle(), SQLITE_LIMIT_LENGTH, row_bytes_max)},
           old_columns_{sqlite3_limit(db.handle(), SQLITE_LIMIT_COLUMN, columns_max)} {
         active = this;
         sqlite3_set_last_insert_rowid(db.handle(), 0);
-        sqlite3_db_config(db.handle(), SQLITE_DBCONFIG_ENABLE_FKEY, 1, nullptr);
+        sqlite3_db_config(db.handle(), SQLITE_DBCONFIG_ENABLE_FKEY, may == access::migrate ? 0 : 1,
+                          nullptr);
         sqlite3_update_hook(db.handle(), on_row, nullptr);
     }
     guard(guard const&) = delete;
     guard& operator=(guard const&) = delete;
     ~guard() {
         unwatch();
+        // `prepare` relies on the cache holding nothing that was costly to compute.
+        if (had_large_statement_) db_.clear_schema_cache();
         sqlite3_update_hook(db_.handle(), nullptr, nullptr);
         sqlite3_db_config(db_.handle(), SQLITE_DBCONFIG_ENABLE_FKEY, 0, nullptr);
         sqlite3_limit(db_.handle(), SQLITE_LIMIT_LENGTH, old_length_);
@@ -77,14 +83,21 @@ public:
     }
 
     /// Throws `refusal`, after which the caller must undo the changes, or `sqlite_error` if this
-    /// node has failed.
+    /// node has failed or SQLite reports corruption. Either may have ended the transaction.
     selection run(std::string const& text, std::optional<row> const& parameters) {
         selection found;
         try {
             check_words(text);
             found = collect(text, parameters.value_or(row{}));
-            if (!table_.empty()) check_table();
+            // Level 1 does not check a table whose name is empty.
+            if (table_ && (level_ >= 2 || !table_->empty())) check_table(*table_);
+            // SQLite's own count omits the changes by triggers and foreign keys.
+            bool const has_side_effects = changes_ > sqlite3_changes64(db_.handle());
+            if (level_ >= 2 && has_side_effects && !refused_) replace_repair_.run(db_, text);
         } catch (sqlite_error const& error) {
+            unwatch();
+            // SQLite allows no further write in a transaction that has met corruption.
+            if (error.code == SQLITE_CORRUPT && db_.in_transaction()) db_.run("ROLLBACK");
             if (!refused_ && !error.is_deterministic()) throw;
             if (!refused_) throw refusal{std::string{error.what()}.substr(0, 1000)};
         }
@@ -92,12 +105,15 @@ public:
         if (refused_) throw refusal{refused_};
         return found;
     }
-    /// The check that COMMIT makes, which here comes only after several commands.
-    void check_deferred_keys() const {
-        int violated = 0;
-        int unused = 0;
-        sqlite3_db_status(db_.handle(), SQLITE_DBSTATUS_DEFERRED_FKS, &violated, &unused, 0);
-        if (violated != 0) throw refusal{"a deferred FOREIGN KEY constraint failed"};
+    /// The rows that the last statement has inserted, updated or deleted.
+    std::int64_t changes() const { return changes_; }
+    /// Ends a command. Throws as `run` does.
+    void check_foreign_keys() const try {
+        if (may_ == access::migrate) check_all_keys(db_);
+        else check_deferred_keys(db_);
+    } catch (sqlite_error const& error) {
+        if (!error.is_deterministic()) throw;
+        throw refusal{error.what()};
     }
 
 private:
@@ -120,15 +136,24 @@ private:
         refuse("autoincrement", "it is not supported; INTEGER PRIMARY KEY assigns ids, too");
     }
     selection collect(std::string const& text, row const& parameters) {
-        table_.clear();
-        is_altering_ = false;
-        sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
-        cursor c{db_.handle(), text};
-        if (sqlite3_stmt_isexplain(c.handle()) != 0 && may_ == access::write)
+        table_ = dropped_table_ = std::nullopt;
+        is_altering_ = is_indexing_ = false;
+        replace_repair_ = {};
+        cursor c = prepare(text);
+        if (sqlite3_stmt_isexplain(c.handle()) != 0 && may_ != access::read)
             throw refusal{"EXPLAIN differs from node to node; use a query"};
         if (sqlite3_stmt_readonly(c.handle()) == 0 && may_ == access::read)
             throw refusal{"a query cannot write; use a command"};
         c.bind(parameters);
+        if (level_ >= 2 && may_ == access::write && dropped_table_) {
+            unwatch();
+            check_drop(db_, *dropped_table_);
+            sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
+        }
+        // Blocks up to the size of a row depend on the layout of pages, which differs from node to
+        // node. So a running command is charged only for larger ones, such as JSON aggregates.
+        limit_memory(may_ == access::read ? 0 : 2 * row_bytes_max);
+        auto const changes_before = sqlite3_total_changes64(db_.handle());
         // Preparing may have read the schema, on some nodes only, so counting starts here.
         sqlite3_progress_handler(db_.handle(), steps_per_call, on_steps, nullptr);
         selection found;
@@ -137,10 +162,45 @@ private:
             auto& values = found.rows.emplace_back();
             for (int at = 0; at < c.width(); ++at) charge(values.emplace_back(c.column(at)));
         }
+        changes_ = sqlite3_total_changes64(db_.handle()) - changes_before;
         unwatch();
         return found;
     }
-    void unwatch() const {
+    /// Nested views and WITH clauses can take any amount of memory to prepare. The amount also
+    /// depends a little on what this node has cached about the schema. So a statement that might
+    /// come near the limit is prepared again, with a cache that is the same on every node.
+    cursor prepare(std::string const& text) {
+        sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
+        if (level_ < 2) return {db_.handle(), text};
+        if (auto small = prepare_small(text)) return std::move(*small);
+        had_large_statement_ = true;
+        unwatch();
+        db_.clear_schema_cache();
+        db_.run("SELECT 1 FROM sqlite_schema, sqlite_temp_schema, temp.json_each, temp.json_tree");
+        sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
+        limit_memory(0);
+        return {db_.handle(), text};
+    }
+    std::optional<cursor> prepare_small(std::string const& text) const {
+        memory_limit const limit{memory_bytes_max / 4};
+        try {
+            cursor c{db_.handle(), text};
+            if (!limit.is_exceeded()) return c;
+        } catch (sqlite_error const&) {
+            if (!limit.is_exceeded()) throw;
+        }
+        return std::nullopt;
+    }
+    void limit_memory(int block_bytes_min) {
+        end_memory_limit();
+        if (level_ >= 2) memory_.emplace(memory_bytes_max, block_bytes_min);
+    }
+    void end_memory_limit() {
+        if (memory_ && memory_->is_exceeded()) object("it needs more than 256 MiB of memory");
+        memory_.reset();
+    }
+    void unwatch() {
+        end_memory_limit();
         sqlite3_set_authorizer(db_.handle(), nullptr, nullptr);
         sqlite3_progress_handler(db_.handle(), 0, nullptr, nullptr);
     }
@@ -152,16 +212,31 @@ private:
         bytes_left_ -= bytes;
     }
     /// A snapshot inserts every row again (dump.hpp), which must not fail.
-    void check_table() const {
-        auto const any = [&](char const* text) { return !db_.run(text, {table_}).empty(); };
+    void check_table(std::string const& table) const {
+        auto const any = [&](char const* text) { return !db_.run(text, {table}).empty(); };
         if (any("SELECT 1 FROM pragma_table_xinfo(?) WHERE hidden"))
             object("generated columns are not supported; use a view");
         // SQLite tells equal names apart by numbers, which may be random.
         if (any("SELECT 1 FROM pragma_table_xinfo(?) WHERE name GLOB '*:[0-9]*'"))
             object("give each column a name of its own");
+        if (is_altering_ && level_ >= 2 && !refused_) {
+            check_definition(db_, table);
+            rebuild_table(db_, table);
+        }
         if (is_altering_ && any("SELECT 1 FROM sqlite_schema, pragma_quick_check(name) WHERE type "
                                 "= 'table' AND name = ? AND quick_check <> 'ok'"))
             object("existing rows violate the table's new definition");
+    }
+    /// An index needs a function whose result depends on the stored values alone. Functions that
+    /// build JSON also see whether an argument came from another JSON function, which is lost when
+    /// the row is stored. `printf` returns NULL above a length limit that snapshots do not have.
+    static bool is_indexable(std::string_view function) {
+        constexpr std::string_view json_readers[] = {
+            "json",         "jsonb",         "json_array_length", "json_error_position",
+            "json_extract", "jsonb_extract", "json_patch",        "json_remove",
+            "json_type",    "json_valid"};
+        if (function.starts_with("json")) return std::ranges::count(json_readers, function) != 0;
+        return function != "subtype" && function != "printf" && function != "format";
     }
 
     // SQLite calls the following functions.
@@ -170,7 +245,8 @@ private:
         if (active && !active->refused_) active->refused_ = why;
     }
     static int on_action(void*, int action, char const* first, char const* second,
-                         char const* database, char const*) noexcept {
+                         char const* database, char const* trigger) noexcept {
+        if (trigger) active->replace_repair_.add_trigger(trigger);
         auto const deny = [](char const* why) { return object(why), SQLITE_DENY; };
         switch (action) {
             case SQLITE_ATTACH:
@@ -183,11 +259,23 @@ private:
             case SQLITE_PRAGMA:
                 if (active->is_altering_ && first == std::string_view{"quick_check"})
                     return SQLITE_OK;
+                if (active->level_ >= 2 && sqlite3_stricmp(first, "foreign_keys") == 0)
+                    return deny("PRAGMA is not allowed; the command migrate suspends foreign keys");
                 return deny("PRAGMA is not allowed");
             case SQLITE_INSERT:  // CREATE inserts into the schema
                 return database != std::string_view{"main"} ? deny("TEMP is not allowed")
                                                             : SQLITE_OK;
+            case SQLITE_UPDATE: active->replace_repair_.add_update(first, second); return SQLITE_OK;
             case SQLITE_CREATE_TABLE: active->table_ = first; return SQLITE_OK;
+            case SQLITE_DROP_TABLE: active->dropped_table_ = first; return SQLITE_OK;
+            // CREATE TABLE also creates indexes, for its constraints.
+            case SQLITE_CREATE_INDEX: active->is_indexing_ = !active->table_; return SQLITE_OK;
+            case SQLITE_FUNCTION:
+                if (active->level_ < 2 || !active->is_indexing_ || is_indexable(second))
+                    return SQLITE_OK;
+                return deny(
+                    "an index cannot use printf, format, subtype or a function that builds "
+                    "JSON; store the value in a column, and index that");
             case SQLITE_ALTER_TABLE:
                 active->table_ = second;
                 active->is_altering_ = true;
@@ -235,13 +323,22 @@ private:
 
     connection const& db_;
     access may_;
+    std::uint32_t level_;
     std::size_t bytes_left_;
     int old_length_;
     int old_columns_;
     int steps_left_ = steps_max;
     char const* refused_ = nullptr;
-    std::string table_;  // that the statement creates or alters
+    std::optional<memory_limit> memory_;
+    bool had_large_statement_ = false;
+
+    // These describe the current statement.
+    std::optional<std::string> table_;  // that it creates or alters
+    std::optional<std::string> dropped_table_;
     bool is_altering_ = false;
+    bool is_indexing_ = false;
+    std::int64_t changes_ = 0;
+    replace_repair replace_repair_;
 };
 
 }  // namespace sql

@@ -24,8 +24,13 @@ struct statement {
     std::optional<row> parameters{};
 };
 
-/// The command: all statements take effect, or none.
+/// The usual command: all statements take effect, or none.
 struct execute {
+    std::vector<statement> statements;
+};
+/// Like `execute`, but foreign keys run no actions and are checked only at the end. So the
+/// statements can replace a table that other tables refer to.
+struct migrate {
     std::vector<statement> statements;
 };
 struct effect {
