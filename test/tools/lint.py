@@ -21,6 +21,7 @@ import sys
 import tempfile
 
 from repository import ROOT, interpreter_of
+from supported import with_includes
 
 OLDER = ROOT / "test/tools/not_linted.txt"
 RUFF = ROOT / "build/ruff"
@@ -39,8 +40,10 @@ IN_NAMESPACE = ("example/shards/", "example/stock/stock.cpp", "example/threads/"
                 "test/embedding/node.cpp", "test/fuzz/", "test/net/")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
+# clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
+# its full path before any other file does.
 FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything", "-Wnonnull",
-         "-Wreserved-identifier",
+         "-Wreserved-identifier", "--system-header-prefix=quorate/",
          *(f'-DQUORATE_{name}="."' for name in PATHS)]
 
 
@@ -66,12 +69,18 @@ def includes_of(name: str) -> str:
                   "".join(lines))
 
 
+def rank(name: str) -> tuple[bool, bool, bool, int]:
+    """A header of the library comes before all files that include it. A source comes after the
+    files that its global names could disturb."""
+    header = name.removeprefix("include/")
+    includes = len(with_includes(header)) if header != name else 0
+    return name.endswith(".cpp"), name.startswith(WITH_HEADERS), header == name, includes
+
+
 def units_of(files: list[str]) -> dict[str, str]:
     """The names and texts of the few sources that include these files."""
     units: dict[str, str] = {}
-    # A source comes after the files that its global names could disturb.
-    ordered = sorted(files, key=lambda name: (name.endswith(".cpp"), name.startswith(WITH_HEADERS)))
-    for number, name in enumerate(ordered):
+    for number, name in enumerate(sorted(files, key=rank)):
         text = f'#include "{ROOT / name}"\n'
         for entry in ("main", "LLVMFuzzerTestOneInput"):
             text = f"#define {entry} {entry}_{number}\n{text}#undef {entry}\n"
