@@ -22,7 +22,7 @@ compiling() {
 fixed_addresses=(env)
 if setarch -R true 2>/dev/null; then fixed_addresses=(setarch -R); fi
 export ASAN_OPTIONS=detect_stack_use_after_return=1:strict_string_checks=1
-export UBSAN_OPTIONS=print_stacktrace=1
+export UBSAN_OPTIONS=print_stacktrace=1 BOOST_TEST_REPORT_LEVEL=short BOOST_TEST_COLOR_OUTPUT=no
 
 newest=$PWD/build/newest-tools
 
@@ -64,7 +64,7 @@ compile() { # compile BUILD TARGET...
     configure "$1" && "$start" cmake --build "build/$1" --parallel "$jobs" --target "${@:2}"
 }
 
-built() { check "$1: build ${*:2}" compile "$@"; } # the same, as a check
+built() { check compile "$@"; } # the same, as a check
 
 # objects BUILD TARGET...: the object files of these targets, and of all that they need.
 objects() { ninja -C "build/$1" -t commands "${@:2}" | sed -n 's/.* -o \(\S*\.o\) -c .*/\1/p'; }
@@ -82,16 +82,15 @@ compiles() {
     printf %s "$commands" | (cd "build/$1" && compiling xargs -d '\n' -n 1 -P "$jobs" bash -c)
 }
 
-# run_alone TEST: a suite or case of `process` that ctest leaves out. 77 if it skips itself.
-run_alone() {
-    build/clang/bin/process "--run_test=$1" --log_level=message --color_output=no 2>&1 |
-        tee build/alone.log || return 1
-    ! grep -q '^skipped: ' build/alone.log || return 77
+# process_test TEST: a suite or case of `process` that ctest leaves out. 77 if it skips itself.
+process_test() {
+    build/clang/bin/process "--run_test=$1" --log_level=message 2>&1 | tee build/alone.log &&
+        { ! grep -q '^skipped: ' build/alone.log || return 77; }
 }
 
-# run_tests BUILD [STAGE...]: the tests of these stages of test/CMakeLists.txt, or of all. Two more
+# test_stages BUILD [STAGE...]: the tests of these stages of test/CMakeLists.txt, or all. Two more
 # run at a time than there are CPUs, because the tests of real servers mostly wait.
-run_tests() {
+test_stages() {
     local start=(env) stages=${*:2} log=build/$1/ctest.log
     local name="$1: test${stages:+ $stages}"
     if [[ $1 = clang-* ]]; then start=("${fixed_addresses[@]}"); fi

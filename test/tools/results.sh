@@ -35,23 +35,33 @@ timed() { # timed NAME COMMAND...: adds its user and system CPU seconds to build
     { time "${@:2}" 2>&3; } 3>&2 2>>build/times.txt
 }
 
-check() { # check NAME COMMAND...
-    say "$1"
-    timed "$@"
-    count $? "$1"
+check() { # check COMMAND...
+    say "$*"
+    timed "$*" "$@"
+    count $? "$*"
 }
 
-# later NAME COMMAND...: a check that runs between `begin` and `finish`, whenever a processor is
+# side_by_side COMMAND... -- COMMAND...: both at once; fails if one of them does.
+side_by_side() {
+    local first=()
+    while [ "$1" != -- ]; do first+=("$1") && shift; done
+    "${first[@]}" &
+    local other=$! status=0
+    "${@:2}" || status=1
+    wait "$other" && return "$status"
+}
+
+# later COMMAND...: a check that runs between `begin` and `finish`, whenever a processor is
 # idle. It may stand still for minutes, so it must have no time limit.
-later() { queued+=("$(printf '%q ' "$@")"); }
+later() { queued+=("$*"); } # no word may contain a space
 
 work_off_queue() {
-    local i words
+    local i
     renice -n 19 -p "$BASHPID" >/dev/null
     for i in "${!queued[@]}"; do
         [ "$i" -lt 2 ] || wait -n
-        eval "words=(${queued[i]})"
-        { timed "${words[@]}"; echo $? >"build/later/$i.status"; } >"build/later/$i.log" 2>&1 &
+        # shellcheck disable=SC2086  # words
+        { timed "${queued[i]}" ${queued[i]}; echo $? >"build/later/$i"; } &>"build/later/$i.log" &
     done
     wait
 }
@@ -63,13 +73,12 @@ begin() {
 }
 
 finish() {
-    local i words
+    local i
     wait "$worker"
     for i in "${!queued[@]}"; do
-        eval "words=(${queued[i]})"
-        say "${words[0]}"
+        say "${queued[i]}"
         cat "build/later/$i.log"
-        count "$(cat "build/later/$i.status" 2>/dev/null || echo 1)" "${words[0]}"
+        count "$(cat "build/later/$i" 2>/dev/null || echo 1)" "${queued[i]}"
     done
     queued=()
 }

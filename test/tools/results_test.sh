@@ -29,38 +29,37 @@ expect() {
     done
 }
 ends_with() { return "$1"; }
-packages_install() { :; }
 
 nothing() { :; }
 expect nothing 1 "0 passed, 0 failed"
 
-one_skips() { check a true && check b ends_with 77; }
-expect one_skips 0 "skipped: b: see above" "1 passed, 0 failed"
+one_skips() { check true && check ends_with 77; }
+expect one_skips 0 "skipped: ends_with 77: see above" "1 passed, 0 failed"
 
 queued_checks() {
-    later "a b" true && later c false && later d test "x y" = "x y" && later e kill_itself
+    later true && later false && later test x = x && later kill_itself
     begin && finish
 }
 kill_itself() { kill -9 "$BASHPID"; }
-expect queued_checks 1 "failed: c" "failed: e" "2 passed, 2 failed" 2>/dev/null
+expect queued_checks 1 "failed: false" "failed: kill_itself" "2 passed, 2 failed" 2>/dev/null
 
 one_side_fails() {
-    check a side_by_side false -- true
-    check b side_by_side true -- false
-    check c side_by_side true -- true
+    check side_by_side false -- true
+    check side_by_side true -- false
+    check side_by_side true -- true
 }
-expect one_side_fails 1 "failed: a" "failed: b" "1 passed, 2 failed"
+expect one_side_fails 1 "1 passed, 2 failed"
 
 long_starts() {
-    check a keeps_running 0.1 tail -f /dev/null
-    check b keeps_running 60 false
-    check c keeps_running 60 true
+    check keeps_running 0.1 tail -f /dev/null
+    check keeps_running 60 false
+    check keeps_running 60 true
 }
-expect long_starts 1 "failed: b" "2 passed, 1 failed"
+expect long_starts 1 "failed: keeps_running 60 false" "2 passed, 1 failed"
 
-run_broken() { check a true && check b false; }
-a_long_part() { run_long_part broken; }
-expect a_long_part 1 "failed: b" "1 passed, 1 failed"
+run_broken() { check true && check false; }
+a_long_part() { long_part broken; }
+expect a_long_part 1 "failed: false" "1 passed, 1 failed"
 
 ctest_results() {
     printf '%s\n' "1/4 Test #1: a ...   Passed 1 sec" "2/4 Test #2: b ...***Failed 1 sec" \
@@ -74,8 +73,9 @@ expect ctest_results 1 "failed: g: b" "skipped: g: c: see log" "failed: g: d" \
 
 each_part_is_whole() {
     local part
-    # shellcheck disable=SC2154  # check_long.sh sets it
-    for part in "${long_parts[@]}"; do check "$part" declare -F "run_$part" "start_$part"; done
+    for part in $(compgen -A function run_ | grep -v run_broken); do
+        check declare -F "start_${part#run_}" && check grep -q "^${part#run_} " <(list_long_parts)
+    done
 }
 expect each_part_is_whole 0
 
