@@ -44,8 +44,8 @@ function(with_bugs_by_group name)
     set_target_properties(${name} PROPERTIES UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 endfunction()
 
-# The tests that kill mutants. CI compiles them, so list a file only if matrix.txt needs a case of
-# it, and prefer a file that instantiates no further engine.
+# The tests that kill mutants. List a file only if matrix.txt needs a case of it, and prefer a file
+# that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
     sim/steady_load.cpp sim/store.cpp)
 set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp

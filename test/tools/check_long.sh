@@ -49,9 +49,10 @@ run_exhaustive() { # checks all interleavings within larger bounds
 start_gcc() { configure gcc-release; } # CI has compiled the files with -fsyntax-only
 run_gcc() { # builds with g++ and runs what CI runs with clang, against servers built with -O3
     built gcc-release servers && built gcc quick rest && test_stages gcc quick rest
+    if [ -e build/gcc/bin/kv_rocksdb ]; then built gcc-release kv_rocksdb; fi
 }
 
-start_sanitizers() { configure clang-asan-ubsan-all; } # CI has built all its files
+start_sanitizers() { configure clang-asan-ubsan-all; } # CI builds its files, many sanitized
 run_sanitizers() { # runs all tests and examples with ASan and UBSan
     built clang-asan-ubsan-all quick rest optimized && test_stages clang-asan-ubsan-all
 }
@@ -79,7 +80,8 @@ run_fuzz() { # fuzzes each target for a minute, and checks that the corpora are 
 
 start_killers() { # CI has built its tests without the mutants, and run the killers that are scripts
     ninja -C build/mutants -t commands noticing >/dev/null && compiling clang++-16 -std=c++20 -w \
-        -fsyntax-only -Ibuild/mutants/include -DQUORATE_BASE_HAS_CODE -xc++ test/base.hpp
+        -fsyntax-only -Ibuild/mutants/include -include quorate/service/client/outcome.hpp \
+        -xc++ test/base_engines.hpp
 }
 run_killers() { # checks that a test detects each mutant
     built mutants noticing scripts && check test/mutants/run build/mutants --quick
@@ -170,7 +172,7 @@ run_service() { # follows doc/running_under_systemd.md in three containers
 }
 
 start_headers() { python3 test/tools/headers.py --all --compiler true; }
-run_headers() { # checks that each header compiles alone, and the rest of test/budget/budget.txt
+run_headers() { # checks that each header compiles alone, and the budgets that CI skips
     check compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
     check python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
     check test/budget/run --headers
@@ -197,18 +199,18 @@ start_platform() {
     [ -x "build/platforms/$1/clang++" ] || return 77
     test/platforms/run --quick "$1"
 }
-platforms() { test/platforms/install || return 77; test/platforms/run "$@"; }
+test_platforms() { test/platforms/install || return 77; test/platforms/run "$@"; }
 start_windows() { start_platform windows-x86_64; }
 run_windows() { # builds programs for Windows, and runs them under Wine
-    check platforms windows-x86_64
+    check test_platforms windows-x86_64
 }
 start_macos() { start_platform macos-arm64; }
 run_macos() { # builds programs for macOS, without running them
-    check platforms macos-arm64 macos-x86_64
+    check test_platforms macos-arm64 macos-x86_64
 }
 start_arm64() { packages_exist others && compiles clang kill_leader; }
 run_arm64() { # builds programs for Linux on arm64, and runs them under qemu
-    check platforms linux-arm64
+    check test_platforms linux-arm64
 }
 
 with_b2() { b2 -q -d1 "-j$jobs" toolset=gcc warnings-as-errors=on "$@"; }

@@ -6,7 +6,9 @@
 
 install_optional() { # install_optional GROUP...
     local group
-    for group; do packages_install "$group" || skip "$group" "it cannot be installed"; done
+    for group; do
+        packages_install "$group" || skip "tests with $(packages_of "$group")" "cannot be installed"
+    done
 }
 
 install_redis_py() {
@@ -25,7 +27,7 @@ check_code() { # the first lines of each script say what it checks
 }
 
 # g++ reads all files that only clang builds in CI. Its base has none of quorate's headers, so it
-# finds a missing include. The long part `gcc` builds and runs these files.
+# finds a missing include of one. The long part `gcc` builds and runs these files.
 #
 # Defining its include guard hides the node's engine, which would take a third of the time. g++
 # compiles it in build/demo, and here for the default policies and for the least that a user writes.
@@ -48,7 +50,7 @@ queue_checks() {
     later "${fixed_addresses[@]}" test/coroutines/run g++ clang++-16
 }
 
-# Boost.System requires this one. Those of other libraries' templates do not start with our name.
+# Only the error category may have a vtable, because Boost.System requires it.
 has_one_vtable() {
     diff <(echo 'quorate::v1::error_category()::category') \
         <(nm -C "$1" | grep -oP 'vtable for \Kquorate::.*' | sort -u)

@@ -7,7 +7,7 @@
 
 packages_beside="$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/build/packages"
 
-# Without a group from `python` on, the tests or benchmarks that need it are skipped.
+# `python` and the groups below it are optional: without them, their tests are skipped.
 packages_of() { # packages_of GROUP...
     case "$1" in
     build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev openssl ;;
@@ -106,8 +106,8 @@ packages_install() {
     [ "$(id -u)" = 0 ] || sudo=(sudo)
     for name in apt-get "${sudo[@]}"; do
         command -v "$name" >/dev/null && continue
-        echo "missing: ${missing[*]}; there is no $name here, so please install these Debian" \
-            "packages (as root: apt-get install --no-remove ...) or their equivalents" >&2
+        echo "packages are missing, and there is no $name here. Install them, on Debian as root" \
+            "with: apt-get install --no-remove ${missing[*]}" >&2
         return 1
     done
     local apt=("${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get
