@@ -76,7 +76,7 @@ compiles() {
     for target in "${@:2}"; do
         commands+=$(ninja -C "build/$1" -t commands "$target" |
             grep -F -e "/$target.dir/" -e " -o $target " |
-            sed -n "s/^ccache //; s/ -MD -MT .* -c / ${flags-} -fsyntax-only /p" | grep .)$'\n' ||
+            sed -n "s|^ccache ||; s| -MD -MT .* -c | ${flags-} -fsyntax-only |p" | grep .)$'\n' ||
             { echo "build/$1 has no files of $target" && return 1; }
     done
     printf %s "$commands" | (cd "build/$1" && compiling xargs -d '\n' -n 1 -P "$jobs" bash -c)

@@ -69,7 +69,8 @@ run_bench() { # checks that the benchmarks build
 }
 
 start_fuzz() {
-    flags="-O0 -include-pch CMakeFiles/quorate_base.dir/cmake_pch.hxx.pch" \
+    local base=CMakeFiles/quorate_base.dir/cmake_pch.hxx.pch # it was built without the fuzzer
+    flags="-O0 -fno-sanitize=fuzzer,fuzzer-no-link -include-pch $base" \
         compiles clang-asan-ubsan fuzz_{codec,core,host_log,json,recovery} &&
         compiles clang fuzz_record
 }
@@ -80,8 +81,8 @@ run_fuzz() { # fuzzes each target for a minute, and checks that the corpora are 
 
 start_killers() { # CI has built its tests without the mutants, and run the killers that are scripts
     ninja -C build/mutants -t commands noticing >/dev/null && compiling clang++-16 -std=c++20 -w \
-        -fsyntax-only -Ibuild/mutants/include -include quorate/service/client/outcome.hpp \
-        -xc++ test/base_engines.hpp
+        -fsyntax-only -Ibuild/mutants/test/mutants/include -Itest -xc++ test/base_engines.hpp \
+        -include quorate/service/client/outcome.hpp
 }
 run_killers() { # checks that a test detects each mutant
     built mutants noticing scripts && check test/mutants/run build/mutants --quick

@@ -42,9 +42,11 @@ gcc_compiles_the_rest() {
 
 # These run whenever a CPU is idle. The longest come first, so that none is left alone at the end.
 queue_checks() {
+    later measure_echo_server
     later gcc_compiles_the_rest
     later compiling python3 test/tools/lint.py
     later test/budget/run
+    later measure_echo_server
     later test/install/run
     later compiling python3 test/tools/must_not_compile.py g++ clang++-16
     later "${fixed_addresses[@]}" test/coroutines/run g++ clang++-16
@@ -92,7 +94,7 @@ rest() {
     built mutants scripts && check test/mutants/run build/mutants --scripts
     finish
     check process_test process_slow_links # alone, because it measures the times of the links
-    check has_engines 8 clang rest
+    check has_engines 9 clang rest
     check has_engines 8 demo servers optimized
     check has_engines 12 clang-asan-ubsan quick rest optimized
     check has_engines 4 clang-tsan quick rest
