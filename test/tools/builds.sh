@@ -11,11 +11,14 @@ room=$(awk '/MemAvailable/ { print int($2 / 2600000) }' /proc/meminfo 2>/dev/nul
 if [ "${room:-2}" -lt "$jobs" ]; then jobs=$((room > 0 ? room : 1)); fi
 
 # compiling COMMAND...: runs a command that only compiles. In depend mode, ccache does not
-# preprocess a file first. With jemalloc and huge pages, clang takes a tenth less time.
+# preprocess a file first. With jemalloc and huge pages, compilers take a tenth less time.
 compiling() {
-    local jemalloc=("LD_PRELOAD=libjemalloc.so.2" "MALLOC_CONF=thp:always,metadata_thp:always")
-    if [ -n "${LD_PRELOAD-}$(env "${jemalloc[@]}" true 2>&1)" ]; then jemalloc=(); fi
-    env CCACHE_DEPEND=1 "${jemalloc[@]}" "$@"
+    local library preloaded=''
+    for library in libjemalloc.so.2 "$PWD/build/huge_pages.so"; do
+        [ -n "$(env LD_PRELOAD="$library" true 2>&1)" ] || preloaded+=" $library"
+    done
+    env CCACHE_DEPEND=1 LD_PRELOAD="${LD_PRELOAD-$preloaded}" \
+        MALLOC_CONF=thp:always,metadata_thp:always "$@"
 }
 
 # Some kernels randomize addresses by more bits than the sanitizers of clang 16 know.

@@ -30,8 +30,8 @@ MYPY = ROOT / "build/mypy"
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
          "PRELOADED_BINARY"]
-# This replaces syscall(2), as a benchmark and a test of nodes do. So it is read alone.
-PRELOADED = "test/devices/faulty_system.cpp"
+# These replace system calls, as a benchmark and a test of nodes do. So they are read apart.
+PRELOADED = "test/devices/faulty_system.cpp", "test/tools/huge_pages.cpp"
 # These sources are read with the headers: the global names of the benchmarks conflict with those of
 # tests, and only the simulated engine instantiates some templates of the simulator.
 WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
@@ -89,7 +89,7 @@ def units_of(files: list[str]) -> dict[str, str]:
         elif name.startswith(IN_NAMESPACE):
             unit, text = "headers", f"{includes_of(name)}namespace file_{number} {{\n{text}}}\n"
         else:
-            unit = "preloaded" if name == PRELOADED else "sources"
+            unit = "preloaded" if name in PRELOADED else "sources"
         units[unit] = units.get(unit, "") + text
     if "sources" in units:  # the guard hides the engine's functions, but its includes are needed
         units["sources"] = f"{includes_of(ENGINE)}#define {ENGINE_GUARD}\n{units['sources']}"
