@@ -17,14 +17,12 @@
 #include <boost/asio/cancel_after.hpp>
 #endif
 
-namespace quorate_test {
 /// A token that begins nothing. The call returns the executor of its initiation, which is what
 /// `asio::cancel_after` asks for, so this is tested with a Boost that lacks that token, too.
 struct ask_executor {};
-}  // namespace quorate_test
 
 template <class Signature>
-struct boost::asio::async_result<quorate_test::ask_executor, Signature> {
+struct boost::asio::async_result<ask_executor, Signature> {
     template <class Initiation, class... Args>
     static typename Initiation::executor_type initiate(Initiation const& begin, Args&&...) {
         return begin.get_executor();
