@@ -79,7 +79,8 @@ quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
 # --- test/run --rest: the same build, with optimized servers --------------------------------------
 quorate_stage(rest)
 
-# These tests mostly wait, so they are several entries that run side by side.
+# These tests mostly wait, so they are several entries that run side by side. With ASan, the last
+# three cost 23 echo servers, and run only in the long part `sanitizers`.
 set(clusters process_membership,process_howto,process_sessions,process_waiting_for_a_leader)
 string(APPEND clusters ,process_dead_ways,process_client_tls,process_peer_tls)
 set(limits process_client_limits,process_faults_below)
@@ -91,9 +92,9 @@ add_library(preloaded MODULE support/preloaded.cpp)  # gives servers a faulty di
 target_link_libraries(preloaded PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
 quorate_suite(process 2000 process LINK ${tls} FILTER !${clusters},${limits},${restarts}
     STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded ASAN process)
-quorate_check(process_clusters 2000 <process> --run_test=${clusters} ASAN)
-quorate_check(process_limits 1200 <process> --run_test=${limits} ASAN)
-quorate_check(process_restarts 1200 <process> --run_test=${restarts} ASAN)
+quorate_check(process_clusters 2000 <process> --run_test=${clusters})
+quorate_check(process_limits 1200 <process> --run_test=${limits})
+quorate_check(process_restarts 1200 <process> --run_test=${restarts})
 
 if(QUORATE_SANITIZE MATCHES "thread")  # this file needs no server
     quorate_suite(client 300 client TSAN client/handlers.cpp)
