@@ -262,10 +262,18 @@ struct state {
         auto const* m = log.configuration()->value.find(voters.members()[position]);
         return m ? m->priority : std::uint8_t{0};
     }
-    /// Does this node know a committed configuration, the newest one, in which it has no vote? Then
-    /// it disturbs nobody, and does not lead any longer than it must. As long as it does not know,
-    /// it campaigns: others may need what only this log has (rule: outsiders-campaign; Z60).
+    /// Does this node know a committed configuration, the newest one, in which it has no vote?
+    /// Then, unless it votes in the target, it does not campaign, nor lead any longer than it must.
+    /// As long as it does not know, it campaigns: others may need what only this log has
+    /// (rule: outsiders-campaign; Z60).
     bool is_retired() const { return !voters.is_voter(self) && voters_from <= commit; }
+    /// Whether this node votes in the target of an unfinished change. Another log may already hold
+    /// the step that gives it the vote. If this log is newer, the owner of that log cannot win, yet
+    /// may refuse every other voter (rule: new-voters-campaign).
+    bool votes_in_target() const {
+        auto const* newest = log.configuration();
+        return newest && newest->value.target && newest->value.target->is_voter(self);
+    }
     /// The log id of the newest configuration; {0, 0} if there is none. The log may not hold that
     /// entry any more, and so not know its term, so the configuration itself says it
     /// (rule: base-keeps-its-configuration).
@@ -294,8 +302,10 @@ struct state {
     /// not know that it was removed, and there must be a next term. Who may not campaign asks all
     /// the same: it hears if it was removed (rule: removed-node-is-told).
     bool may_ask() const { return number && !is_removed() && next_term() <= term_max; }
-    /// It must also have arrived, and not know that it has no vote.
-    bool may_campaign() const { return may_ask() && has_arrived() && !is_retired(); }
+    /// It must also have arrived, and not know that it neither has a vote nor is getting one.
+    bool may_campaign() const {
+        return may_ask() && has_arrived() && (!is_retired() || votes_in_target());
+    }
     /// The term in which this node campaigns next. Precondition: it has a number.
     term next_term() const {
         assert(number);
