@@ -4,11 +4,13 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <cstdlib>
+#include <model/outage.hpp>
 #include <model/world.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
+#include <scripts/expectations.hpp>
 #include <string>
 #include <support/any_system.hpp>
 #include <support/seeds.hpp>
@@ -19,8 +21,9 @@ BOOST_AUTO_TEST_SUITE(cores_random)
 // Three or five bare cores under random delivery, loss, duplication, reordering, partial syncs,
 // crashes, restarts, reads and transfers, and in some runs snapshots and changes of the membership:
 // the laws (test/model/judge.hpp) are checked after every input of every core. Then faults stop,
-// and one leader must appear, commit, and stay. Replay one seed with QUORATE_SEED=n; try more of
-// them with QUORATE_CORE_SEEDS=n.
+// and one leader must appear, commit, and stay. A copy of the cluster must also recover without a
+// set of nodes that its configuration tolerates; QUORATE_LONG=1 tries every such set. Replay one
+// seed with QUORATE_SEED=n; try more of them with QUORATE_CORE_SEEDS=n.
 
 using namespace quorate;
 
@@ -80,6 +83,20 @@ public:
         }
     }
 
+    /// Faults stop in copies of this cluster, but some nodes stay down. Returns the number of
+    /// copies.
+    std::size_t settle_without_some(std::uint64_t seed) const {
+        std::vector<model::outage> outages;
+        for (bool const cuts_power : {false, true})
+            for (auto const down : model::proper_subsets(size_))
+                if (model::is_tolerated({cuts_power, down}, world_.law, world_.all()))
+                    outages.push_back({cuts_power, down});
+        if (!outages.empty() && test::from_environment("QUORATE_LONG", 0) == 0)
+            outages = {outages[codecs::splitmix64(seed) % outages.size()]};
+        for (auto const& o : outages) random_cluster{*this}.settle_after(o);
+        return outages.size();
+    }
+
     std::size_t committed() const { return world_.law.committed.size(); }
     std::uint64_t crashes = 0;
     std::uint64_t elections = 0;
@@ -96,6 +113,23 @@ public:
 
 private:
     using world = model::core_world<Terms>;
+
+    void settle_after(model::outage const& o) {
+        std::vector<std::string> commands;
+        model::suffer(world_, o, commands);
+        world_.silent = true;
+        auto const before = committed();
+        for (int round = 0; round < 4040; ++round) {
+            if (script::unsettled(world_).empty()) {
+                if (before < committed()) return;
+                world_.propose(world_.at(leader_state().first), 1);
+            }
+            pass_time();
+        }
+        std::string story = "no progress in 4040 deadlines after";
+        for (auto const& command : commands) story += " " + command + ";";
+        BOOST_FAIL(story << " " << script::unsettled(world_));
+    }
 
     static core_options small_windows() {
         core_options o;
@@ -232,16 +266,18 @@ private:
                 if (world_.is_coming(n)) install(n), busy = true;
             world_.lines.clear();
         }
-        auto* next = &world_.nodes.begin()->second;
+        typename world::node* next = nullptr;
         for (auto& [id, n] : world_.nodes)
-            if (world_.due(n) < world_.due(*next)) next = &n;
+            if (n.core && (!next || world_.due(n) < world_.due(*next))) next = &n;
+        if (!next) throw model::error{"all nodes have stopped"};
         advance(*next);
     }
 
     std::pair<node_id, term> leader_state() {
         std::pair<node_id, term> found;
         for (auto& [id, n] : world_.nodes)
-            if (n.core->current_role() == role::leader && found.second < n.core->current_term())
+            if (n.core && n.core->current_role() == role::leader &&
+                found.second < n.core->current_term())
                 found = {id, n.core->current_term()};
         return found;
     }
@@ -274,11 +310,13 @@ void run_seeds(history what = history::plain) {
     std::uint64_t compactions = 0;
     std::uint64_t installs = 0;
     std::uint64_t changes = 0;
+    std::uint64_t outages = 0;
     for (auto seed = first; seed <= last; ++seed) {
         BOOST_TEST_CONTEXT("replay with QUORATE_SEED=" << seed) {
             try {
                 random_cluster<Terms> cluster{seed, what};
                 cluster.disturb(1500);
+                outages += cluster.settle_without_some(seed);
                 cluster.settle();
                 crashes += cluster.crashes;
                 elections += cluster.elections;
@@ -301,6 +339,7 @@ void run_seeds(history what = history::plain) {
     BOOST_TEST(elections > 10 * last);
     BOOST_TEST(committed > 20 * last);
     BOOST_TEST(reads > 4 * last);
+    BOOST_TEST(2 * outages > last);
     if (history::with_snapshots <= what) BOOST_TEST(compactions > 10 * last);
     if (history::with_snapshots <= what) BOOST_TEST(installs > last);
 }

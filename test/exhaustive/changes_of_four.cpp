@@ -3,7 +3,8 @@
 
 // Changes of the membership of four nodes: a sample of the pairs of quorum systems, drawn anew in
 // each run (QUORATE_SEED). QUORATE_FOUR=1:78 runs all pairs that begin with the systems of these
-// numbers, within one election and one change; all of them take an hour.
+// numbers, within one election and one change; all of them take an hour. QUORATE_LONG=1 also draws
+// changes in which a new voter is about to get its vote.
 
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
@@ -11,9 +12,11 @@
 #include <cstdlib>
 #include <iostream>
 #include <quorate/codecs/splitmix64.hpp>
+#include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
 #include <search/change_scopes.hpp>
 #include <support/lawful_rules.hpp>
+#include <support/seeds.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(exhaustive_changes_of_four)
@@ -49,6 +52,32 @@ void sample(std::size_t pairs, bool led, std::uint64_t states_most) {
     search::some_are_lawful<Terms>(scopes, states_most, one_leader);
 }
 
+template <class Terms>
+search::scope<Terms> promotion(search::any_system const& from, search::any_system const& to,
+                               std::uint64_t leader) {
+    auto sc = search::changes<Terms>(from, {to});
+    sc.led_by = leader;
+    sc.is_promoting = sc.disks_at_once = true;
+    return sc;
+}
+
+/// From systems of three nodes to those in which the fourth votes, while another leader is elected.
+template <class Terms>
+void promotions(std::uint64_t states_most) {
+    auto const systems = usual_rules<Terms>(4, true);
+    search::change_scopes<Terms> scopes;
+    for (any_rule const& from : systems) {
+        if (from.who != 0b0111) continue;
+        for (any_rule const& leader : search::leaders_of(from, true)) {
+            if (least_renamed({from, leader}, 4) != std::vector{from, leader}) continue;
+            for (any_rule const& to : systems)
+                if ((to.who & 0b1000U) != 0)
+                    scopes.push_back(promotion<Terms>(from, to, search::id_of(leader)));
+        }
+    }
+    search::some_are_lawful<Terms>(scopes, states_most, one_leader);
+}
+
 /// Those whose numbers are within these.
 template <class Terms>
 void all(std::uint64_t& number, std::uint64_t first, std::uint64_t last) {
@@ -68,6 +97,15 @@ BOOST_AUTO_TEST_CASE(between_some_systems) {
 BOOST_AUTO_TEST_CASE(between_some_systems_while_another_one_is_elected) {
     sample<sequential_terms>(8, true, 250'000);
     sample<distinct_terms>(8, true, 250'000);
+}
+// (rule: new-voters-campaign)
+BOOST_AUTO_TEST_CASE(a_quorum_elects_while_a_new_voter_gets_its_vote) {
+    for (auto const& to : {majority::of(2, 3, 4), majority::of(1, 2, 3, 4)})
+        search::all_is_lawful(promotion<sequential_terms>(majority::of(1, 2, 3), to, 1),
+                              one_leader);
+    if (test::from_environment("QUORATE_LONG", 0) == 0) return;
+    promotions<sequential_terms>(10'000'000);
+    promotions<distinct_terms>(10'000'000);
 }
 // (rule: quorums-meet-across-a-change)
 BOOST_AUTO_TEST_CASE(between_all_systems) {

@@ -85,6 +85,12 @@ public:
         return at(id);
     }
 
+    typename judge<Terms>::nodes all() const {
+        typename judge<Terms>::nodes out;
+        for (auto const& [id, n] : nodes) out.push_back(&n);
+        return out;
+    }
+
     node_clock clock_of(node const& n) const {
         auto const own = clocks.find(n.self.id);
         return own == clocks.end() ? node_clock{} : own->second;
@@ -314,11 +320,6 @@ private:
     std::uint64_t serial_ = 0;  // of packets and payloads
 
     acting<Terms, core_world> act(node& n) { return {*this, n}; }
-    typename judge<Terms>::nodes all() const {
-        typename judge<Terms>::nodes out;
-        for (auto const& [id, n] : nodes) out.push_back(&n);
-        return out;
-    }
 
     void refresh_members() {
         auto c = std::make_shared<model::configuration>();

@@ -155,7 +155,8 @@ void expect_change(core_world<Terms>& world, words& w) {
     demand(is == w.next(), "the change at " + n.name() + " is " + is);
 }
 
-/// `expect settled`: a voter leads, and by its log no change is half done. Says what is not so.
+/// `expect settled`: a voter leads, has committed its log, and leaves no change half done. Says
+/// what is not so.
 template <class Terms>
 std::string unsettled(core_world<Terms>& world) {
     auto const leader = newest_leader(world);
@@ -164,6 +165,7 @@ std::string unsettled(core_world<Terms>& world) {
     auto const* c = core.configuration();
     if (!core.is_configuration_committed())
         return text(*leader) + " leads and has not committed its configuration";
+    if (core.commit() != core.last_index()) return text(*leader) + " leads and does not commit";
     if (c->target) return text(*leader) + " leads and leaves a change half done";
     return c->is_voter(core.self()) ? "" : text(*leader) + " leads and has no vote";
 }

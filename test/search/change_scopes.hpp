@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iostream>
+#include <optional>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/term_policy.hpp>
 #include <random>
@@ -117,14 +118,6 @@ change_scopes<Terms> all_wiped(std::vector<any_rule> const& systems, std::uint32
     return out;
 }
 
-template <class Terms>
-void all_are_lawful(change_scopes<Terms> scopes, bounds const& b, bool disks_at_once) {
-    for (auto& sc : scopes) {
-        sc.disks_at_once = disks_at_once;
-        all_is_lawful(sc, b);
-    }
-}
-
 /// What a test draws from where all would take too long: QUORATE_SEED, or else another seed in each
 /// run. It is printed.
 inline std::uint64_t sample_seed() {
@@ -137,15 +130,35 @@ inline std::uint64_t sample_seed() {
     return seed;
 }
 
+/// Selects the set of nodes that the next search leaves down. QUORATE_LONG=1 tries all sets.
+inline std::optional<std::uint64_t> outage_seed(std::uint64_t& random) {
+    if (test::from_environment("QUORATE_LONG", 0) != 0) return std::nullopt;
+    return quorate::codecs::splitmix64(random);
+}
+
+template <class Terms>
+void all_are_lawful(change_scopes<Terms> scopes, bounds const& b, bool disks_at_once) {
+    auto random = sample_seed();
+    BOOST_TEST_CONTEXT("QUORATE_SEED=" << sample_seed()) {
+        for (auto& sc : scopes) {
+            sc.disks_at_once = disks_at_once;
+            sc.outage_seed = outage_seed(random);
+            all_is_lawful(sc, b);
+        }
+    }
+}
+
 /// One after the other, as drawn, until there were so many states.
 template <class Terms>
 void some_are_lawful(change_scopes<Terms> scopes, std::uint64_t states_most, bounds const& b) {
     auto random = sample_seed();
+    auto outages = ~random;
     BOOST_TEST_CONTEXT("QUORATE_SEED=" << sample_seed()) {
         for (std::uint64_t states = 0; states < states_most && !scopes.empty(); scopes.pop_back()) {
             std::swap(scopes.back(), scopes[quorate::codecs::splitmix64(random) % scopes.size()]);
             scopes.back().disks_at_once = true;
             scopes.back().states_most = states_most;
+            scopes.back().outage_seed = outage_seed(outages);
             states += all_is_lawful(scopes.back(), b);
         }
     }

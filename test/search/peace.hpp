@@ -5,6 +5,9 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <model/outage.hpp>
+#include <optional>
 #include <scripts/expectations.hpp>
 #include <scripts/steps.hpp>
 #include <search/digest_set.hpp>
@@ -14,38 +17,22 @@
 #include <utility>
 #include <vector>
 
-/// Does a world get somewhere once it is left in peace? From then on every node is up, every
-/// message arrives and every write reaches its disk: in the end somebody leads, and no change is
-/// half done (Z38, Z60, Z67).
+/// Does a world get somewhere once it is left in peace? From then on every message arrives and
+/// every write reaches its disk: in the end somebody leads, and no change is half done (Z38, Z60,
+/// Z67). This must hold with all nodes up, and without each set of nodes that the configuration
+/// tolerates.
 namespace search {
 
 /// As long as this, in election timeouts, it may take.
 inline constexpr int peace_most = 60;
 
-/// All nodes lose power at once, with what is on its way and what is not on a disk, and start
-/// again. Says it in commands.
-template <class Terms>
-void cut_power(core_world<Terms>& w, std::vector<std::string>& said) {
-    for (auto& [id, n] : w.nodes) {
-        if (!n.core) continue;
-        said.push_back("crash " + text(id));
-        w.crash(n, 0);
-    }
-    if (!w.transit.empty()) said.emplace_back("drop all");
-    w.transit.clear();
-    for (auto& [id, n] : w.nodes) {
-        said.push_back("restart " + text(id));
-        w.restart(n);
-    }
-}
-
 /// Says what is done, as commands, and what is wrong in the end, or nothing: then the last command
 /// fails.
 template <class Terms>
-told_history leave_in_peace(core_world<Terms>& w, bool cuts_power) {
+told_history leave_in_peace(core_world<Terms>& w, outage const& o) {
     told_history out;
     try {
-        if (cuts_power) cut_power(w, out.lines);
+        suffer(w, o, out.lines);
         out.lines.push_back("run " + std::to_string(peace_most) + "T");
         for (int i = 0; i < peace_most; ++i) {
             run_until(w, w.now + w.options.election_timeout);
@@ -64,34 +51,72 @@ told_history leave_in_peace(core_world<Terms>& w, bool cuts_power) {
 template <class Terms>
 class peace_check {
 public:
-    peace_check(core_world<Terms> const& start, parts<Terms> const& p) : start_{start}, parts_{p} {
+    /// Without a seed, it tries each set of nodes that may stay down. To save time, half of all
+    /// seeds select one such set, and the others none. The empty set is always tried.
+    peace_check(core_world<Terms> const& start, parts<Terms> const& p,
+                std::optional<std::uint64_t> seed)
+        : start_{start}, parts_{p}, sets_{proper_subsets(start.nodes.size())} {
         start_.silent = start_.payload_by_run = true;
+        if (seed && *seed % 2 == 0) sets_.clear();
+        if (seed && !sets_.empty()) sets_ = {sets_[*seed / 2 % sets_.size()]};
+        sets_.insert(sets_.begin(), quorate::slot_set{});
     }
 
     /// What is wrong, or nothing.
     std::string broken_in(flat_world const& w) {
-        digest rest{0, 0};
-        digest disks{0, 0};
-        bool rests = w.count == 0;
-        for (std::size_t i = 0; i < start_.nodes.size(); ++i) {
-            auto const n = parts_.facts(w.nodes[i]);
-            rests = rests && n.up && n.staged == 0;
-            add(rest, *parts_.of_node(w.nodes[i]));
-            add(disks, parts_.disk_digest(w.nodes[i]));
-        }
-        power_lost_ = false;
-        auto why = rests && seen_.insert(rest) ? run(w) : "";
-        if (!why.empty() || !seen_.insert(disks)) return why;
-        power_lost_ = true;
-        return run(w);
+        for (bool const cuts_power : {false, true})
+            for (auto const down : sets_)
+                if (outage const o{cuts_power, down}; is_due(w, o))
+                    if (auto why = run(w, o); !why.empty()) return why;
+        return {};
     }
-    bool power_lost() const { return power_lost_; }
+    /// The outage after which `broken_in` found something wrong.
+    outage const& last_outage() const { return outage_; }
     std::size_t runs() const { return seen_.size(); }
 
 private:
-    static void add(digest& to, digest const& d) { to.a += d.a, to.b += d.b; }
+    /// The digest of all that the outage leaves of a world.
+    digest remains(flat_world const& w, outage const& o) const {
+        digest sum{0, 0};
+        for (std::size_t i = 0; i < start_.nodes.size(); ++i) {
+            if (o.down.contains(i)) continue;
+            auto const n = w.nodes[i];
+            auto const& d = o.cuts_power ? parts_.disk_digest(n) : *parts_.of_node(n);
+            sum.a += d.a;
+            sum.b += d.b;
+        }
+        return sum;
+    }
 
-    std::string run(flat_world const& w) {
+    /// Whether no write or message is in flight among the nodes that stay up.
+    bool rests(flat_world const& w, outage const& o) const {
+        for (std::size_t i = 0; i < w.count; ++i)
+            if (auto const on = parts_.on(w.packets[i]);
+                !o.is_down({on.from}) && !o.is_down({on.to}))
+                return false;
+        for (std::size_t i = 0; i < start_.nodes.size(); ++i)
+            if (auto const n = parts_.facts(w.nodes[i]);
+                !o.down.contains(i) && (!n.up || n.staged != 0))
+                return false;
+        return true;
+    }
+    /// Whether the world must recover from this outage, and no earlier run has shown that it does.
+    bool is_due(flat_world const& w, outage const& o) {
+        if (!o.cuts_power && !rests(w, o)) return false;
+        auto const left = remains(w, o);
+        if (o.down.empty()) return seen_.insert(left);
+        auto const& law = parts_.history_at(w.past).law;
+        auto facts = left;
+        facts.add(law.committed.size());  // is_tolerated also depends on this
+        if (!examined_.insert(facts.finished())) return false;
+        typename judge<Terms>::nodes all;
+        for (std::size_t i = 0; i < start_.nodes.size(); ++i)
+            all.push_back(&parts_.node_at(w.nodes[i]).state);
+        return is_tolerated(o, law, all) && seen_.insert(left);
+    }
+
+    std::string run(flat_world const& w, outage const& o) {
+        outage_ = o;
         auto world = start_;
         auto const& past = parts_.history_at(w.past);
         world.law = past.law;
@@ -105,13 +130,15 @@ private:
             n = kept.state;
             world.now = std::max(world.now, kept.now);
         }
-        return leave_in_peace(world, power_lost_).broken;
+        return leave_in_peace(world, o).broken;
     }
 
     core_world<Terms> start_;
     parts<Terms> const& parts_;
-    digest_set seen_;
-    bool power_lost_ = false;
+    std::vector<quorate::slot_set> sets_;  ///< of nodes that stay down; the first is empty
+    digest_set examined_;                  ///< the arguments for which is_tolerated has been asked
+    digest_set seen_;                      ///< what remained after each outage that has been run
+    outage outage_;
 };
 
 }  // namespace search

@@ -11,6 +11,7 @@
 #include <ctime>
 #include <iomanip>
 #include <iostream>
+#include <optional>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
@@ -46,6 +47,11 @@ struct scope {
     bool has_leases = false;
     /// The search ends after so many, which are those with the shortest histories.
     std::uint64_t states_most = ~std::uint64_t{0};
+    /// The new voters of the first target have caught up, and only the log of `led_by` holds the
+    /// step that gives them their vote. Requires disks at once.
+    bool is_promoting = false;
+    /// Selects which nodes the liveness check leaves down (peace_check); none: it tries all sets.
+    std::optional<std::uint64_t> outage_seed = {};
 
     std::string name() const {
         std::string out = begin;
@@ -56,6 +62,7 @@ struct scope {
         for (auto id : wiped) out += ", " + text(id) + " wiped";
         if (entries_one_by_one) out += ", entries one by one";
         if (led_by != 0) out += ", led by " + text(led_by);
+        if (is_promoting) out += ", promoting";
         if (has_leases)
             out += ", lease of " + std::to_string(quorum.lease().count() / 1'000'000) + " ms";
         return out + (disks_at_once ? ", disks at once" : "");
@@ -78,6 +85,27 @@ void elect(core_world<Terms>& w, quorate::node_id id) {
     settle(w);
     if (w.at(id).core->current_role() != quorate::role::leader)
         throw error{"node " + text(id) + " does not lead"};
+}
+
+/// See scope::is_promoting. Appends the equivalent commands of a script to `commands`.
+template <class Terms>
+void begin_promotion(core_world<Terms>& w, std::uint64_t leader,
+                     std::vector<std::string>& commands) {
+    auto const run = [&](act what, std::uint64_t a, std::uint64_t b) {
+        step const s{what, static_cast<std::uint8_t>(a), static_cast<std::uint8_t>(b)};
+        for (auto& line : words_for(w, s)) commands.push_back(std::move(line));
+        take(w, s, commands);
+    };
+    run(act::change, leader, 0);
+    auto const is_teaching = [&] {
+        auto const& c = *w.running({leader}).core->configuration();
+        return c.target && !c.joint;
+    };
+    while (is_teaching() && !w.transit.empty())
+        run(act::deliver, w.transit.front().message.from.id.value,
+            w.transit.front().message.to.id.value);
+    if (is_teaching()) throw error{"the new voters do not catch up"};
+    suffer(w, {}, commands);
 }
 
 template <class Terms>
@@ -119,6 +147,7 @@ search<Terms> search_of(scope<Terms> const& sc, bounds const& b, bool reduced = 
     }
     for (auto const& t : sc.targets) start.targets.push_back(start.electorate(t));
     start.disks_at_once = sc.disks_at_once;
+    if (sc.is_promoting) begin_promotion(start, sc.led_by, begin);
     auto names = symmetries(start);
     if (b.suspicions != 0) names.resize(1);  // the order of early campaigns depends on the ids
     return {std::move(begin), start, std::move(names), b, reduced};
@@ -149,7 +178,7 @@ template <class Terms>
 search_result explore(scope<Terms> const& sc, bounds const& b, bool reduced = true) {
     auto const at = std::clock();
     auto s = search_of(sc, b, reduced);
-    if (b.changes != 0) s.check_peace();
+    if (b.changes != 0) s.check_peace(sc.outage_seed);
     auto r = s.run(bytes_most, sc.states_most);
     auto const took = static_cast<double>(std::clock() - at) / CLOCKS_PER_SEC;
     std::cout << sc.name() << told(b) << ": " << r.states << " states, " << r.transitions

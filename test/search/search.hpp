@@ -91,8 +91,8 @@ public:
     }
 
     /// Asks of the worlds that it reaches, too, whether they get somewhere when they are left in
-    /// peace.
-    void check_peace() { peace_.emplace(start_, parts_); }
+    /// peace. See peace_check for the seed.
+    void check_peace(std::optional<std::uint64_t> seed) { peace_.emplace(start_, parts_, seed); }
     std::size_t runs_in_peace() const { return peace_ ? peace_->runs() : 0; }
 
     /// From now on notes here what the laws see of each world, up to renaming.
@@ -400,7 +400,7 @@ private:
         result_.script = begin_;
         result_.script.insert(result_.script.end(), told.lines.begin(), told.lines.end());
         if (in_peace) {
-            told = leave_in_peace(world, peace_->power_lost());
+            told = leave_in_peace(world, peace_->last_outage());
             result_.script.insert(result_.script.end(), told.lines.begin(), told.lines.end());
         }
         result_.for_script = !told.broken.empty();

@@ -79,6 +79,21 @@ BOOST_AUTO_TEST_CASE(no_oracle_objects_whatever_fails) {
     BOOST_TEST(6 * sum.aged_reads.unchecked <= sum.aged_reads.all);
 }
 
+// The runs above leave one set down, at most. This repeats one of 200 runs for each set.
+BOOST_AUTO_TEST_CASE(a_cluster_makes_progress_without_each_set_that_it_tolerates) {
+    auto const first = test::from_environment("QUORATE_FIRST_SEED", 1);
+    auto const seeds = test::from_environment("QUORATE_SEEDS", test::seeds_by_default);
+    std::uint64_t runs = 0;
+    for (auto seed = first; seed <= first + seeds / 200; ++seed)
+        for (auto const down : sim::simulation{seed}.tolerated_sets()) {
+            ++runs;
+            BOOST_TEST_CONTEXT("replay with QUORATE_FIRST_SEED=" << seed << " QUORATE_SEEDS=1") {
+                BOOST_TEST(sim::simulation{seed}.run_without(down).violation == "");
+            }
+        }
+    BOOST_TEST(runs >= seeds / 200);
+}
+
 BOOST_AUTO_TEST_CASE(a_seed_replays_event_by_event) {
     for (std::uint64_t seed = 1; seed <= test::stories(5); ++seed) {
         auto const once = run({seed});

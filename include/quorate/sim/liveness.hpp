@@ -13,11 +13,13 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/decision_rule.hpp>
 #include <quorate/sim/history.hpp>
+#include <quorate/sim/host.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -75,6 +77,30 @@ public:
                 bool const cut = dice.chance(1, 2);
                 if (a != b && cut && !(inside && core_.contains(b - 1))) c_.net().cut(a, b);
             }
+        }
+        converge(limit);
+    }
+
+    /// Returns each nonempty set of nodes (slot n - 1) that the cluster can now do without.
+    std::vector<slot_set> tolerated_sets() const {
+        std::vector<slot_set> found;
+        // Until an entry is committed, perhaps only the bootstrapping node knows of the cluster.
+        if (c_.oracle().committed().value == 0) return found;
+        auto const all = slot_set::first(c_.size());
+        for (std::uint64_t bits = 1; bits < all.bits(); ++bits)
+            if (c_.membership().can_do_with(all - slot_set{bits})) found.emplace_back(bits);
+        return found;
+    }
+
+    /// All faults end, but these nodes crash and stay down. The others must make progress.
+    /// Precondition: `down` is one of `tolerated_sets()`.
+    void without(slot_set down, duration limit) {
+        c_.calm();
+        core_ = judged_ = those([this](std::size_t n) { return !c_.rotten(n); }) - down;
+        for (std::size_t n = 1; n <= c_.size(); ++n) {
+            if (down.contains(n - 1))
+                c_.crash_now(n, c_.world().dice().chance(1, 2) ? crash::power : crash::process);
+            else if (!c_.lost(n)) bring_up(n);
         }
         converge(limit);
     }

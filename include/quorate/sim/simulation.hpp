@@ -27,8 +27,9 @@
 namespace quorate::inline v1::sim {
 
 /// One run from a seed. First a cluster meets faults and changes of its membership, with clients.
-/// Then the faults stand still around a core of nodes, which must make progress. Then there is
-/// peace: all nodes recover, and everything is judged.
+/// In a quarter of the runs, the cluster must then make progress while a set of nodes that it
+/// tolerates is down. Then the faults stand still around a core of nodes, which must make progress.
+/// Then there is peace: all nodes recover, and everything is judged.
 template <class Subject = default_subject>
 class basic_simulation {
 public:
@@ -54,9 +55,28 @@ public:
 
     cluster_type& world() { return cluster_; }
     sim::plan const& plan() const { return plan_; }
+    /// Carries out the run. Call only one of the following three functions, and only once.
     report run();
+    /// Runs only until the faults end. Returns each set of nodes (node n has slot n - 1) that the
+    /// cluster can then do without; none if an oracle has objected.
+    std::vector<slot_set> tolerated_sets() {
+        run_faults();
+        if (cluster_.failed()) return {};
+        return liveness<cluster_type>{cluster_}.tolerated_sets();
+    }
+    /// Runs until the faults end, and checks that the cluster makes progress while `down` stays
+    /// down. Precondition: `tolerated_sets` of an equal simulation returns `down`.
+    report run_without(slot_set down) {
+        run_faults();
+        if (!cluster_.failed()) liveness<cluster_type>{cluster_}.without(down, liveness_limit());
+        return summary();
+    }
 
 private:
+    void run_faults();
+    duration liveness_limit() const {
+        return liveness_timeouts * plan_.cluster.core.election_timeout;
+    }
     /// Leases trust clocks as far as they must.
     static sim::plan strained(sim::plan p) {
         if constexpr (quorums::lease_holder<quorum_type>) strain_clocks(p);
@@ -331,7 +351,7 @@ report basic_simulation<Subject>::summary() {
 }
 
 template <class Subject>
-report basic_simulation<Subject>::run() {
+void basic_simulation<Subject>::run_faults() {
     cluster_.net().faults = plan_.network;
     for (std::size_t n = 1; n <= cluster_.size(); ++n)
         later(dice_.between(ms(0), ms(200)), [this, n] {
@@ -350,8 +370,19 @@ report basic_simulation<Subject>::run() {
     cluster_.run_for(plan_.chaos);
     cluster_.world().looks_per_stop = 0;
     over_ = true;
-    duration const limit = liveness_timeouts * plan_.cluster.core.election_timeout;
-    if (!cluster_.failed()) liveness<cluster_type>{cluster_}.with_core(dice_.split(), limit);
+}
+
+template <class Subject>
+report basic_simulation<Subject>::run() {
+    run_faults();
+    auto const limit = liveness_limit();
+    auto const core_dice = dice_.split();
+    if (!cluster_.failed() && dice_.chance(1, 4)) {
+        liveness<cluster_type> check{cluster_};
+        auto const sets = check.tolerated_sets();
+        if (!sets.empty()) check.without(sets[dice_.below(sets.size())], limit);
+    }
+    if (!cluster_.failed()) liveness<cluster_type>{cluster_}.with_core(core_dice, limit);
     if (!cluster_.failed()) cluster_.settle(limit);
     if (!cluster_.failed()) session_clients_.check_end();
     return summary();
