@@ -25,7 +25,8 @@
 namespace quorate::inline v1::sim {
 
 /// One run of a fleet from a seed. Its groups are created, moved, destroyed and used under faults.
-/// Then the faults end, and all groups must recover. Last, one host fails while the groups rest.
+/// Then the faults end, and all groups must recover. Last, some hosts fail while the groups
+/// rest, and each group that still has a quorum must commit.
 class fleet_simulation {
 public:
     explicit fleet_simulation(replay r)
@@ -56,7 +57,9 @@ public:
         checks.commits(end_of_sync_waits());
         checks.settles();
         auto const victim = any_host();
-        fleet_.crash_now(victim, dice_.chance(1, 2) ? crash::power : crash::process);
+        for (std::size_t n = 1; n <= fleet_.size(); ++n)
+            if (n == victim || dice_.chance(1, 6))
+                fleet_.crash_now(n, dice_.chance(1, 2) ? crash::power : crash::process);
         checks.commits(end_of_sync_waits());
         end_faults();
         checks.commits(end_of_sync_waits());
