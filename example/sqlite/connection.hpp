@@ -13,6 +13,7 @@
 #include <variant>
 #include <vector>
 #include "interface.hpp"
+#include "stack_limit.hpp"
 
 /// SQLite's C interface with destructors and exceptions.
 namespace sql {
@@ -72,7 +73,7 @@ public:
     /// Runs until the next row, or returns false at the end.
     bool next() {
         int const code = sqlite3_step(handle());
-        if (code != SQLITE_ROW && code != SQLITE_DONE) check(code);
+        check(code == SQLITE_ROW || code == SQLITE_DONE ? SQLITE_OK : code);
         return code == SQLITE_ROW;
     }
     int width() const { return sqlite3_column_count(handle()); }
@@ -98,6 +99,7 @@ private:
     using owner = std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)>;
 
     void check(int code) const {
+        stack_limit::check();  // whatever SQLite has made of the interruption
         if (code == SQLITE_OK) return;
         sqlite_error error{code, sqlite3_errmsg(db_)};
         if (error.is_deterministic()) throw error;
@@ -110,8 +112,10 @@ private:
     }
     owner prepare(char const*& text) const {
         sqlite3_stmt* made = nullptr;
-        check(sqlite3_prepare_v2(db_, text, -1, &made, &text));
-        return {made, sqlite3_finalize};
+        int const code = sqlite3_prepare_v2(db_, text, -1, &made, &text);
+        owner prepared{made, sqlite3_finalize};
+        check(code);
+        return prepared;
     }
     int bind(int at, value const& v) {
         if (!v) return sqlite3_bind_null(handle(), at);

@@ -21,6 +21,7 @@
 #include "guard.hpp"
 #include "interface.hpp"
 #include "rebuild.hpp"
+#include "stack_limit.hpp"
 
 namespace sql {
 
@@ -55,21 +56,16 @@ public:
 
     result apply(command c) {
         job wanted{std::move(c), level_};
-        try {
-            return attempt(wanted);
-        } catch (sqlite_error const& error) {
-            if (error.code != SQLITE_CORRUPT) throw;
-        }
-        // Either this node's file is damaged, or a defect of SQLite has given an index wrong
-        // entries. Stopping for a defect would stop every node.
-        if (db().in_transaction()) db().run("ROLLBACK");
-        undo_command();
-        wanted.repairs_indexes = true;
-        return attempt(wanted);
+        return with_enough_stack([&](bool is_retry) {
+            if (is_retry) restart_transaction();
+            return attempt_or_repair(wanted);
+        });
     }
     selection answer(select const& q) const {
         try {
-            return guard{db(), guard::access::read}.run(q.sql, q.parameters);
+            return with_enough_stack([&](bool /*is_retry*/) {
+                return guard{db(), guard::access::read}.run(q.sql, q.parameters);
+            });
         } catch (refusal const& why) {
             return {.error = why.what()};
         }
@@ -122,6 +118,7 @@ private:
         }
         std::shared_ptr<folder> files;
         connection db;
+        deferred_keys deferred;
     };
     /// The record that each commit writes. Those of the sessions have the keys from 0.
     struct stamp {
@@ -148,6 +145,18 @@ private:
         if (!db().in_transaction()) db().run("BEGIN");
         return db();
     }
+    result attempt_or_repair(job& wanted) {
+        try {
+            return attempt(wanted);
+        } catch (sqlite_error const& error) {
+            if (error.code != SQLITE_CORRUPT || wanted.repairs_indexes) throw;
+        }
+        // Either this node's file is damaged, or a defect of SQLite has given an index wrong
+        // entries. Stopping for a defect would stop every node.
+        restart_transaction();
+        wanted.repairs_indexes = true;
+        return attempt(wanted);
+    }
     /// Moves from `wanted` if it succeeds.
     result attempt(job& wanted) {
         transaction().run("SAVEPOINT command");
@@ -166,6 +175,7 @@ private:
         bool const migrates = std::holds_alternative<migrate>(wanted.what);
         auto const& statements = migrates ? std::get<migrate>(wanted.what).statements
                                           : std::get<execute>(wanted.what).statements;
+        storage_->deferred.note(db(), statements);
         guard rules{db(), migrates ? guard::access::migrate : guard::access::write, wanted.level};
         result done;
         auto const refuse = [&](std::string const& why) {
@@ -183,7 +193,7 @@ private:
                     "SQLite fails to keep an index up to date in this command; avoid "
                     "REPLACE in it, and drop indexes on JSON functions");
             }
-        rules.check_foreign_keys();
+        rules.finish(storage_->deferred);
         return done;
     }
     /// Gives the indexes the entries that a snapshot would give them, so the command has the same
@@ -201,14 +211,15 @@ private:
                                      "snapshot and the log"};
     }
     void undo_command() {
-        // After a failed ALTER TABLE, a rollback may leave undone changes in the cached schema.
-        db().clear_schema_cache();
-        if (db().in_transaction()) {
-            db().run("ROLLBACK TO command");
-            db().run("RELEASE command");
-            return;
-        }
-        // OR ROLLBACK, a limit or corruption has also undone the commands before this one.
+        // OR ROLLBACK, a limit or corruption may have undone the commands before this one, too.
+        if (!db().in_transaction()) return restart_transaction();
+        db().run("ROLLBACK TO command");
+        db().run("RELEASE command");
+    }
+    /// Undoes everything since the last commit, and repeats the commands that succeeded.
+    void restart_transaction() {
+        if (db().in_transaction()) db().run("ROLLBACK");
+        db().clear_schema_cache();  // a rollback may leave undone changes in it
         transaction();
         for (auto const& earlier : uncommitted_) run(earlier);
     }

@@ -40,12 +40,12 @@ inline void dump_rows(connection const& db, quorate::writer& out, value const& t
 
 /// Objects keep their order, which decides query plans and the order of triggers. So a table is
 /// filled before it gets its indexes and triggers.
-inline void dump(connection const& db, quorate::writer& out) {
+inline void dump(connection const& db, quorate::writer& out, bool with_rows = true) {
     for (auto const& object : db.run("SELECT sql, type, name FROM sqlite_schema WHERE sql NOT NULL "
                                      "AND name <> 'quorate_records' ORDER BY rowid")) {
         dump_statement(out, std::get<std::string>(*object[0]));
         out(dump_tag::run, row{});
-        if (std::get<std::string>(*object[1]) == "table") dump_rows(db, out, object[2]);
+        if (with_rows && text_of(object[1]) == "table") dump_rows(db, out, object[2]);
     }
     out(dump_tag::end);
 }
@@ -71,6 +71,17 @@ inline void load_dump(connection const& db, quorate::reader& in) try {
 } catch (sqlite_error const& error) {
     if (!error.is_deterministic()) throw;
     in.fail();
+}
+
+/// A database in memory with the same objects, and no rows.
+inline connection copy_schema(connection const& db) {
+    quorate::writer out;
+    dump(db, out, false);
+    quorate::reader in{out.view()};
+    connection copy{":memory:"};
+    load_dump(copy, in);
+    if (!in.ok()) throw refusal{"the schema has an object that cannot be created again; drop it"};
+    return copy;
 }
 
 }  // namespace sql

@@ -4,9 +4,12 @@
 #define QUORATE_EXAMPLE_SQLITE_FOREIGN_KEYS_HPP
 
 #include <sqlite3.h>
+#include <algorithm>
+#include <optional>
 #include <string>
 #include <vector>
 #include "connection.hpp"
+#include "interface.hpp"
 
 /// The checks of foreign keys that SQLite leaves to COMMIT or to its user.
 namespace sql {
@@ -37,6 +40,25 @@ inline void check_deferred_keys(connection const& db) {
     db.run("DELETE FROM quorate_orphans");
 }
 
+/// Tells whether a database needs `check_deferred_keys`, which costs as much as a small command.
+class deferred_keys {
+public:
+    /// Call it before the statements of each command run.
+    void note(connection const& db, std::vector<statement> const& statements) {
+        if (!may_exist_)
+            may_exist_ = !db.run("SELECT 1 FROM sqlite_schema WHERE sql LIKE '%deferred%'").empty();
+        may_exist_ = *may_exist_ || std::ranges::any_of(statements, [](statement const& s) {
+            return sqlite3_strlike("%deferred%", s.sql.c_str(), 0) == 0;
+        });
+    }
+    /// It may be true without such a key, and so differ between nodes. The check then has no
+    /// effect.
+    bool may_exist() const { return may_exist_.value_or(true); }
+
+private:
+    std::optional<bool> may_exist_;  // unknown until the first command
+};
+
 /// Checks every row, after statements that ran without foreign keys.
 inline void check_all_keys(connection const& db) {
     auto const found = db.run(
@@ -66,8 +88,9 @@ inline void check_drop(connection const& db, std::string const& table) {
     auto const has_rows = [&](std::string const& name) {
         return !db.run("SELECT 1 FROM " + identifier(name) + " LIMIT 1").empty();
     };
+    if (!has_rows(table)) return;
     for (auto const& child : tables_with_delete_action(db, table))
-        if (child != table && has_rows(table) && has_rows(child))
+        if (child != table && has_rows(child))
             throw refusal{"DROP TABLE would run the ON DELETE action of " + identifier(child) +
                           "; to replace " + identifier(table) +
                           ", use the command migrate; to run the action, DELETE the rows first"};

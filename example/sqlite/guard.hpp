@@ -15,11 +15,13 @@
 #include <variant>
 #include <vector>
 #include "connection.hpp"
+#include "dump.hpp"
 #include "foreign_keys.hpp"
 #include "interface.hpp"
 #include "memory_limit.hpp"
 #include "rebuild.hpp"
 #include "replace_repair.hpp"
+#include "stack_limit.hpp"
 
 namespace sql {
 
@@ -74,7 +76,8 @@ public:
     ~guard() {
         unwatch();
         // `prepare` relies on the cache holding nothing that was costly to compute.
-        if (had_large_statement_) db_.clear_schema_cache();
+        // And rolling back a failed command may leave its changes of the schema in the cache.
+        if (had_large_statement_ || has_unfinished_schema_change_) db_.clear_schema_cache();
         sqlite3_update_hook(db_.handle(), nullptr, nullptr);
         sqlite3_db_config(db_.handle(), SQLITE_DBCONFIG_ENABLE_FKEY, 0, nullptr);
         sqlite3_limit(db_.handle(), SQLITE_LIMIT_LENGTH, old_length_);
@@ -88,6 +91,7 @@ public:
         selection found;
         try {
             check_words(text);
+            if (level_ >= 2) check_collations(text);
             found = collect(text, parameters.value_or(row{}));
             // Level 1 does not check a table whose name is empty.
             if (table_ && (level_ >= 2 || !table_->empty())) check_table(*table_);
@@ -107,10 +111,11 @@ public:
     }
     /// The rows that the last statement has inserted, updated or deleted.
     std::int64_t changes() const { return changes_; }
-    /// Ends a command. Throws as `run` does.
-    void check_foreign_keys() const try {
+    /// Ends a command, and checks its foreign keys. Throws as `run` does.
+    void finish(deferred_keys const& deferred) try {
         if (may_ == access::migrate) check_all_keys(db_);
-        else check_deferred_keys(db_);
+        else if (deferred.may_exist()) check_deferred_keys(db_);
+        has_unfinished_schema_change_ = false;
     } catch (sqlite_error const& error) {
         if (!error.is_deterministic()) throw;
         throw refusal{error.what()};
@@ -135,6 +140,18 @@ private:
         // An exhausted sequence is reported with the code of a full disk.
         refuse("autoincrement", "it is not supported; INTEGER PRIMARY KEY assigns ids, too");
     }
+    /// Each COLLATE restarts SQLite's count of an expression's depth, which is limited to 1,000.
+    /// The parser builds such a tree without recursion, so `stack_limit` would notice it too late.
+    static void check_collations(std::string const& text) {
+        if (text.size() <= 32U << 10U) return;
+        int count = 0;
+        for (char const* at = text.c_str(); *at != '\0'; ++at)
+            if (sqlite3_strnicmp(at, "collate", 7) == 0) ++count;
+        if (count > 16)
+            throw refusal{
+                "the SQL has more than 32 KiB and contains 'collate' more than 16 times; split it, "
+                "or pass such text as a parameter"};
+    }
     selection collect(std::string const& text, row const& parameters) {
         table_ = dropped_table_ = std::nullopt;
         is_altering_ = is_indexing_ = false;
@@ -150,6 +167,7 @@ private:
             check_drop(db_, *dropped_table_);
             sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
         }
+        if (level_ >= 2 && is_altering_) check_alter_memory(text);
         // Blocks up to the size of a row depend on the layout of pages, which differs from node to
         // node. So a running command is charged only for larger ones, such as JSON aggregates.
         limit_memory(may_ == access::read ? 0 : 2 * row_bytes_max);
@@ -191,6 +209,23 @@ private:
         }
         return std::nullopt;
     }
+    /// A running ALTER TABLE expands every view and trigger, in blocks too small to be charged. So
+    /// it first runs on a copy of the schema, where each block is the same on every node.
+    void check_alter_memory(std::string const& text) {
+        unwatch();
+        if (!db_.run("SELECT 1 FROM sqlite_schema WHERE type IN ('view', 'trigger')").empty()) {
+            connection const copy = copy_schema(db_);
+            limit_memory(0);
+            try {
+                copy.run(text);
+            } catch (sqlite_error const& error) {  // the statement itself reports its own errors
+                if (!error.is_deterministic()) throw;
+            }
+            end_memory_limit();
+            if (refused_) throw refusal{refused_};
+        }
+        sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
+    }
     void limit_memory(int block_bytes_min) {
         end_memory_limit();
         if (level_ >= 2) memory_.emplace(memory_bytes_max, block_bytes_min);
@@ -214,6 +249,10 @@ private:
     /// A snapshot inserts every row again (dump.hpp), which must not fail.
     void check_table(std::string const& table) const {
         auto const any = [&](char const* text) { return !db_.run(text, {table}).empty(); };
+        // IF NOT EXISTS may name a view, which the next query would expand without a limit.
+        if (level_ >= 2 &&
+            any("SELECT 1 FROM sqlite_schema WHERE type = 'view' AND name = ? COLLATE NOCASE"))
+            return;
         if (any("SELECT 1 FROM pragma_table_xinfo(?) WHERE hidden"))
             object("generated columns are not supported; use a view");
         // SQLite tells equal names apart by numbers, which may be random.
@@ -238,6 +277,12 @@ private:
         if (function.starts_with("json")) return std::ranges::count(json_readers, function) != 0;
         return function != "subtype" && function != "printf" && function != "format";
     }
+    static bool may_change_schema(int action) {
+        constexpr int row_actions[] = {SQLITE_SELECT,   SQLITE_READ,   SQLITE_INSERT,
+                                       SQLITE_UPDATE,   SQLITE_DELETE, SQLITE_FUNCTION,
+                                       SQLITE_RECURSIVE};
+        return std::ranges::count(row_actions, action) == 0;
+    }
 
     // SQLite calls the following functions.
 
@@ -246,7 +291,10 @@ private:
     }
     static int on_action(void*, int action, char const* first, char const* second,
                          char const* database, char const* trigger) noexcept {
+        if (!stack_limit::has_room()) return SQLITE_DENY;
         if (trigger) active->replace_repair_.add_trigger(trigger);
+        if (may_change_schema(action) && active->may_ != access::read)
+            active->has_unfinished_schema_change_ = true;
         auto const deny = [](char const* why) { return object(why), SQLITE_DENY; };
         switch (action) {
             case SQLITE_ATTACH:
@@ -331,6 +379,7 @@ private:
     char const* refused_ = nullptr;
     std::optional<memory_limit> memory_;
     bool had_large_statement_ = false;
+    bool has_unfinished_schema_change_ = false;
 
     // These describe the current statement.
     std::optional<std::string> table_;  // that it creates or alters

@@ -11,6 +11,7 @@
 #include <cstdlib>
 #include <new>
 #include <stdexcept>
+#include "stack_limit.hpp"
 
 namespace sql {
 
@@ -62,6 +63,7 @@ private:
         return is_counted ? header_of(block).size : 0;
     }
     static void* resize(void* block, int size) {
+        if (!stack_limit::has_room()) return nullptr;
         bool const counts = active && active->block_bytes_min_ <= size;
         int const growth = (counts ? size : 0) - counted_bytes(block);
         if (active && active->bytes_left_ < growth) {

@@ -55,6 +55,33 @@ std::string replace_users(replica& r, std::string const& kept = "true") {
                            "DROP TABLE users", "ALTER TABLE fresh RENAME TO users"});
 }
 
+/// A query in which each level doubles the copies of a text of 500 KB.
+std::string nested(int levels) {
+    std::string text = "WITH v0(a) AS (SELECT '" + std::string(500'000, 'x') + "' = '')";
+    for (int n = 1; n <= levels; ++n) {
+        auto const inner = "SELECT * FROM v" + std::to_string(n - 1);
+        text += ", v" + std::to_string(n) + " AS (" + inner;
+        text += " UNION " + inner + ")";
+    }
+    return text + " SELECT * FROM v" + std::to_string(levels);
+}
+
+std::string repeated(std::string const& text, int times) {
+    std::string all;
+    for (int n = 0; n < times; ++n) all += text;
+    return all;
+}
+
+/// Selects the column `a` of the table `t` through so many WITH clauses, which end with `tail`.
+std::string chain(int levels, std::string const& tail = "") {
+    std::string text = "WITH v0 AS (SELECT a FROM t)";
+    for (int n = 1; n <= levels; ++n) {
+        text += ", v" + std::to_string(n) + " AS (SELECT a FROM v" + std::to_string(n - 1);
+        text += tail + ")";
+    }
+    return text + " SELECT a FROM v" + std::to_string(levels);
+}
+
 /// Selects from `rows` rows, in which `v` is a text of 100 KB.
 std::string select_from_texts(std::string const& columns, int rows) {
     return "WITH RECURSIVE n(i, v) AS (SELECT 1, hex(zeroblob(50000)) UNION ALL SELECT i + 1, v "
@@ -255,20 +282,56 @@ BOOST_AUTO_TEST_CASE(aggregates_have_a_memory_limit) {
 }
 
 BOOST_AUTO_TEST_CASE(preparing_has_a_memory_limit) {
-    // Each level doubles the copies of a long text.
-    auto const nested = [](int levels) {
-        std::string text = "WITH v0(a) AS (SELECT '" + std::string(500'000, 'x') + "' = '')";
-        for (int n = 1; n <= levels; ++n) {
-            auto const inner = "SELECT * FROM v" + std::to_string(n - 1);
-            text += ", v" + std::to_string(n) + " AS (" + inner;
-            text += " UNION " + inner + ")";
-        }
-        return text + " SELECT * FROM v" + std::to_string(levels);
-    };
     replica r;
     BOOST_TEST(r.run({"CREATE TABLE t AS " + nested(6)}) == "");
     BOOST_TEST(says(r.run({nested(9)}), "256 MiB"));
     BOOST_TEST(r.ask("SELECT a FROM t") == "0");
+}
+
+BOOST_AUTO_TEST_CASE(no_statement_expands_a_view_or_trigger_without_a_limit) {
+    for (std::string const& object :
+         {"VIEW v AS " + nested(9), "TRIGGER v AFTER INSERT ON t BEGIN " + nested(9) + "; END"}) {
+        replica r;
+        BOOST_TEST(r.run({"CREATE TABLE t(a, b)", "CREATE " + object}) == "");
+        BOOST_TEST(says(r.run({"ALTER TABLE t RENAME a TO c"}), "256 MiB"));
+        sqlite3_memory_highwater(1);
+        BOOST_TEST(r.run({"CREATE TABLE IF NOT EXISTS V(a)"}) == "");
+        BOOST_TEST(sqlite3_memory_highwater(0) < 64 << 20);
+        auto const kind = object.substr(0, object.find(' '));
+        BOOST_TEST(r.run({"DROP " + kind + " v", "CREATE VIEW w AS SELECT a FROM t",
+                          "ALTER TABLE t RENAME a TO c", "SELECT c FROM w"}) == "");
+    }
+}
+
+BOOST_AUTO_TEST_CASE(deeply_nested_sql_gets_a_larger_stack) {
+    replica r;
+    auto check = [&] {
+        BOOST_TEST(r.run({"CREATE TABLE t(a UNIQUE)", "INSERT INTO t VALUES(0)"}) == "");
+        BOOST_TEST(r.run({"CREATE TABLE u AS " + chain(500)}) == "");
+        BOOST_TEST(r.run({"INSERT OR ROLLBACK INTO t VALUES(0)"}) != "");  // repeats the others
+        BOOST_TEST(r.run({"UPDATE t SET a = a + 1", "INSERT INTO u " + chain(3000)}) == "");
+        BOOST_TEST(r.ask("SELECT group_concat(a) FROM u") == "'0,1'");
+        BOOST_TEST(r.ask(chain(40, repeated(" UNION SELECT 1", 400))) == "1");
+    };
+    sql::run_on_stack(512U << 10U, check);  // with the usual 8 MiB, a crash takes 30,000 levels
+}
+
+BOOST_AUTO_TEST_CASE(collate_does_not_lift_the_limit_on_the_depth_of_an_expression) {
+    replica r;
+    auto const view = [](int n) {
+        return "CREATE VIEW v AS SELECT 1" + repeated(" COLLATE binary", n);
+    };
+    BOOST_TEST(says(r.run({view(60'000)}), "more than 16 times"));
+    BOOST_TEST(r.run({view(2'000), "SELECT * FROM v"}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_deferred_key_is_checked_after_a_snapshot_and_a_restart) {
+    replica r;
+    BOOST_TEST(r.run({"CREATE TABLE p(k UNIQUE)"}) == "");
+    BOOST_TEST(r.run({"ALTER TABLE p ADD c REFERENCES p(k) DEFERRABLE INITIALLY deferred"}) == "");
+    BOOST_TEST(says(run_on_both(r, 2, {"INSERT INTO p VALUES(1, 2)"}), "deferred FOREIGN KEY"));
+    r.restart();
+    BOOST_TEST(says(r.run({"INSERT INTO p VALUES(1, 2)"}), "deferred FOREIGN KEY"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
