@@ -75,8 +75,21 @@ public:
     /// caller keeps the owner of this link alive.
     template <class F>
     void post(F f) {
+        try_post(f);
+    }
+    /// The same, but returns false and leaves `f` to the caller if the link is cut.
+    template <class F>
+    bool try_post(F& f) {
         std::lock_guard const lock{guard_};
-        if (strand_) boost::asio::post(*strand_, std::move(f));
+        if (!strand_) return false;
+        boost::asio::post(*strand_, std::move(f));
+        return true;
+    }
+    /// False if the link was cut without `finish`. Handlers must then be destroyed uncalled,
+    /// because nothing can be posted. May be called from any thread.
+    bool has_context() {
+        std::lock_guard const lock{guard_};
+        return strand_ || is_finished_;
     }
 
     /// The same from the strand itself, for what goes on with its work. A strand would wake another
@@ -127,6 +140,19 @@ public:
         }
         held_.reset();
     }
+    /// The owner has stopped for good, and the context lives on. Deferred calls and servers may
+    /// still bring requests, which the owner must complete without the strand.
+    void finish() {
+        if (is_finished_) return;
+        {
+            std::lock_guard const lock{guard_};
+            is_finished_ = true;
+        }
+        cut();
+        release();
+    }
+    /// Called on the strand, or while the context is destroyed.
+    bool is_finished() const { return is_finished_; }
 
 private:
     using parking_type = boost::asio::strand<parking_executor<Executor>>;
@@ -138,11 +164,12 @@ private:
     };
 
     Executor executor_;
-    std::mutex guard_;  ///< protects strand_, to which any thread posts
+    std::mutex guard_;  ///< protects is_finished_, and strand_, to which any thread posts
     std::optional<strand_type> strand_;
     std::optional<parking_type> parked_;
     std::optional<counted_executor<Executor>> held_;  ///< touched on the strand only
     int holds_ = 0;
+    bool is_finished_ = false;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -105,6 +105,11 @@ public:
         if (!has_requests_) is_closed_ = true;
         return is_closed_;
     }
+    /// Refuses all later writes and reads. The caller must `take` those that wait.
+    void close() {
+        std::lock_guard const lock{guard_};
+        is_closed_ = true;
+    }
     /// Called on the strand. It ends the life of what `take` gave.
     void release_memory() {
         is_taken_ = false;
