@@ -16,6 +16,7 @@
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/inbox.hpp>
+#include <quorate/driver/late_requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/replica.hpp>
@@ -171,6 +172,7 @@ void running_engine<Policies>::submit(bytes_view command, pending_write write) {
                                  [&] { woken = this; });
     if (woken) wake(woken);
     if (why == errc::ok) return;  // this engine may be gone
+    if (!link_.has_context()) return;
     replica_.budget().note_end(why);
     write.answer(why);
 }
@@ -181,6 +183,7 @@ void running_engine<Policies>::submit(pending_read read) {
     auto const why = inbox_.push(read, options_.reads_max, [&] { woken = this; });
     if (woken) wake(woken);
     if (why == errc::ok) return;  // this engine may be gone
+    if (!link_.has_context()) return;
     replica_.budget().note_end(why);
     complete(read.op, why, nullptr);
 }
@@ -194,7 +197,9 @@ void running_engine<Policies>::cancel(cancellation c) {
 
 template <class Policies>
 void running_engine<Policies>::ask(any_request<quorum> r) {
-    link_.post(posted_request{pointer{this}, std::move(r)});
+    posted_request posted{pointer{this}, std::move(r)};
+    if (!link_.try_post(posted) && link_.has_context())
+        complete_late_request(posted.request, status());
 }
 
 template <class Policies>
@@ -206,8 +211,8 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
     replica_.end_batch();
     if constexpr (rules_of<Policies>::rests)
         if (!scheduled_ && replica_.is_idle()) release_memory();
-    // A server may still submit requests after the node is gone, and no batch would answer them.
-    if (replica_.is_over() && inbox_.try_close()) link_.release();
+    // Requests may still come after the node is gone, and no batch would answer them.
+    if (replica_.is_over() && inbox_.try_close()) link_.finish();
 }
 
 template <class Policies>
@@ -273,6 +278,7 @@ void running_engine<Policies>::on_context_gone() {
     link_.release();
     alarm_.close();
     signal_.close();
+    inbox_.close();
     replica_.drop();
     // Moved out first: the destruction of a handler may run code that comes back here.
     if (auto* const calls = inbox_.take()) auto const dropped = std::exchange(*calls, {});

@@ -187,8 +187,8 @@ public:
         codecs::match(r, [this](auto& request) {
             if constexpr (requires { admin_.on(request, error_code{}); })
                 admin_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
-            else if constexpr (requires { snapshots_.on(request, true); })
-                snapshots_.on(request, conductor_.runs());
+            else if constexpr (requires { snapshots_.on(request, error_code{}); })
+                snapshots_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
             else if constexpr (requires { conductor_.on(request); }) conductor_.on(request);
             else this->on_request(request);
         });

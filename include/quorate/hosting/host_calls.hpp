@@ -65,8 +65,8 @@ public:
     }
 
     // Each of these posts a request to the strand, where requests run in the order of the calls.
-    // `host` describes their results. A request is destroyed without completion if the execution
-    // context is gone, or if the host has stopped after `abandon`. Each `id` is from `next_id`.
+    // `host` describes their results. A request is destroyed without completion only if the
+    // execution context is gone. Each `id` is from `next_id`.
 
     QUORATE_OF_ENGINE void open(operation op);
     QUORATE_OF_ENGINE void create(group_id group, std::vector<first_member> members, quorum q,

@@ -70,10 +70,13 @@ public:
         if (log_) all.log = log_->figures();
         return all;
     }
-    /// Calls `f(running_host&)` on the strand, unless the execution context is gone.
+    /// Calls `f(running_host&)` on the strand, unless the execution context is gone. A host that
+    /// has stopped and was destroyed has no strand, so `f` is then called in place. At a stopped
+    /// host, `f` must therefore change nothing, and only complete its operation.
     template <class F>
     void post(F f) {
-        home_.post([self = this->shared_from_this(), f = std::move(f)]() mutable { f(*self); });
+        auto call = [self = this->shared_from_this(), f = std::move(f)]() mutable { f(*self); };
+        if (!home_.try_post(call) && home_.has_context()) call();
     }
 
     // ---- what callers ask for
@@ -139,6 +142,7 @@ public:
     }
     /// Other hosts learn the address in the next handshake, and not once for each group.
     void announce(std::string announced_addresses::*which, std::string address) {
+        if (is_abandoned_) return;
         announced_.*which = std::move(address);
         board_.announce(for_clients(announced_));
         if (replicas_) links_->introduce(identity());
@@ -297,10 +301,10 @@ private:
     }
     void release() {
         links_->release();
-        home_.cut();
-        home_.release();
+        home_.finish();
     }
     void on_context_gone() {
+        if (home_.is_finished()) return;  // nothing is left, and any thread may read this object
         home_.cut();
         home_.release();
         hand_over_timer_.reset();

@@ -90,13 +90,13 @@ public:
 
     // ---- callers
 
-    void on(requests::snapshot& r, bool runs) {
-        if (!runs) return complete(r.op, as_error_code(errc::not_running), snapshot_report{});
+    void on(requests::snapshot& r, error_code const& why_not) {
+        if (why_not) return complete(r.op, why_not, snapshot_report{});
         callers_.add({std::move(r.op), r.id});
         schedule_.ask();
     }
-    void on(requests::lend& r, bool runs) {
-        if (!runs) return complete(r.op, as_error_code(errc::not_running), nullptr);
+    void on(requests::lend& r, error_code const& why_not) {
+        if (why_not) return complete(r.op, why_not, nullptr);
         lender_.get_or_make(shelf_).add({std::move(r.op), r.id, r.from});
     }
     void cancel(std::uint64_t id) {
