@@ -17,9 +17,11 @@
 #include <optional>
 #include <quorate/clocks/steady.hpp>
 #include <quorate/codecs/splitmix64.hpp>
+#include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/fwd.hpp>
 #include <quorate/time.hpp>
 #include <type_traits>
 #include <utility>
@@ -116,6 +118,26 @@ private:
     bool is_unsure_ = false;  ///< a try may have been executed
 };
 
+template <class Machine, class Policies>
+auto engine_of(node<Machine, Policies> const& n) {
+    return driver::engine_access::of(n);
+}
+
+/// Returns a function that proposes to this node. It shares the node's engine, so it may be called
+/// after the node is destroyed. A program's own type with the interface of a node must stay alive.
+template <class Node>
+auto proposer_of(Node& n) {
+    if constexpr (requires { retries::engine_of(n); }) {
+        return [engine = retries::engine_of(n)](auto const& command, auto self) {
+            using engine_type = std::remove_reference_t<decltype(*engine)>;
+            driver::initiate_propose<engine_type, typename Node::machine_type>{engine}(
+                std::move(self), command);
+        };
+    } else {
+        return [&n](auto const& command, auto self) { n.async_propose(command, std::move(self)); };
+    }
+}
+
 /// A composed operation that proposes what its steps say until they, or the time, end.
 template <class Node, class Steps>
 struct repeated_write {
@@ -126,7 +148,7 @@ struct repeated_write {
                                           typename Node::executor_type>;
     struct pause_over {};
 
-    Node& node;
+    decltype(retries::proposer_of(std::declval<Node&>())) propose;
     Steps steps;
     instant deadline;
     std::unique_ptr<timer_type> timer;
@@ -148,9 +170,10 @@ struct repeated_write {
             steps.give_up(why);
             return end(self, why);
         }
-        auto& to = node;
-        auto const next = steps.next();  // this object moves along with `self`
-        to.async_propose(next, std::move(self));
+        // Copies, because this object moves along with `self`.
+        auto const to_node = propose;
+        auto const next = steps.next();
+        to_node(next, std::move(self));
     }
     /// A cancellation ends the pause early, and is noticed above.
     template <class Self>
@@ -203,7 +226,7 @@ auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
     auto const executor = node.get_executor();
     clocks::steady clock;
     return boost::asio::async_compose<Token, typename Steps::signature>(
-        operation{node, std::move(steps), clock.now() + patience.value,
+        operation{retries::proposer_of(node), std::move(steps), clock.now() + patience.value,
                   std::make_unique<typename operation::timer_type>(executor),
                   static_cast<std::uint64_t>(clock.now().time_since_epoch().count())},
         token, executor);
@@ -214,7 +237,7 @@ auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
 namespace quorate::inline v1 {
 
 /// Proposes a command to this node, and again as long as a try may help (pause_before_retry) and
-/// `patience` lasts. The node must live until then.
+/// `patience` lasts. If the node is destroyed meanwhile, the next try fails with not_running.
 ///
 /// Completes as `node::async_propose` does, with the outcome of the last try: whatever ends as
 /// rejected was not executed in any of them. Cancellation: ends a try as `async_propose` does, and
