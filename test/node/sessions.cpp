@@ -5,6 +5,7 @@
 // runs.
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/sessions.hpp>
@@ -97,6 +98,26 @@ BOOST_AUTO_TEST_CASE(a_write_that_is_sent_again_elsewhere_runs_once) {
     BOOST_TEST(c.write(c[other], one).second.what == 5);
     BOOST_TEST(c.write(c[other], put{1}).second.what == 6);
     BOOST_TEST(c.write(c[leader == 1 ? 3 : other == 1 ? 1 : other], one).second.what == 5);
+}
+
+BOOST_AUTO_TEST_CASE(a_write_completes_after_its_session_and_its_node_are_destroyed) {
+    shops<machine> c;
+    BOOST_REQUIRE(c.start());
+    auto const leader = c.leader();
+    auto session = std::make_unique<quorate::session<node_type>>(c[leader]);
+    outcome_of_call<std::int64_t> first;
+    session->async_propose(put{1}, 1h, first.handler());
+    BOOST_REQUIRE(c.until([&] { return first.calls != 0; }));
+    c.isolate(leader);
+    outcome_of_call<std::int64_t> second;
+    session->async_propose(put{2}, 1h, second.handler());
+    c.settle();
+    session.reset();
+    c.destroy(leader);
+    c.context.restart();  // the pause before the next try takes real time
+    while (second.calls == 0 && c.context.run_one_for(30s) != 0) {
+    }
+    BOOST_TEST((second.calls == 1 && second.ec == errc::outcome_unknown));
 }
 
 // (rule: wrapper-keeps-numbers) (rule: all-know-the-level)

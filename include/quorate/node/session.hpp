@@ -3,6 +3,8 @@
 #ifndef QUORATE_NODE_SESSION_HPP
 #define QUORATE_NODE_SESSION_HPP
 
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstdint>
 #include <optional>
 #include <quorate/driver/calls/initiations.hpp>
@@ -96,12 +98,27 @@ private:
     bool is_unsure_ = false;  ///< a try of this write may have been executed
 };
 
+/// A `session_place` that a session shares with its write in flight.
+struct shared_place : session_place, boost::intrusive_ref_counter<shared_place> {};
+
+/// `session_steps` that keep their place alive, so that they may outlive the session.
+template <class Machine>
+class shared_session_steps : public session_steps<Machine> {
+public:
+    shared_session_steps(boost::intrusive_ptr<shared_place> const& at,
+                         typename Machine::wrapped::command what)
+        : session_steps<Machine>{*at, std::move(what)}, share_{at} {}
+
+private:
+    boost::intrusive_ptr<shared_place> share_;
+};
+
 }  // namespace quorate::inline v1::retries
 
 namespace quorate::inline v1 {
 
 /// Writes of one client, each of which is executed once (machines/sessions.hpp). `Node` is a node
-/// of a machine `sessions<M>`, and must live longer.
+/// of a machine `sessions<M>`, and must be alive at each call of `async_propose`.
 ///
 ///     quorate::session orders{node};
 ///     auto const sum = co_await orders.async_propose(5, 10s, use_awaitable);
@@ -121,7 +138,7 @@ public:
 
     /// Proposes a command, and again for as long as `patience` lasts. The first write opens the
     /// session, and one after an unknown outcome first makes sure that nothing of that one is still
-    /// under way. The session must live until this completes.
+    /// under way. It completes even if the session or the node is destroyed first.
     ///
     /// Signature: void(error_code, M::result), or void(error_code) if that is void. Errors: those
     /// of `node::async_propose`. After outcome_unknown the command was executed once or not at all;
@@ -131,14 +148,14 @@ public:
     template <class Token = typename Node::default_token>
     auto async_propose(command c, retries::time_limit patience,
                        Token&& token = typename Node::default_token()) {
-        using steps = retries::session_steps<typename Node::machine_type>;
+        using steps = retries::shared_session_steps<typename Node::machine_type>;
         return retries::start(node_, steps{at_, std::move(c)}, patience,
                               std::forward<Token>(token));
     }
 
 private:
     Node& node_;
-    retries::session_place at_;
+    boost::intrusive_ptr<retries::shared_place> at_{new retries::shared_place};
 };
 
 }  // namespace quorate::inline v1
