@@ -50,6 +50,9 @@ namespace quorate::inline v1 {
 /// uncalled. The memory of an operation comes from the associated allocator of its handler, but for
 /// its place in the queue of the executor. The error_code is the first argument; a value beside an
 /// error is default-made.
+///
+/// A deferred call may start after this handle is destroyed, and then completes as at a stopped
+/// node. As with any I/O object, no call may start after the execution context is destroyed.
 template <class Machine, class Policies>
 class node : public former_calls<node<Machine, Policies>> {
     // First of all: else the compiler would speak of what stands behind, in its own words.

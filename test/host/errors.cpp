@@ -1,8 +1,11 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/asio/deferred.hpp>
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
+#include <quorate/backups/take_all.hpp>
 #include <string>
+#include <vector>
 #include "fleet.hpp"
 
 BOOST_FIXTURE_TEST_SUITE(host_errors, host_test::fleet<>)
@@ -152,6 +155,34 @@ BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {
     BOOST_TEST(stop(1) == error_code{errc::not_running});
     BOOST_TEST(open_again() == error_code{errc::not_running});
     BOOST_TEST(create(1, {7}, members({1})) == error_code{errc::not_running});
+}
+
+BOOST_AUTO_TEST_CASE(deferred_calls_complete_after_their_host_is_destroyed) {
+    wal_test::temporary_directory const own;
+    boost::asio::io_context loop;
+    std::optional<host_type> host;
+    host.emplace(loop.get_executor(),
+                 host_options<>{.id = {1}, .name = "tests", .directory = own.path()});
+    std::vector<error_code> errors;
+    auto const start_without_host = [&](auto... calls) {
+        host.reset();
+        loop.run();
+        (std::move(calls)([&](error_code ec, auto const&...) { errors.push_back(ec); }), ...);
+        return sizeof...(calls);
+    };
+    auto const later = boost::asio::deferred;
+    auto stopped = host->async_wait_stopped(later);
+    auto const count = start_without_host(
+        host->async_open(later), host->async_create({7}, {{{1}, "127.0.0.1:1"}}, later),
+        host->async_destroy({7}, later), host->async_drop({7}, later), host->async_stop(later),
+        quorate::backups::async_take_all(*host, own.path() + "/backup", later));
+    std::optional<error_code> end;
+    std::move(stopped)([&](error_code ec) { end = ec; });
+    BOOST_TEST((errors.empty() && !end));
+    loop.restart();
+    loop.run();
+    BOOST_TEST((errors == std::vector<error_code>(count, errc::not_running)), errors.size());
+    BOOST_TEST((end == error_code{}));
 }
 
 // The context ends after each number of handlers, from the opening to the end of a stop.

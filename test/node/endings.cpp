@@ -2,11 +2,16 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
+#include <boost/asio/deferred.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/test/unit_test.hpp>
 #include <memory>
 #include <optional>
+#include <quorate/backups/take.hpp>
+#include <quorate/node/retry.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 #include "node_cluster.hpp"
 
 /// How operations end when they do not simply succeed: cancelled, by a stop, by the end of the node
@@ -203,6 +208,34 @@ BOOST_AUTO_TEST_CASE(a_node_that_is_destroyed_ends_its_operations) {
     BOOST_TEST(!stopped.ec);
 }
 
+BOOST_AUTO_TEST_CASE(deferred_calls_complete_after_their_node_is_destroyed) {
+    cluster c{1};
+    BOOST_REQUIRE(c.start());
+    auto& node = c[1];
+    auto const later = asio::deferred;
+    auto stopped = node.async_wait(quorate::until::stopped, later);
+    std::vector<error_code> errors;
+    auto const start_without_node = [&](auto... calls) {
+        c.destroy(1);
+        c.settle();
+        (std::move(calls)([&](error_code ec, auto const&...) { errors.push_back(ec); }), ...);
+        return sizeof...(calls);
+    };
+    auto const count = start_without_node(
+        node.async_propose(5, later), node.async_open(later), node.async_stop(later),
+        node.async_transfer_leadership({2}, later), node.async_membership(later),
+        node.async_take_snapshot(later), node.async_changes({}, later), node.async_lead(later),
+        node.async_change_membership(quorate::wanted_membership<quorate::majority>{}, later),
+        quorate::backups::async_take(node, later),
+        quorate::async_propose_until(node, 5, 1s, later));
+    outcome_of_call<quorate::node_status> last;
+    std::move(stopped)(last.handler());
+    BOOST_TEST((errors.empty() && last.calls == 0));
+    c.settle();
+    BOOST_TEST((errors == std::vector<error_code>(count, errc::not_running)), errors.size());
+    BOOST_TEST((last.calls == 1 && !last.ec && last.value.state == quorate::run_state::stopped));
+}
+
 BOOST_AUTO_TEST_CASE(a_node_destroyed_while_it_starts_is_no_leak) {
     cluster c{1};
     c.make(1);
@@ -361,6 +394,26 @@ BOOST_AUTO_TEST_CASE(a_handler_that_owns_its_node_may_be_destroyed_with_the_cont
     }
     BOOST_TEST(*calls == 0);
     BOOST_TEST(calls.use_count() == 1);
+}
+
+// If the node kept that write, a handler that owns the node would never be destroyed.
+BOOST_AUTO_TEST_CASE(a_write_that_starts_while_the_context_is_destroyed_is_dropped) {
+    auto alive = std::make_shared<int>();
+    int calls = 0;
+    quorate::transports::in_process_hub hub;
+    test_disk disk;
+    std::optional<test_node> node;
+    {
+        asio::io_context context;
+        quorate::node_options<test_policies> o;
+        o.store.disk = &disk;
+        o.snapshots.kept = &disk.snapshots;
+        o.transport.hub = &hub;
+        node.emplace(context.get_executor(), o);
+        auto const write = [&](void*) { node->async_propose(5, witness{alive, &calls}); };
+        asio::post(context, [at_end = std::shared_ptr<void>{nullptr, write}] {});
+    }
+    BOOST_TEST((calls == 0 && alive.use_count() == 1));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -17,7 +17,6 @@
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
-#include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/node.hpp>
 #include <quorate/service/admin/change_decision.hpp>
 #include <quorate/service/admin/make_view.hpp>
@@ -34,18 +33,6 @@ namespace quorate::inline v1::service {
 template <class Request, class Engine, class Handler, class... Arguments>
 void ask_engine(boost::intrusive_ptr<Engine> const& engine, Handler handler, Arguments... all) {
     driver::initiate_request<Engine, Request>{engine}(std::move(handler), std::move(all)...);
-}
-
-/// If the node has stopped, posts `refuse(not_running)` and returns true. A stopped engine
-/// whose node was destroyed would drop a request without an answer.
-template <class Engine, class Refuse>
-bool refuse_if_stopped(boost::intrusive_ptr<Engine> const& engine, Refuse refuse) {
-    auto const status = engine->status();
-    if (status.state != run_state::stopped) return false;
-    boost::asio::post(
-        engine->executor(),
-        [refuse = std::move(refuse), why = driver::not_running(status.failure)] { refuse(why); });
-    return true;
 }
 
 /// Carries out one request of an operator: it gets the membership, decides, and asks the node.
@@ -67,9 +54,9 @@ public:
 
 private:
     void ask_for_report(void (cluster_call::*next)(error_code const&, report const&)) {
-        auto reported = [self = this->shared_from_this(), next](
-                            error_code ec, report const& now = {}) { (*self.*next)(ec, now); };
-        if (refuse_if_stopped(engine_, reported)) return;
+        auto reported = [self = this->shared_from_this(), next](error_code ec, report const& now) {
+            (*self.*next)(ec, now);
+        };
         ask_engine<driver::requests::report<quorum>>(engine_, std::move(reported));
     }
     void decide(error_code const& ec, report const& now) {
@@ -135,7 +122,6 @@ private:
 template <class Policies>
 void take_backup(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                  callback<error_code, open_backup> done) {
-    if (refuse_if_stopped(engine, [done](error_code ec) { done(ec, {}); })) return;
     using source = typename source_of<typename Policies::snapshot_store>::type;
     auto opened = [done = std::move(done)](error_code ec, source taken) {
         if (ec) return done(ec, {});
@@ -175,17 +161,15 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
             ->start();
     };
     h.take_snapshot = [engine](callback<error_code, snapshot_report> done) {
-        if (refuse_if_stopped(engine, [done](error_code ec) { done(ec, {}); })) return;
         ask_engine<driver::requests::snapshot>(engine, std::move(done));
     };
     h.take_backup = [engine](callback<error_code, open_backup> done) {
         service::take_backup<Policies>(engine, std::move(done));
     };
     h.when_stopped = [engine](callback<> done) -> callback<> {
-        auto ended = [done = std::move(done)](error_code ec, node_status const& = {}) {
+        auto ended = [done = std::move(done)](error_code ec, node_status const&) {
             if (!ec || ec == errc::not_running) done();
         };
-        if (refuse_if_stopped(engine, ended)) return [] {};
         // A cancellation slot would be used by two strands.
         driver::requests::wait request{until::stopped};
         auto const id = request.id = engine->next_id();

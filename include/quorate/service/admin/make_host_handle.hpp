@@ -36,16 +36,9 @@ struct hosted_policies;
 /// a program that has a host has included it.
 namespace quorate::inline v1::service {
 
-/// Calls `f(operation)`, which passes the operation to the engine, and `done` when it completes. A
-/// stopped engine whose host was destroyed would drop the request, so it is refused here.
+/// Calls `f(operation)`, which passes the operation to the engine, and `done` when it completes.
 template <class Engine, class F>
 void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, F f) {
-    if (engine->board().state() == run_state::stopped) {
-        boost::asio::post(engine->executor(), [done = std::move(done)] {
-            done(driver::as_error_code(errc::not_running, "the host has stopped"));
-        });
-        return;
-    }
     f(driver::make_operation<error_code>(std::move(done), engine->executor()));
 }
 
@@ -65,21 +58,10 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
         service::add_host_addresses(s, announced);
         return s;
     };
-    // The host may drop the replica at any time. A node that still exists answers every request.
-    h.take_snapshot = [node, take = std::move(h.take_snapshot)](auto done) {
-        take([node, done = std::move(done)](error_code ec, snapshot_report const& r) {
-            done(ec, r);
-        });
-    };
-    h.take_backup = [node, take = std::move(h.take_backup)](auto done) {
-        take([node, done = std::move(done)](error_code ec, open_backup b) {
-            done(ec, std::move(b));
-        });
-    };
-    h.run = [node, announced, group, run = std::move(h.run)](cluster_request r,
-                                                             callback<cluster_answer> done) {
+    h.run = [announced, group, run = std::move(h.run)](cluster_request r,
+                                                       callback<cluster_answer> done) {
         r.hosted_group = group;
-        run(std::move(r), [node, announced, done = std::move(done)](cluster_answer a) {
+        run(std::move(r), [announced, done = std::move(done)](cluster_answer a) {
             if (a.view) service::add_host_addresses(*a.view, announced);
             done(std::move(a));
         });

@@ -52,10 +52,9 @@ class engine_calls {
     static callback<> await_change(void* e, log_position after, node_calls::change_callback done) {
         pointer const at{&of(e)};
         auto ended = [done = std::move(done)](error_code ec,
-                                              driver::applied_entries const& applied = {}) {
+                                              driver::applied_entries const& applied) {
             done(ec, applied.upto);
         };
-        if (refuse_if_stopped(at, ended)) return [] {};
         driver::requests::changes request{after};
         request.confirm_after = confirm_after;
         auto const id = request.id = at->next_id();

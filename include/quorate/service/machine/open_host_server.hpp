@@ -20,8 +20,7 @@
 /// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
 namespace quorate::inline v1::service {
 
-/// Returns the engine of a replica, or null. The pointer must own the replica's node: once that is
-/// destroyed, its engine may drop requests.
+/// Returns the engine of a replica, or null. The pointer keeps the engine alive.
 template <class NodeEngine>
 using replica_lookup = std::function<std::shared_ptr<NodeEngine>(group_id)>;
 
