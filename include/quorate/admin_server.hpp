@@ -32,9 +32,9 @@ namespace quorate::inline v1 {
 /// It works with any state machine and policies. It runs on its own strand of the node's executor,
 /// reads backups on `node_options::disk`, starts no thread and touches no signal. Construct it
 /// before the node starts, because peers learn its address when they connect. Destroy it before the
-/// execution context; the node may be destroyed first. It counts as work of that context until the
-/// node stops, `close` is called, or it is destroyed. Every function may be called from any thread,
-/// but not from the functions in `admin_options`.
+/// execution context; the node may be destroyed first, even a `threaded_node`. It counts as work of
+/// that context until the node stops, `close` is called, or it is destroyed. Every function may be
+/// called from any thread, but not from the functions in `admin_options`.
 ///
 /// It needs Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
 class admin_server {

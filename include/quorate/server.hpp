@@ -42,9 +42,9 @@ namespace quorate::inline v1 {
 ///
 /// It runs on its own strand of the node's executor, starts no thread and touches no signal.
 /// Construct it before the node starts, because peers learn its address when they connect. Destroy
-/// it before the execution context; the node may be destroyed first. It counts as work of that
-/// context until the node stops, or it is stopped, closed or destroyed. Every function may be
-/// called from any thread, but not from the functions in `server_options`.
+/// it before the execution context; the node may be destroyed first, even a `threaded_node`. It
+/// counts as work of that context until the node stops, or it is stopped, closed or destroyed.
+/// Every function may be called from any thread, but not from the functions in `server_options`.
 ///
 /// It needs Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
 class server {
@@ -129,8 +129,11 @@ public:
 private:
     template <class Machine, class Policies>
     failure open(node<Machine, Policies>& n, server_options options) {
-        return service::open_server(driver::engine_access::of(n), service::table_of<Machine>(),
-                                    std::move(options), port_);
+        auto const& engine = driver::engine_access::of(n);
+        // If the port does not open, `async_stop` still needs the context of a `threaded_node`.
+        port_.finish = [engine](service::callback<> const& done) { done(); };
+        return service::open_server(engine, service::table_of<Machine>(), std::move(options),
+                                    port_);
     }
     template <class Machine, class Policies, class Find>
     failure open(host<Machine, Policies>& h, Find find, server_options options) {

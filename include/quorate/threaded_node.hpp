@@ -24,6 +24,10 @@ namespace quorate::inline v1 {
 /// called on the node's thread, it returns at once, and the node stops in the background without a
 /// leadership transfer. The executors in the options must keep running until the node has stopped.
 /// Do not move the `node` base out of this object.
+///
+/// A `server`, an `admin_server` or a deferred call may outlive this object. The thread and its
+/// context then stay until the last of them is destroyed, and end in the background. Anything else
+/// that uses `get_executor()` must be destroyed before this object.
 template <class Machine, class Policies = default_policies>
 class threaded_node : private service::context_thread, public node<Machine, Policies> {
 public:
@@ -31,7 +35,10 @@ public:
     /// factory, as for `node`. Throws std::system_error if the thread cannot be started.
     template <class... MachineOrFactory>
     explicit threaded_node(typename node<Machine, Policies>::options o, MachineOrFactory... machine)
-        : node<Machine, Policies>{thread_executor(), std::move(o), std::move(machine)...} {}
+        : node<Machine, Policies>{thread_executor(), std::move(o), std::move(machine)...} {
+        node<Machine, Policies> const& base = *this;
+        driver::engine_access::of(base)->keep_alive(share_context());
+    }
     threaded_node(threaded_node const&) = delete;
     threaded_node& operator=(threaded_node const&) = delete;
     ~threaded_node() {

@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <atomic>
 #include <boost/asio/bind_executor.hpp>
+#include <boost/asio/deferred.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_future.hpp>
@@ -152,6 +153,27 @@ BOOST_FIXTURE_TEST_CASE(the_handler_of_a_retried_write_may_destroy_it, fixture) 
     submitted.set_value();
     BOOST_TEST(!result_of(written.get_future()));
     application.join();
+}
+
+BOOST_FIXTURE_TEST_CASE(the_thread_stays_for_a_deferred_call_and_then_ends, fixture) {
+    auto node = std::make_unique<threaded>(options);
+    std::promise<void> thread_ended;
+    auto ended = thread_ended.get_future();
+    asio::post(node->get_executor(), [thread_ended = std::move(thread_ended)]() mutable {
+        thread_local exit_signal at_exit{std::move(thread_ended)};
+    });
+    {
+        auto write = node->async_propose(1, asio::deferred);
+        node.reset();
+        BOOST_REQUIRE(ended.wait_for(std::chrono::seconds{0}) == std::future_status::timeout);
+        std::promise<error_code> written;
+        auto outcome = written.get_future();
+        std::move(write)([written = std::move(written)](error_code ec, std::int64_t) mutable {
+            written.set_value(ec);
+        });
+        BOOST_TEST((result_of(std::move(outcome)) == quorate::errc::not_running));
+    }
+    result_of(std::move(ended));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

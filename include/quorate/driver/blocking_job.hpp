@@ -88,8 +88,9 @@ struct blocking_job {
 
     void operator()() {
         engine->run_job(which);
+        // The parked watch keeps the engine until `cut`, which waits for this call. With a share of
+        // its own, this thread could still own the engine after the node has stopped.
         auto& home = engine->link_;
-        auto const keep = engine;  // the answer's share may be gone before the call returns
         home.post(answer{std::move(engine), memory, which});
     }
 

@@ -6,6 +6,7 @@
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -57,7 +58,7 @@ public:
     QUORATE_OF_ENGINE void cancel(cancellation c);
 
     /// These hand a request to the strand, or drop it if the context is gone. Requests are obeyed
-    /// in the order in which they came.
+    /// in the order in which they came. They complete even after the node was destroyed.
     QUORATE_OF_ENGINE void ask(requests::start<quorum> r);
     QUORATE_OF_ENGINE void ask(requests::transfer r);
     QUORATE_OF_ENGINE void ask(requests::change<quorum> r);
@@ -72,6 +73,15 @@ public:
     QUORATE_OF_ENGINE void ask(requests::announce r);
     QUORATE_OF_ENGINE void ask(requests::abandon r);
     QUORATE_OF_ENGINE void cancel_request(cancellation c);
+
+    /// Keeps `share` until all else of this engine is destroyed. A node that owns its execution
+    /// context uses it to keep that context for its servers and deferred calls. Precondition: no
+    /// other thread uses the engine yet.
+    template <class Share>
+    void keep_alive(Share share) {
+        context_share_ = {new Share{std::move(share)},
+                          [](void* s) { delete static_cast<Share*>(s); }};
+    }
 
     /// The error of a read whose query threw this.
     QUORATE_OF_ENGINE static error_code query_threw(std::string_view what);
@@ -89,6 +99,7 @@ private:
     }
     QUORATE_OF_ENGINE static void destroy(engine const*) noexcept;
 
+    std::unique_ptr<void, void (*)(void*)> context_share_{nullptr, nullptr};
     executor_type executor_;
     std::atomic<std::uint64_t> last_id_{0};
     mutable std::atomic<std::uint32_t> shares_{0};

@@ -234,6 +234,9 @@ private:
         }
     }
 
+    /// Shares the node's engine, which owns the context of a `threaded_node`. It comes first, so
+    /// that the strand and the timers are destroyed before that context.
+    std::function<callback<>(callback<>)> when_stopped_;
     admin_options options_;
     port_executor strand_;
     std::shared_ptr<program_hooks> hooks_;
@@ -242,7 +245,6 @@ private:
     // Exactly one of these two is set.
     std::optional<node_handle> node_;
     std::shared_ptr<host_desk> host_;
-    std::function<callback<>(callback<>)> when_stopped_;
     std::optional<more_routes> more_;
     std::vector<callback<>> finished_;   ///< who waits for the last answers to be sent
     std::optional<access_list> access_;  ///< empty if there is no access file

@@ -17,6 +17,11 @@ namespace quorate::inline v1::service {
 class context_thread {
 public:
     using context_executor = boost::asio::io_context::executor_type;
+    /// Keeps the context alive and its thread running. Any thread may destroy it.
+    struct share {
+        std::shared_ptr<boost::asio::io_context> context;
+        boost::asio::executor_work_guard<context_executor> work;
+    };
 
     /// Throws std::system_error if the thread cannot be started.
     context_thread() {
@@ -43,6 +48,7 @@ public:
     }
 
     context_executor thread_executor() const { return context_->get_executor(); }
+    share share_context() const { return {context_, work_}; }
 
 private:
     static void run(std::shared_ptr<boost::asio::io_context> const& context,
