@@ -8,9 +8,11 @@
 #include <filesystem>
 #include <fstream>
 #include <future>
+#include <map>
 #include <memory>
 #include <optional>
 #include <quorate/server.hpp>
+#include <quorate/threaded_node.hpp>
 #include <set>
 #include <string>
 #include <support/http_caller.hpp>
@@ -78,6 +80,27 @@ std::string token_line(char name, std::string const& right) {
 std::string as(char name) { return "Authorization: Bearer " + std::string(32, name) + "\r\n"; }
 
 std::string total_of(std::int64_t sum) { return encoded(sum); }
+
+/// Its small commands have large results.
+struct printer {
+    struct print {
+        std::uint32_t size = 0;
+    };
+    struct count {};
+    using command = std::variant<print>;
+    using result = std::string;
+    using query = std::variant<count>;
+
+    result apply(command const& c) {
+        ++printed;
+        return std::string(std::get<print>(c).size, 'x');
+    }
+    std::uint32_t answer(count) const { return printed; }
+    void save(quorate::writer& out) const { out(printed); }
+    void load(quorate::reader& in) { in(printed); }
+
+    std::uint32_t printed = 0;
+};
 
 }  // namespace
 
@@ -209,6 +232,43 @@ BOOST_AUTO_TEST_CASE(a_client_that_does_not_read_cannot_take_all_memory) {
     BOOST_TEST((c.call(read_frame(1, tally::filler{8U << 20U})).error == errc::ok));
 }
 
+BOOST_AUTO_TEST_CASE(the_results_of_writes_cannot_take_all_memory) {
+    served_node<printer> s{{.limits = {.memory_bytes_max = 4U << 20U}}};
+    stream_caller c{s.address, "", "", frame(0, hello_of(interface_of<printer>))};
+    auto const command = encoded(printer::command{printer::print{1U << 20U}});
+    // The client reads only when the state machine has executed `total` writes.
+    auto const outcomes_of = [&](std::uint64_t writes, int total) {
+        std::string frames;
+        for (std::uint64_t i = 0; i < writes; ++i)
+            frames += frame(i, write_message{.command = bytes_of(command)});
+        c.socket.send(frames);
+        auto const expected = R"("result":)" + std::to_string(total) + ",";
+        BOOST_TEST(eventually([&] { return s.post("queries/count", "").has(expected); }));
+        std::map<errc, int> outcomes;
+        for (std::uint64_t i = 0; i < writes; ++i) ++outcomes[c.next().error];
+        return outcomes;
+    };
+    auto first = outcomes_of(40, 40);
+    BOOST_TEST((0 < first[errc::ok] && first[errc::ok] < 20), first[errc::ok]);
+    BOOST_TEST(first[errc::ok] + first[errc::outcome_unknown] == 40);
+    // Now the server expects large results, and refuses writes before it executes them.
+    BOOST_TEST((outcomes_of(10, 41) == std::map<errc, int>{{errc::ok, 1}, {errc::queue_full, 9}}));
+}
+
+BOOST_AUTO_TEST_CASE(a_result_without_room_makes_the_outcome_of_an_http_write_unknown) {
+    served_node<printer> s{{.limits = {.memory_bytes_max = 1U << 20U}}};
+    std::string const body(900'000, ' ');
+    auto const whole =
+        http_test::request("POST", "/v1/queries/count", body, "Expect: 100-continue\r\n");
+    std::array<std::optional<http_test::caller>, 2> slow;
+    for (auto& c : slow) {
+        c.emplace(s.address).send(whole.substr(0, whole.size() - body.size()));
+        BOOST_REQUIRE(c->read_some().starts_with("HTTP/1.1 100 "));
+    }
+    BOOST_TEST(s.post("commands/print", R"({"size":200000})").status == 520);
+    BOOST_TEST(s.post("commands/print", R"({"size":2000})").status == 200);
+}
+
 BOOST_AUTO_TEST_CASE(bodies_that_are_withheld_cannot_take_all_memory) {
     served_node s{{.limits = {.memory_bytes_max = 1U << 20U}}};
     auto const body = std::string(900'000, ' ') + "{}";
@@ -268,6 +328,25 @@ BOOST_AUTO_TEST_CASE(it_closes_with_its_node_and_may_be_destroyed_at_any_time) {
         while (!c.is_closed()) {
         }
         BOOST_TEST(s.runs_out_of_work());
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_server_may_outlive_a_threaded_node) {
+    wal_test::temporary_directory const directory;
+    boost::asio::thread_pool disk{1};
+    auto node = std::make_unique<quorate::threaded_node<tally>>(
+        quorate_test::lone_node_options(directory.path(), disk));
+    quorate::server server{*node, {.listen = "0", .log = [](std::string_view) {}}};
+    quorate::failure why_not;
+    quorate::server unopened{*node, {.listen = "localhost"}, why_not};
+    BOOST_REQUIRE(why_not);
+    server.async_stop(boost::asio::use_future).get();
+    node.reset();
+    for (auto* const each : {&server, &unopened}) {
+        BOOST_TEST(!each->reload());
+        auto stopped = each->async_stop(boost::asio::use_future);
+        BOOST_REQUIRE(stopped.wait_for(30s) == std::future_status::ready);
+        BOOST_CHECK_NO_THROW(stopped.get());  // it throws if the handler was destroyed uncalled
     }
 }
 

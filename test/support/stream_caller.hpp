@@ -25,10 +25,10 @@ struct stream_caller {
     };
 
     explicit stream_caller(std::string const& address, std::string const& fields = "",
-                           std::string const& frames = "")
+                           std::string const& frames = "", std::string const& hello = hello_frame())
         : socket{address} {
         socket.send(http_test::request("GET", "/v1/stream", "", fields + "Upgrade: quorate/1\r\n") +
-                    hello_frame() + frames);
+                    hello + frames);
         std::string head;
         while (head.find("\r\n\r\n") == std::string::npos) head += more();
         BOOST_REQUIRE(head.starts_with("HTTP/1.1 101 "));

@@ -153,7 +153,8 @@ private:
         std::string bytes;                          ///< of the query
 
         std::shared_ptr<call_desk> desk;
-        std::size_t reserved = 0;  ///< its part of `bytes_in_flight_`
+        std::size_t reserved = 0;      ///< its part of `bytes_in_flight_`
+        std::size_t result_bytes = 0;  ///< its part of `result_bytes_`
         failure error;
         machine_result result;
         log_position position;
@@ -224,6 +225,16 @@ private:
         auto const before = bytes_in_flight_.fetch_add(bytes, std::memory_order_relaxed);
         return before <= limits_.memory_bytes_max / 2;
     }
+    /// The results of writes have a budget of the same size. It is separate, because dropping a
+    /// result costs more than refusing a request.
+    bool reserve_result(call& c) {
+        if (c.result.value.size() <= kept_bytes_max) return true;
+        if (result_bytes_.load(std::memory_order_relaxed) > limits_.memory_bytes_max / 2)
+            return false;
+        c.result_bytes = c.result.value.size();
+        result_bytes_.fetch_add(c.result_bytes, std::memory_order_relaxed);
+        return true;
+    }
     static void wrote(write_operation* op, std::tuple<error_code&&, driver::write_result&&>* given,
                       driver::due_handlers*) {
         auto& c = *static_cast<call*>(op);
@@ -235,7 +246,9 @@ private:
         BOOST_CATCH(...) {}
         BOOST_CATCH_END
         if (!is_known) return fail(c, unreadable_result());
-        completed(c);
+        if (c.desk->reserve_result(c)) return completed(c);
+        c.result.value = {};
+        fail(c, dropped_result());
     }
     static void was_asked(read_operation* op, std::tuple<error_code&&, void const*&&>* given,
                           driver::due_handlers*) {
@@ -318,6 +331,8 @@ private:
     void recycle(call& c) {
         if (c.reserved != 0)
             bytes_in_flight_.fetch_sub(std::exchange(c.reserved, 0), std::memory_order_relaxed);
+        if (c.result_bytes != 0)
+            result_bytes_.fetch_sub(std::exchange(c.result_bytes, 0), std::memory_order_relaxed);
         if (c.bytes.capacity() > kept_bytes_max) std::string{}.swap(c.bytes);
         if (c.result.value.size() > kept_bytes_max) c.result.value = {};
         if (c.error) c.error = {};
@@ -342,6 +357,7 @@ private:
     std::vector<call*> batch_;
     std::vector<receiver_pointer> to_flush_;
     std::atomic<std::size_t> bytes_in_flight_{0};
+    std::atomic<std::size_t> result_bytes_{0};
     std::mutex completed_guard_;
     std::vector<call*> completed_;
 };

@@ -117,9 +117,11 @@ private:
                           pending_request const&, reply_message const& reply) {
             auto const self = weak.lock();
             if (!self) return;
-            respond(route.is == query && !respond.has_room(reply.value.size())
-                        ? rejection(503, lack_of_memory())
-                        : self->response_to(route, reply, integers, is_local));
+            if (reply.error != errc::ok || respond.has_room(reply.value.size()))
+                return respond(self->response_to(route, reply, integers, is_local));
+            if (route.is == query) return respond(rejection(503, lack_of_memory()));
+            auto const bad = dropped_result();
+            respond(refusal_response(bad.code, bad.text));
         };
         request_label const label{0, route.group};
         if (p.unlike) {

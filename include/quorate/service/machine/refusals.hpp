@@ -59,6 +59,13 @@ inline failure unreadable_result() {
             "the write was committed, but this server cannot read its result"};
 }
 
+/// The result of an executed write does not fit in the server's memory.
+inline failure dropped_result() {
+    return {errc::outcome_unknown,
+            "the write was committed, but the server's memory for answers is in use: repeat it in "
+            "its session to get the result"};
+}
+
 /// The error of a request that has failed with `code` after its time was over.
 inline failure too_late(errc code, std::chrono::milliseconds limit) {
     auto const text =

@@ -13,9 +13,11 @@
 #include <quorate/service/http/connection.hpp>
 #include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/machine/call_desk.hpp>
+#include <quorate/service/machine/refusals.hpp>
 #include <quorate/service/machine/watch_desk.hpp>
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/stream/conversation.hpp>
+#include <quorate/service/stream/result_forecast.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -99,6 +101,11 @@ private:
         write(label, {client_write::kind::close_session, m.session});
     }
     void write(request_label const& label, client_write w) {
+        // A write that is refused now is harmless, unlike a result that is dropped later.
+        if (auto const expected = results_.with_another_write();
+            expected != 0 && (desks_.limits.memory_bytes_max / 4 < expected || !may_add(expected)))
+            return refuse(label, lack_of_memory());
+        results_.begin_write();
         w.may = may_;
         w.owner = owner_;
         desks_.calls->write(w, receiver(), label);
@@ -107,8 +114,7 @@ private:
         desks_.calls->read(m, receiver(), label);
     }
     void on(request_label const& label, watch_message const& m) {
-        if (auto const bad = desks_.watches->add(m, receiver(), label))
-            conversation_->answer(label, error_reply(bad.code, bad.text), true);
+        if (auto const bad = desks_.watches->add(m, receiver(), label)) refuse(label, bad, true);
     }
     void on(request_label const& label, cancel_message) {
         call_desk::cancel_reads(receiver_, label.number);
@@ -121,7 +127,7 @@ private:
             if (auto const self = weak.lock()) self->answer_pings(group, view);
         };
         if (auto const bad = pings_.contains(label.group) ? failure{} : views_(label.group, viewed))
-            return conversation_->answer(label, error_reply(bad.code, bad.text));
+            return refuse(label, bad);
         pings_.emplace(label.group, label.number);
     }
     void answer_pings(group_id group, view_message const& view) {
@@ -136,12 +142,18 @@ private:
         if (!conversation_) return;
         has_news_ = true;
         bool const is_watch = request.kind == request_kind::watch;
-        // The result of a write must not be dropped, since the write has happened.
-        if (request.kind == request_kind::write || reply.value.size() <= 256 ||
-            may_add(reply.value.size()))
+        bool const is_write = request.kind == request_kind::write;
+        bool const has_value =
+            reply.error == errc::ok && reply.outcome == session_outcome::executed;
+        auto const size = reply.value.size();
+        if (is_write) results_.end_write(has_value ? std::optional{size} : std::nullopt);
+        // The error of a write is never replaced, because it tells the outcome.
+        if ((is_write && !has_value) || size <= result_forecast::small_bytes || may_add(size))
             return conversation_->answer(request.label, reply, is_watch);
-        auto const bad = lack_of_memory();
-        conversation_->answer(request.label, error_reply(bad.code, bad.text), is_watch);
+        refuse(request.label, is_write ? dropped_result() : lack_of_memory(), is_watch);
+    }
+    void refuse(request_label const& label, failure const& why, bool is_watch = false) {
+        conversation_->answer(label, error_reply(why.code, why.text), is_watch);
     }
     void flush() {
         if (!conversation_ || !std::exchange(has_news_, false)) return;
@@ -163,6 +175,7 @@ private:
     session_owner owner_;
     std::optional<stream_conversation> conversation_;  ///< empty once the connection is closed
     memory_share memory_;
+    result_forecast results_;
     reply_receiver receiver_;
     std::multimap<group_id, std::uint64_t> pings_;  ///< the numbers of those that wait
     bool has_news_ = false;

@@ -312,6 +312,26 @@ BOOST_FIXTURE_TEST_CASE(the_writes_of_all_groups_share_one_memory_limit, desks_a
     BOOST_TEST((replies == outcomes{{1, errc::command_not_decodable}, {2, errc::queue_full}}));
 }
 
+BOOST_FIXTURE_TEST_CASE(the_results_of_one_batch_of_writes_are_bounded, desks_at_a_node) {
+    static constexpr machine_table verbose{{.has_sessions = true},
+                                           {},
+                                           &prepare_write<machine>,
+                                           [](driver::write_result const&, machine_result& out) {
+                                               out.value.bytes(bytes_of(std::string(40'000, 'x')));
+                                               return true;
+                                           }};
+    auto const desk = std::make_shared<call_desk>(strand, calls->nodes(), verbose, limits);
+    auto const add = command_bytes(tally::add{1});
+    for (std::uint64_t i = 1; i <= 4; ++i)
+        desk->write({.command = bytes_of(add), .may = quorate::right::write}, client, {i});
+    complete_write(errc::ok);
+    complete_write(errc::ok);
+    end_write(errc::ok);
+    end_write(errc::ok);
+    BOOST_TEST((replies ==
+                outcomes{{1, errc::ok}, {2, errc::ok}, {3, errc::outcome_unknown}, {4, errc::ok}}));
+}
+
 BOOST_FIXTURE_TEST_CASE(the_requests_of_all_groups_share_one_limit, desks_at_a_host) {
     auto const query = query_bytes(tally::total{});
     for (std::uint64_t i = 0; i < 200; ++i)
