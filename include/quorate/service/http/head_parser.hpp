@@ -64,10 +64,29 @@ inline std::optional<http_response> refuse_ambiguous(http_head const& head, std:
     return std::nullopt;
 }
 
+/// Beast stores the sizes of a field in 16 bits, and some of its versions throw beyond that.
+inline constexpr std::size_t field_bytes_max = 65'534;
+
+/// Whether a header field of the head with which `input` begins exceeds `field_bytes_max`.
+inline bool has_oversized_field(std::string_view input) {
+    constexpr std::string_view line_end = "\r\n";
+    for (auto end = input.find(line_end); end != std::string_view::npos;) {
+        input.remove_prefix(end + line_end.size());
+        if (input.size() <= field_bytes_max + 1 || input.starts_with(line_end)) return false;
+        end = input.find(line_end);
+        if (field_bytes_max < end) return true;
+    }
+    return false;
+}
+
 /// Parses the head with which `input` begins, and looks at `bytes_max` bytes at most. Pure.
 inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     namespace http = boost::beast::http;
     input = input.substr(0, bytes_max);
+    if (has_oversized_field(input))
+        return {.refusal = rejection(
+                    431, {errc::request_too_large,
+                          "a header field exceeds " + std::to_string(field_bytes_max) + " bytes"})};
     http::request_parser<http::empty_body> parser;
     parser.header_limit(UINT32_MAX);
     parser.body_limit(UINT64_MAX);

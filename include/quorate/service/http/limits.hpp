@@ -12,7 +12,8 @@ namespace quorate::inline v1::service {
 struct http_limits {
     /// Open connections. At the limit, a new connection replaces an idle or slow one.
     std::size_t connections_max = 64;
-    std::size_t head_bytes_max = 8U << 10U;  ///< the request line and the header fields
+    /// The request line and the header fields. A single field must also be below 64 KiB.
+    std::size_t head_bytes_max = 8U << 10U;
     std::size_t body_bytes_max = 16U << 10U;
     /// For a whole head: from the connection's start, or from the first byte of a later request.
     std::chrono::milliseconds head_time{10'000};

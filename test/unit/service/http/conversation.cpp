@@ -129,6 +129,20 @@ BOOST_AUTO_TEST_CASE(a_head_that_could_be_read_in_two_ways_is_refused) {
     BOOST_TEST(refusal_of("GET /a HTTP/2.0\r\n\r\n") == "400");
 }
 
+BOOST_AUTO_TEST_CASE(a_field_that_the_parser_cannot_store_is_refused_whatever_the_limit) {
+    auto const status_of = [](std::string const& bytes) {
+        auto const parsed = parse_head(bytes, 1U << 20U);
+        return parsed.refusal ? parsed.refusal->status : parsed.size == 0 ? 0U : 200U;
+    };
+    auto const value = "X:" + std::string(field_bytes_max - 2, 'x') + "\r\n";
+    auto const name = std::string(field_bytes_max - 1, 'X') + ":\r\n";
+    BOOST_TEST(status_of(get("/a", value + name)) == 200U);
+    BOOST_TEST(status_of(get("/a", value + "X" + name)) == 431U);
+    BOOST_TEST(status_of(get("/a", "Cookie: " + std::string(70'000, 'x') + "\r\n")) == 431U);
+    BOOST_TEST(status_of(post("/" + std::string(70'000, 'a'), std::string(70'000, 'x'))) == 200U);
+    BOOST_TEST(status_of("GET /a HTTP/1.1\r\n" + value.substr(0, value.size() - 1)) == 0U);
+}
+
 // (rule: ports-are-bounded)
 BOOST_AUTO_TEST_CASE(a_large_head_or_body_is_refused_before_it_is_stored) {
     http_limits const limits;
