@@ -15,6 +15,7 @@
 #include <memory>
 #include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_pem.hpp>
+#include <quorate/transports/tls_server_name.hpp>
 #include <string>
 #include <vector>
 
@@ -49,15 +50,7 @@ public:
         auto tls = std::make_unique<tls_client>();
         if (!tls->load(how).empty()) return nullptr;
         auto* const ssl = tls->ssl_.get();
-        // No certificate has the zone of an address, or the dot that ends a name.
-        auto name = host.substr(0, host.find('%'));
-        if (name.ends_with('.')) name.pop_back();
-        bool const is_address =
-            X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), name.c_str()) == 1;
-        if (!is_address &&
-            (X509_VERIFY_PARAM_set1_host(SSL_get0_param(ssl), name.c_str(), name.size()) != 1 ||
-             SSL_set_tlsext_host_name(ssl, name.c_str()) != 1))
-            return nullptr;
+        if (!quorate::transports::expect_server_name(*ssl, host)) return nullptr;
         return SSL_set_fd(ssl, socket) == 1 && tls->shake_hands() ? std::move(tls) : nullptr;
     }
 
@@ -75,7 +68,7 @@ public:
         X509_STORE_set_flags(trusted, X509_V_FLAG_PARTIAL_CHAIN);
         if (!how.certificate.empty())
             if (auto bad = load_own(how); !bad.empty()) return bad;
-        SSL_CTX_set_verify(c, SSL_VERIFY_PEER, nullptr);
+        SSL_CTX_set_verify(c, SSL_VERIFY_PEER, &quorate::transports::verify_server_name);
         SSL_CTX_set_min_proto_version(c, TLS1_2_VERSION);
         ssl_.reset(SSL_new(c));
         return ssl_ ? "" : "OpenSSL has no memory";

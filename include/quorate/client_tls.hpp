@@ -22,7 +22,8 @@ namespace quorate::inline v1 {
 ///     .tls = quorate::client_tls{"authority.crt"}
 ///
 /// A server's certificate must be signed by a trusted authority, and name the host of the address
-/// that was dialled. Copies share what was read, and may be used from any thread.
+/// that was dialled. Its common name counts only if it has no alternative names. Copies share what
+/// was read, and may be used from any thread.
 struct client_tls : service::any_client_tls {
     /// Reads the files, which are in PEM, and blocks for that. The constructor of the client
     /// reports what is wrong with them. Without `authorities`, those of the system are trusted.

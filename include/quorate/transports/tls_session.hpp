@@ -21,6 +21,7 @@
 #include <quorate/transports/handshake.hpp>
 #include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_credentials.hpp>
+#include <quorate/transports/tls_server_name.hpp>
 #include <span>
 #include <string>
 #include <utility>
@@ -62,14 +63,8 @@ public:
         side_ = "client";
         SSL_set_connect_state(ssl_.get());
         SSL_set_verify(ssl_.get(), SSL_VERIFY_PEER, &verify);
-        auto* const wanted = SSL_get0_param(ssl_.get());
-        X509_VERIFY_PARAM_set_hostflags(wanted, X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
-        if (X509_VERIFY_PARAM_set1_ip_asc(wanted, host.c_str()) == 1) return;
-        // OpenSSL would check no name if it is empty, and accept any below a leading dot.
-        is_over_ = host.empty() || host.starts_with('.') ||
-                   X509_VERIFY_PARAM_set1_host(wanted, host.data(), host.size()) != 1 ||
-                   SSL_ctrl(ssl_.get(), SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name,
-                            host.data()) != 1;
+        SSL_set_hostflags(ssl_.get(), X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
+        is_over_ = !expect_server_name(*ssl_, std::move(host));
         if (is_over_) why_ = {errc::certificate_invalid, "no certificate can name this host"};
     }
     tls_session(tls_session const&) = delete;
@@ -232,6 +227,7 @@ private:
             X509_STORE_CTX_get_ex_data(walk, SSL_get_ex_data_X509_STORE_CTX_idx()));
         auto& self = *static_cast<tls_session*>(SSL_get_app_data(ssl));
         auto const* const theirs = X509_STORE_CTX_get0_cert(walk);
+        is_good = verify_server_name(is_good, walk);
         if (is_good == 0) {
             self.why_ = refuses(theirs, X509_STORE_CTX_get_error(walk));
         } else if (self.expected_.node && X509_STORE_CTX_get_error_depth(walk) == 0 &&

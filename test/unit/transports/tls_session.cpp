@@ -297,4 +297,34 @@ BOOST_AUTO_TEST_CASE(a_certificate_names_nodes_of_one_cluster_or_of_any) {
     BOOST_TEST(names("https://a,URI:quorate://any/6,URI:quorate://any/7", {{7}, here}));
 }
 
+BOOST_AUTO_TEST_CASE(a_client_accepts_only_a_certificate_that_names_its_host) {
+    authority const a;
+    auto const named = a.make("common.test", "DNS:stock.test,IP:fe80::1");
+    auto const client_identity = without_certificate(a);
+    auto const accepts = [&](tls_files files, std::string const& host) {
+        files.mutual = false;
+        files.authorities.clear();
+        auto const server_identity = take(files);
+        tls_session server{server_identity};
+        tls_session client{client_identity, host};
+        client.shake_hands();
+        for (int i = 0; i < 3; ++i) {
+            pair::carry(client, server);
+            pair::carry(server, client);
+        }
+        return client.is_open();
+    };
+    for (auto const* host : {"stock.test", "stock.test.", "fe80::1", "fe80::1%eth0"})
+        BOOST_TEST(accepts(named, host), host);
+    for (auto const* host : {"common.test", "stock.test..", "stock.test%1", ".test", ".", ""})
+        BOOST_TEST(!accepts(named, host), host);
+
+    auto const files = a.make("stock.test", "URI:quorate://any/9");
+    BOOST_TEST(!accepts(files, "stock.test"));
+    a.openssl("req -new -key stock.test.key -subj /CN=stock.test -out plain.csr");
+    a.openssl("x509 -req -in plain.csr -CA authority.crt -CAkey authority.key -out stock.test.crt");
+    BOOST_TEST(accepts(files, "stock.test"));  // it has no alternative names now
+    BOOST_TEST(!accepts(files, "other.test"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
