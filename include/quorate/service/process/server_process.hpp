@@ -46,6 +46,7 @@ public:
           names_{std::move(names)},
           options_{std::move(options)},
           place_{std::move(place)},
+          manager_{network},
           signals_{network, SIGINT, SIGTERM},
           timer_{network} {}
 
@@ -82,7 +83,7 @@ public:
     void stop() {
         if (std::exchange(is_stopping_, true)) return;
         if (why_stopped_.empty()) why_stopped_ = "this node is shutting down";
-        tell_service_manager(network_, "STOPPING=1");
+        manager_.notify("STOPPING=1");
         clients_.close();
         timer_.cancel();
         error_code ignored;
@@ -117,7 +118,7 @@ private:
         auto text = "clients at " + clients_.address + ", peers at " + node_.local_address();
         if (!place_.advertise.empty()) text += " (listens at " + place_.listen + ")";
         log_.info(text);
-        tell_service_manager(network_, "READY=1\nSTATUS=" + text);
+        manager_.notify("READY=1\nSTATUS=" + text);
         node_.when_stopped([this](error_code, node_status const& status) {
             if (!is_stopping_) stopped_by_itself(status);
         });
@@ -128,7 +129,7 @@ private:
         exit_code_ = 1;
         why_stopped_ = "this node has stopped: " + status.failure.text;
         log_.warn(why_stopped_ + "; clients get " + clients_.rejection + " until it is restarted");
-        tell_service_manager(network_, "STATUS=" + why_stopped_);
+        manager_.notify("STATUS=" + why_stopped_);
     }
     void give_up(std::string const& reason) {
         fail(reason);
@@ -158,6 +159,7 @@ private:
     program_names names_;
     process_options options_;
     peer_place place_;
+    service_manager manager_;
     boost::asio::signal_set signals_;
     boost::asio::steady_timer timer_;  // for the ticks, and after them for the last clients
     node_controls node_;

@@ -6,32 +6,67 @@
 #include <boost/asio/io_context.hpp>
 #include <string>
 #ifndef _WIN32
+#include <sys/un.h>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/local/datagram_protocol.hpp>
 #include <boost/system/error_code.hpp>
+#include <cstddef>
 #include <cstdlib>
+#include <memory>
 #include <quorate/transports/close_on_exec.hpp>
+#include <utility>
 #endif
 
 namespace quorate::inline v1::service {
 
-/// Sends a state such as "READY=1" to systemd, if that has started this process (sd_notify(3)). It
-/// never waits, and a message that cannot be sent is dropped. On Windows it does nothing.
-inline void tell_service_manager([[maybe_unused]] boost::asio::io_context& network,
-                                 [[maybe_unused]] std::string const& state) {
-#ifndef _WIN32
-    using boost::asio::local::datagram_protocol;
-    auto const* const given = std::getenv("NOTIFY_SOCKET");
-    if (!given) return;
-    std::string path{given};
-    if (path.starts_with('@')) path[0] = '\0';  // an abstract socket, which has no file
-    boost::system::error_code ignored;
-    datagram_protocol::socket socket{network};
-    if (transports::open_socket(socket, datagram_protocol{})) return;
-    socket.non_blocking(true, ignored);
-    socket.send_to(boost::asio::buffer(state), datagram_protocol::endpoint{path}, 0, ignored);
+#ifdef _WIN32
+
+class service_manager {
+public:
+    explicit service_manager(boost::asio::io_context&) {}
+    static void notify(std::string const&) {}
+};
+
+#else
+
+/// Reports states to systemd, if that has started this process (sd_notify(3)). Not thread-safe.
+class service_manager {
+public:
+    /// `path` is the manager's socket, or null if there is no manager.
+    explicit service_manager(boost::asio::io_context& network,
+                             char const* path = std::getenv("NOTIFY_SOCKET"))
+        : path_{path ? path : ""}, socket_{network} {
+        if (path_.starts_with('@')) path_[0] = '\0';  // an abstract socket, which has no file
+    }
+
+    /// Sends a state such as "READY=1", and never blocks. While the manager's queue is full, the
+    /// states wait in their order, as work of the context. After any other error they are dropped.
+    void notify(std::string state) {
+        if (!socket_.is_open() && !connect()) return;
+        auto const text = std::make_shared<std::string const>(std::move(state));
+        socket_.async_send(boost::asio::buffer(*text),
+                           [text](boost::system::error_code const&, std::size_t) {});
+    }
+
+private:
+    using protocol = boost::asio::local::datagram_protocol;
+
+    /// Only a connected socket learns when the manager's queue has room again.
+    bool connect() {
+        // Asio throws for a path that is too long.
+        if (path_.empty() || sizeof(sockaddr_un::sun_path) <= path_.size()) return false;
+        if (transports::open_socket(socket_, protocol{})) return false;
+        boost::system::error_code ec;
+        socket_.connect(protocol::endpoint{path_}, ec);
+        if (ec) socket_.close(ec);
+        return socket_.is_open();
+    }
+
+    std::string path_;
+    protocol::socket socket_;
+};
+
 #endif
-}
 
 }  // namespace quorate::inline v1::service
 
