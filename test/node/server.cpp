@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <quorate/client.hpp>
 #include <quorate/server.hpp>
 #include <quorate/threaded_node.hpp>
 #include <set>
@@ -19,6 +20,7 @@
 #include <support/lone_node.hpp>
 #include <support/served_machine.hpp>
 #include <support/stream_caller.hpp>
+#include <vector>
 #include "three_nodes.hpp"
 
 BOOST_AUTO_TEST_SUITE(node_server)
@@ -253,6 +255,17 @@ BOOST_AUTO_TEST_CASE(the_results_of_writes_cannot_take_all_memory) {
     BOOST_TEST(first[errc::ok] + first[errc::outcome_unknown] == 40);
     // Now the server expects large results, and refuses writes before it executes them.
     BOOST_TEST((outcomes_of(10, 41) == std::map<errc, int>{{errc::ok, 1}, {errc::queue_full, 9}}));
+}
+
+BOOST_AUTO_TEST_CASE(a_client_with_a_session_gets_all_results_from_a_server_with_little_memory) {
+    served_node<quorate::sessions<printer>> s{{.limits = {.memory_bytes_max = 256U << 10U}}};
+    quorate::client<printer> client{s.context.get_executor(),
+                                    {.servers = {s.address}, .timeout = 2min}};
+    std::vector<std::future<std::string>> results(20);
+    for (auto& r : results)
+        r = client.async_propose(printer::print{100'000}, boost::asio::use_future);
+    for (auto& r : results) BOOST_TEST(r.get().size() == 100'000U);
+    BOOST_TEST(s.post("queries/count", "").has(R"("result":20,)"));
 }
 
 BOOST_AUTO_TEST_CASE(a_result_without_room_makes_the_outcome_of_an_http_write_unknown) {
