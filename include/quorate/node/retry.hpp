@@ -17,7 +17,7 @@
 #include <optional>
 #include <quorate/clocks/steady.hpp>
 #include <quorate/codecs/splitmix64.hpp>
-#include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>

@@ -5,9 +5,11 @@
 
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <cassert>
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/fwd.hpp>
@@ -75,10 +77,11 @@ public:
     QUORATE_OF_ENGINE void cancel_request(cancellation c);
 
     /// Keeps `share` until all else of this engine is destroyed. A node that owns its execution
-    /// context uses it to keep that context for its servers and deferred calls. Precondition: no
-    /// other thread uses the engine yet.
+    /// context uses it to keep that context for its servers and deferred calls. Call it before any
+    /// other thread uses the engine. Precondition: it was not called before.
     template <class Share>
     void keep_alive(Share share) {
+        assert(!context_share_);
         context_share_ = {new Share{std::move(share)},
                           [](void* s) { delete static_cast<Share*>(s); }};
     }
@@ -103,19 +106,6 @@ private:
     executor_type executor_;
     std::atomic<std::uint64_t> last_id_{0};
     mutable std::atomic<std::uint32_t> shares_{0};
-};
-
-/// Gives the engine of a node to what is built beside the node (backups/take.hpp).
-struct engine_access {
-    template <class Node>
-    static auto const& of(Node const& n) {
-        return n.engine_;
-    }
-    /// Makes the node of a new engine, which must have a state machine of the node's type.
-    template <class Node, class Policies>
-    static Node adopt(boost::intrusive_ptr<engine<Policies>> made) {
-        return Node{std::move(made)};
-    }
 };
 
 }  // namespace quorate::inline v1::driver
