@@ -17,6 +17,8 @@ class shared_bytes;
 struct default_policies;
 template <class Machine, class Policies = default_policies>
 class node;
+template <class Machine, class Policies = default_policies>
+class threaded_node;
 template <class Policies = default_policies>
 struct node_options;
 template <class Machine, class Policies = default_policies>

@@ -4,6 +4,7 @@
 #define QUORATE_THREADED_NODE_HPP
 
 #include <future>
+#include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/node/until.hpp>
@@ -28,7 +29,7 @@ namespace quorate::inline v1 {
 /// A `server`, an `admin_server` or a deferred call may outlive this object. The thread and its
 /// context then stay until the last of them is destroyed, and end in the background. Anything else
 /// that uses `get_executor()` must be destroyed before this object.
-template <class Machine, class Policies = default_policies>
+template <class Machine, class Policies>
 class threaded_node : private service::context_thread, public node<Machine, Policies> {
 public:
     /// Starts the thread and makes an idle node. `machine` is optional: the initial state or a

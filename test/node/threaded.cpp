@@ -49,6 +49,18 @@ private:
     std::promise<void> promise_;
 };
 
+struct counting_node : threaded {
+    using threaded::threaded;
+
+    template <class Handler>
+    void async_propose(command const& c, Handler handler) {
+        ++proposals;
+        threaded::async_propose(c, std::move(handler));
+    }
+
+    int proposals = 0;
+};
+
 struct fixture {
     wal_test::temporary_directory directory;
     asio::thread_pool disk{2};
@@ -153,6 +165,13 @@ BOOST_FIXTURE_TEST_CASE(the_handler_of_a_retried_write_may_destroy_it, fixture) 
     submitted.set_value();
     BOOST_TEST(!result_of(written.get_future()));
     application.join();
+}
+
+BOOST_FIXTURE_TEST_CASE(a_retried_write_uses_the_function_of_a_derived_class, fixture) {
+    counting_node node{options};
+    start(node);
+    result_of(quorate::async_propose_until(node, 1, std::chrono::seconds{60}, asio::use_future));
+    BOOST_TEST(node.proposals != 0);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_thread_stays_for_a_deferred_call_and_then_ends, fixture) {

@@ -118,6 +118,14 @@ private:
     bool is_unsure_ = false;  ///< a try may have been executed
 };
 
+/// False for a program's derived class, which may have its own `async_propose`.
+template <class Node>
+inline constexpr bool is_library_node = false;
+template <class Machine, class Policies>
+inline constexpr bool is_library_node<node<Machine, Policies>> = true;
+template <class Machine, class Policies>
+inline constexpr bool is_library_node<threaded_node<Machine, Policies>> = true;
+
 template <class Machine, class Policies>
 auto engine_of(node<Machine, Policies> const& n) {
     return driver::engine_access::of(n);
@@ -127,7 +135,7 @@ auto engine_of(node<Machine, Policies> const& n) {
 /// after the node is destroyed. A program's own type with the interface of a node must stay alive.
 template <class Node>
 auto proposer_of(Node& n) {
-    if constexpr (requires { retries::engine_of(n); }) {
+    if constexpr (is_library_node<Node>) {
         return [engine = retries::engine_of(n)](auto const& command, auto self) {
             using engine_type = std::remove_reference_t<decltype(*engine)>;
             driver::initiate_propose<engine_type, typename Node::machine_type>{engine}(
@@ -237,7 +245,8 @@ auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
 namespace quorate::inline v1 {
 
 /// Proposes a command to this node, and again as long as a try may help (pause_before_retry) and
-/// `patience` lasts. If the node is destroyed meanwhile, the next try fails with not_running.
+/// `patience` lasts. If the node is destroyed meanwhile, the next try fails with not_running. A
+/// `Node` that is not exactly a `node` or a `threaded_node` must live until this completes.
 ///
 /// Completes as `node::async_propose` does, with the outcome of the last try: whatever ends as
 /// rejected was not executed in any of them. Cancellation: ends a try as `async_propose` does, and

@@ -11,7 +11,6 @@
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/machine/node_calls.hpp>
 #include <quorate/transport.hpp>
 #include <utility>

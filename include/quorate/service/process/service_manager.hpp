@@ -42,7 +42,7 @@ public:
     /// Sends a state such as "READY=1", and never blocks. While the manager's queue is full, the
     /// states wait in their order, as work of the context. After any other error they are dropped.
     void notify(std::string state) {
-        if (!socket_.is_open() && !connect()) return;
+        if (!connect()) return;
         auto const text = std::make_shared<std::string const>(std::move(state));
         socket_.async_send(boost::asio::buffer(*text),
                            [text](boost::system::error_code const&, std::size_t) {});
@@ -51,15 +51,15 @@ public:
 private:
     using protocol = boost::asio::local::datagram_protocol;
 
-    /// Only a connected socket learns when the manager's queue has room again.
+    /// Only a connected socket learns when the manager's queue has room again. It connects for
+    /// each state, because a manager that restarts may bind a new socket to the path.
     bool connect() {
         // Asio throws for a path that is too long.
         if (path_.empty() || sizeof(sockaddr_un::sun_path) <= path_.size()) return false;
-        if (transports::open_socket(socket_, protocol{})) return false;
+        if (!socket_.is_open() && transports::open_socket(socket_, protocol{})) return false;
         boost::system::error_code ec;
         socket_.connect(protocol::endpoint{path_}, ec);
-        if (ec) socket_.close(ec);
-        return socket_.is_open();
+        return !ec;
     }
 
     std::string path_;

@@ -5,6 +5,7 @@
 #include <boost/asio/local/datagram_protocol.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <filesystem>
 #include <quorate/service/process/service_manager.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
@@ -29,6 +30,22 @@ BOOST_AUTO_TEST_CASE(states_wait_in_order_while_the_queue_is_full) {
         std::string state(100, '\0');
         state.resize(systemd.receive(boost::asio::buffer(state)));
         BOOST_REQUIRE(state == "STATUS=" + std::to_string(i));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_manager_that_binds_its_path_again_gets_the_next_state) {
+    using protocol = boost::asio::local::datagram_protocol;
+    wal_test::temporary_directory const directory;
+    auto const path = directory.path() + "/notify";
+    boost::asio::io_context context;
+    service_manager manager{context, path.c_str()};
+    for (std::string const state : {"READY=1", "STOPPING=1"}) {
+        std::filesystem::remove(path);
+        protocol::socket const systemd{context, protocol::endpoint{path}};
+        manager.notify(state);
+        context.restart();
+        context.run();
+        BOOST_TEST(systemd.available() == state.size());
     }
 }
 #endif
