@@ -76,6 +76,8 @@ struct received_snapshot {
     instant moved;             ///< when `done` last rose
     instant since;             ///< when this leader first heard of it ...
     std::uint64_t before = 0;  ///< ... and what was done then
+    /// When the transfer was last seen waiting for other groups' transfers; max() if it does not.
+    instant queued_at = instant::max();
     friend bool operator==(received_snapshot const&, received_snapshot const&) = default;
 };
 
@@ -102,6 +104,8 @@ struct peer {
     bool arrived = false;    ///< it has said that it may campaign; stays true in a session
     bool declines = false;   ///< it would not take an office that is offered to it
     bool repairs = false;    ///< it gets back what its disk has lost (repair.hpp)
+    /// Its host reports a slow disk. Only a group that can rest knows that (rest.hpp).
+    bool has_slow_disk = false;
     /// Refusals that led nowhere since `match` last rose; at most refusals_max.
     std::uint8_t refusals = 0;
     /// Of the newest run of it that said so; none if none did.

@@ -359,6 +359,23 @@ public:
         s_.now = now;
         on_session_ended(s_, node);
     }
+    /// Tells a leader which members have slow disks. It calls `is_slow(node_id)` for each member.
+    template <class F>
+    void note_slow_disks(F is_slow, instant now)
+        requires Rests
+    {
+        s_.now = now;
+        core::note_slow_disks(s_, is_slow);
+    }
+    /// Tells a leader whose snapshots wait for other groups' work. It calls `is_queued(node_id)`
+    /// for each member that receives a snapshot.
+    template <class F>
+    void note_queued_snapshots(F is_queued, instant now)
+        requires Rests
+    {
+        s_.now = now;
+        core::note_queued_snapshots(s_, is_queued);
+    }
     /// Whether this node runs the short timers: it neither rests nor pauses.
     bool is_awake() const
         requires Rests

@@ -31,7 +31,7 @@ void send_heartbeat(state<Rules>& s, leader& l, std::size_t at, effects& out) {
     p.told_commit = std::min(s.commit, p.match);
     messages::heartbeat beat{p.session, l.round, p.told_commit};
     if constexpr (can_rest<Rules>)
-        beat.rests = s.rest.round != 0 && p.is_caught_up(s.log.last_index());
+        beat.rests = s.rest.round != 0 && (p.is_caught_up(s.log.last_index()) || p.has_slow_disk);
     out.messages.push_back(request(s, s.voters.members()[at], beat));
 }
 

@@ -4,6 +4,7 @@
 #define QUORATE_CORE_TRANSFER_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <optional>
 #include <quorate/core/election.hpp>
@@ -58,16 +59,16 @@ void hand_over_to(state<Rules>& s, leader& l, std::size_t position, bool ask_fir
 }
 
 /// The best voter to hand over to: one that answers and holds what is committed, if there is such a
-/// voter; of these one that does not decline (rule: stalled-leader-offers-office); of these the one
-/// that holds most of the log; of these the one with the highest priority. None if there is no
-/// other voter.
+/// voter; of these one that does not decline (rule: stalled-leader-offers-office); of these one
+/// without a slow disk; of these the one that holds most of the log; of these the one with the
+/// highest priority. None if there is no other voter.
 template <class Rules>
 std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l) {
     std::optional<std::size_t> best;
     auto const rank = [&](std::size_t at) {
         auto const& p = l.peers[at];
         return std::tuple{p.reachable() == reachability::yes && s.commit <= p.match, !p.declines,
-                          p.match, s.priority(at)};
+                          !p.has_slow_disk, p.match, s.priority(at)};
     };
     for (std::size_t at = 0; at < l.peers.size(); ++at)
         if (s.voters.is_voter(at) && !s.is_self(at) && (!best || rank(*best) < rank(at))) best = at;
@@ -129,8 +130,13 @@ void begin_backoff(state<Rules>& s, member_id who) {
 }
 
 /// Whether this leader would hand over to the member if it had a higher priority.
+/// Precondition: this leader is a member.
 template <class Rules>
 bool may_be_preferred(state<Rules> const& s, leader const& l, std::size_t at) {
+    assert(s.voters.position(s.self));
+    // Writes would wait while a slow disk stores its vote (rule: rest-skips-slow-disks).
+    if (l.peers[at].has_slow_disk && !l.peers[*s.voters.position(s.self)].has_slow_disk)
+        return false;
     return is_fit_to_lead(s, l, at) && !has_backoff(s, s.voters.members()[at]);
 }
 
