@@ -145,6 +145,13 @@ namespace quorate::inline v1::transports {
 ///   they end with `queue_full`.
 /// - `bool has_full_member()` is asked before a leader appends commands, including forwarded ones.
 ///   If it returns true, they end with `host_full`.
+///
+/// Two more are optional. A leader calls them in each batch:
+///
+/// - `bool has_slow_disk(node_id)`: the group may rest although that member has not stored the
+///   whole log. Once that no longer holds, call the receiver's `on_disk_recovered()`.
+/// - `bool is_snapshot_queued(node_id)`: the snapshot for that member waits for other groups'
+///   transfers, so a membership change must not time out.
 template <class T>
 concept peer_watcher = requires { requires T::watches_peers; };
 

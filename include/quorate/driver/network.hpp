@@ -72,6 +72,7 @@ public:
         put(answered{id, peer, why});
     }
     void on_certificate(certificate_status const& own) { put(aged{own}); }
+    void on_disk_recovered() { wake_(node_); }
 
     /// All that has come, in order; valid until the next `take`. (Two buffers take turns, so that
     /// both keep their memory.)
@@ -259,6 +260,16 @@ public:
         requires transports::peer_watcher<Transport>
     {
         return endpoint_ && endpoint_->has_full_member();
+    }
+    bool has_slow_disk([[maybe_unused]] node_id id) {
+        if constexpr (requires { endpoint_->has_slow_disk(id); })
+            return endpoint_ && endpoint_->has_slow_disk(id);
+        else return false;
+    }
+    bool is_snapshot_queued([[maybe_unused]] node_id to) {
+        if constexpr (requires { endpoint_->is_snapshot_queued(to); })
+            return endpoint_ && endpoint_->is_snapshot_queued(to);
+        else return false;
     }
 
     void close() {

@@ -169,6 +169,14 @@ public:
         step([&](auto& raft, auto& effects) { raft.wake(now(), effects); });
     }
 
+    /// See raft::note_queued_snapshots().
+    template <class F>
+    void note_queued_snapshots(F is_queued)
+        requires rests
+    {
+        raft_->note_queued_snapshots(is_queued, now());
+    }
+
     /// `for_watcher`: a watcher has asked the leader in this batch.
     void on_timer(bool for_watcher) {
         // A read for a follower that waits for its time does not mean that the node is idle. Nor
@@ -214,6 +222,9 @@ public:
     /// batch: the caller who hears of it often has another write, which takes it along.
     void replicate() {
         if (!works()) return;
+        if constexpr (rests)
+            raft_->note_slow_disks([this](node_id id) { return network_.has_slow_disk(id); },
+                                   now());
         for (bool has_more = true; has_more && !failure_;) {
             auto&& effects = no_effects();
             raft_->replicate(effects, !batch_.is_last_call);

@@ -209,6 +209,8 @@ public:
         else if (which == lane::machine) machine_.run();
         else snapshots_.run(which);
     }
+    /// See snapshots::queue().
+    bool queue_snapshot_job(lane which) { return snapshots_.queue(which); }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
         if (which == lane::disk) end_disk();

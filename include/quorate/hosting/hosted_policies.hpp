@@ -67,6 +67,7 @@ template <class Observer, class Store>
 struct observed_by {
     using type = Store;
     static auto options(Observer&, group_id, auto o) { return o; }
+    static auto& log_of(auto const& o) { return *o.log; }
 };
 template <class Observer, class Store>
     requires requires { typename Observer::template store_hook<Store>; }
@@ -83,6 +84,13 @@ struct hosted_policies : Policies {
     using snapshot_store = group_snapshot_store<Policies>;
     using entropy = seeded_entropy;
     using observer = group_observer<typename Policies::observer>;
+
+    static constexpr bool queues_snapshot_jobs = true;
+    /// The engine calls it instead of posting the job to `disk`.
+    template <class Options, class Job>
+    static void post_snapshot_job(Options const& o, Job job, bool is_long) {
+        group_store::log_of(o.store).post_snapshot_job(std::move(job), is_long);
+    }
 };
 
 /// The options of a host's node, with views that the host has made.

@@ -16,6 +16,7 @@
 #include <quorate/certificate_status.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/hosting/disk_watch.hpp>
 #include <quorate/hosting/group_sessions.hpp>
 #include <quorate/hosting/introduction.hpp>
 #include <quorate/hosting/kept_hellos.hpp>
@@ -56,6 +57,8 @@ struct link_listener {
     std::function<void(certificate_status const&)> on_certificate;
     /// Asked at least once per heartbeat interval, for the pulses.
     std::function<reached_limits()> limits;
+    /// Asked as often.
+    std::function<disk_health()> disk{};
 };
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
@@ -89,11 +92,13 @@ public:
         void* receiver;
         void (*on_parcel)(void*, parcel&&, cluster_id);
         void (*on_event)(void*, group_event const&, certificate_status const&);
+        void (*on_disk_recovered)(void*);
         std::uint64_t serial;       ///< tells it from earlier ports of its group
         std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
         std::uint32_t pending_writes = 0;
         bool is_awake = false;
         bool knows_expired = false;
+        bool knows_slow_disk = false;  ///< and must be told when a disk recovers
     };
 
     /// The object lives until `release`, or until the execution context is destroyed.
@@ -175,6 +180,7 @@ public:
                   [](void* r, group_event const& e, certificate_status const& own) {
                       tell(*static_cast<Receiver*>(r), e, own);
                   },
+                  [](void* r) { report_recovery(*static_cast<Receiver*>(r)); },
                   ++ports_made_};
         auto& p = ports_.emplace(group.value, std::move(made)).first->second;
         // The node dials its peers right after this call, and the hellos should find that done.
@@ -252,6 +258,15 @@ public:
     bool has_full_member(port const& p) const {
         return !reached_.takes_writes() || p.sessions.reaches_full_host(table_);
     }
+    /// Nodes ask for this. Telling all groups of each slow sync would cost more than the sync.
+    bool has_slow_disk(port& p, node_id id) {
+        if (!slow_hosts_.contains(id)) return false;
+        p.knows_slow_disk = true;
+        return true;
+    }
+    bool is_snapshot_queued(port const& p, node_id to) const {
+        return turns_.is_queued(p.sessions.group().value, to, table_.now());
+    }
 
 private:
     friend driver::context_watch<pointer>;
@@ -328,13 +343,18 @@ private:
 
     void on_parcel(parcel&& p) {
         auto const before = table_.version();
-        if (!table_.on_frame(p.message.from.id)) return;
+        if (disk_ == disk_health::hung || !table_.on_frame(p.message.from.id)) return;
         if (before != table_.version()) on_table_changed();
         if (p.group != 0) return route(std::move(p));
         if (auto const* const beat = std::get_if<messages::heartbeat>(&p.message.body))
-            table_.on_pulse(p.message.from.id, from_pulse(*beat));
+            on_pulse(p.message.from.id, *beat);
         else if (auto i = to_introduction(p)) on_introduction(p.message.from.id, std::move(*i));
         deliver_events();
+    }
+
+    void on_pulse(node_id from, messages::heartbeat const& beat) {
+        table_.on_pulse(from, from_pulse(beat));
+        set_slow_disk(from, (beat.round & slow_disk_bit) != 0);
     }
 
     /// A group hears of a lost link before any message. Otherwise a follower would refuse its vote
@@ -349,6 +369,7 @@ private:
         if (!cluster) return say(p.message.from.id, {group, introduction::ended{}});
         bool const asks_for_chunk = std::holds_alternative<messages::chunk_request>(p.message.body);
         if (asks_for_chunk && !turns_.admit(p, table_.now())) return;
+        if (turns_.on_message(p.group, p.message, table_.now())) schedule_round();
         to->on_parcel(to->receiver, std::move(p), cluster);
     }
 
@@ -452,6 +473,11 @@ private:
         }
     }
 
+    template <class Receiver>
+    static void report_recovery([[maybe_unused]] Receiver& r) {
+        if constexpr (requires { r.on_disk_recovered(); }) r.on_disk_recovered();
+    }
+
     // ---- the sweep
 
     /// In ascending order, which does not depend on the hash table.
@@ -484,6 +510,26 @@ private:
         }
     }
 
+    // ---- slow and hung disks
+
+    /// While its disk hangs, a host neither sends nor accepts a frame, so its links stay down
+    /// (rule: hung-host-withdraws).
+    void set_disk_health(disk_health health) {
+        if (std::exchange(disk_, health) == health) return;
+        if (health == disk_health::hung) table_.take_all_down();
+        set_slow_disk(self_.id, health != disk_health::good);
+    }
+    void set_slow_disk(node_id id, bool is_slow) {
+        if (is_slow) slow_hosts_.insert(id);
+        if (is_slow || slow_hosts_.erase(id) == 0) return;
+        for (group_id const group : groups_where([](port const& p) { return p.knows_slow_disk; })) {
+            find(group)->knows_slow_disk = false;
+            pace([this, group] {
+                if (auto const* const p = find(group)) p->on_disk_recovered(p->receiver);
+            });
+        }
+    }
+
     // ---- rounds and ticks
 
     void on_table_changed() {
@@ -498,8 +544,10 @@ private:
     void end_round() {
         if (endpoint_ && std::exchange(has_table_changed_, false)) {
             table_.settle(*endpoint_);
-            for (node_id const id : table_.take_changed())
+            for (node_id const id : table_.take_changed()) {
+                turns_.on_link_changed(id);
                 enqueue_where([id](port const& p) { return p.sessions.knows(id); });
+            }
             if (listener_.on_change) listener_.on_change();
         }
         for (group_id const group : std::exchange(attached_, {}))
@@ -531,6 +579,7 @@ private:
         auto const before = table_.version();
         table_.advance(
             std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
+        if (listener_.disk) set_disk_health(listener_.disk());
         for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
         has_table_changed_ |= before != table_.version();
         sweep_.add_due(table_.now());
@@ -538,7 +587,7 @@ private:
         if (pulse_at_ <= now) pulse(now);
         forget_unused_links();
         table_.report_long_down(reported_after, [this](node_id id, link const& l) {
-            if (!listener_.on_long_down || !is_used(id)) return false;
+            if (!listener_.on_long_down || disk_ == disk_health::hung || !is_used(id)) return false;
             listener_.on_long_down(id, l);
             return true;
         });
@@ -552,7 +601,12 @@ private:
         for (auto const& [id, l] : table_.all())
             if (l.is_dialled) pulse(l.who);
     }
-    void pulse(member_id to) { endpoint_->send({{self_, to, {}, {}, to_pulse(reached_)}, {}, {}}); }
+    void pulse(member_id to) {
+        if (disk_ == disk_health::hung) return;
+        auto beat = to_pulse(reached_);
+        if (disk_ == disk_health::slow) beat.round |= slow_disk_bit;
+        endpoint_->send({{self_, to, {}, {}, beat}, {}, {}});
+    }
 
     bool is_used(node_id id) const {
         return std::ranges::any_of(ports_,
@@ -569,6 +623,7 @@ private:
         for (node_id const id : unused) {
             endpoint_->disconnect(id);
             table_.forget(id);
+            slow_hosts_.erase(id);
             has_table_changed_ = true;
         }
     }
@@ -597,6 +652,9 @@ private:
     std::string address_;
     certificate_status certificate_;
     reached_limits reached_;  ///< by this host
+
+    disk_health disk_ = disk_health::good;  ///< of this host
+    std::set<node_id> slow_hosts_;          ///< by their last pulses; may include this host
 
     link_table table_;
     session_context context_;

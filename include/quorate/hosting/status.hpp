@@ -83,6 +83,9 @@ struct host_status {
     std::size_t leaderless = 0;
     std::size_t degraded = 0;
     std::vector<group_trouble> troubles;  ///< the worst `troubles_max` of them
+
+    /// A sync of its log has lasted ten election timeouts. Its links are down until the sync ends.
+    bool is_disk_hung = false;
 };
 
 }  // namespace quorate::inline v1

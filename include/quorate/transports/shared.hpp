@@ -80,6 +80,8 @@ public:
     }
     bool may_write() { return !port_ || links_->may_write(*port_); }
     bool has_full_member() { return port_ && links_->has_full_member(*port_); }
+    bool has_slow_disk(node_id id) { return port_ && links_->has_slow_disk(*port_, id); }
+    bool is_snapshot_queued(node_id to) { return port_ && links_->is_snapshot_queued(*port_, to); }
 
 private:
     boost::intrusive_ptr<Links> links_;

@@ -329,11 +329,50 @@ BOOST_AUTO_TEST_CASE(snapshots_beyond_the_bound_wait_for_their_turn) {
     last.message.to = replica_identity(2).self;
     BOOST_TEST(nodes[0].end.send(parcel{last}));
     host.run();
+    BOOST_TEST((asked() == 1U && nodes[1].end.is_snapshot_queued({2})));
+    host.receive(message_of(2, 1, messages::snapshot_reply{{}, {}, {}, 1, 2}));
+    --nodes[0].parcels;
+    host.run();
     BOOST_TEST(asked() == 2U);
-    host.pass(1s);
+    host.pass(3s);  // its requests may wait in the link, which has just delivered a chunk
     BOOST_TEST(asked() == 2U);
     host.pass(100ms);
     BOOST_TEST(asked() == 3U);
+}
+
+// (rule: rest-skips-slow-disks)
+BOOST_FIXTURE_TEST_CASE(only_nodes_that_saw_a_slow_disk_hear_of_its_recovery, linked) {
+    lone_replica other{host, 8};
+    other.meet(2);
+    BOOST_TEST(!other.end.has_slow_disk({2}));
+    messages::heartbeat const slow{{}, hosting::slow_disk_bit, {}};
+    host.receive({{host_identity(2).self, {}, {}, {}, slow}, {}, {}});
+    BOOST_TEST((node.end.has_slow_disk({2}) && !node.end.has_slow_disk({1})));
+    host.pass(100ms);
+    BOOST_TEST(!node.end.has_slow_disk({2}));
+    BOOST_TEST(node.heard() == lines{"disk recovered"}, each);
+    BOOST_TEST(other.heard().empty());
+}
+
+// (rule: hung-host-withdraws)
+BOOST_AUTO_TEST_CASE(a_host_with_a_hung_disk_sends_no_pulse_and_accepts_none) {
+    auto health = hosting::disk_health::good;
+    hosting::link_listener listener;
+    listener.disk = [&] { return health; };
+    lone_host host{{}, listener};
+    lone_replica node{host, 7};
+    node.meet(2);
+    health = hosting::disk_health::hung;
+    host.pass(100ms);
+    BOOST_TEST(node.heard() == both_lost, each);
+    host.bring_up(2);
+    host.pass(500ms);
+    BOOST_TEST((!host.is_up(2) && host.wire.flushed.empty()));
+    health = hosting::disk_health::slow;
+    host.pass(200ms);
+    BOOST_TEST(host.is_up(2));
+    BOOST_TEST(std::get<messages::heartbeat>(host.wire.flushed.at(0).message.body).round ==
+               hosting::slow_disk_bit);
 }
 
 BOOST_AUTO_TEST_CASE(tasks_run_at_the_pace_of_the_sweep_and_are_dropped_by_close) {

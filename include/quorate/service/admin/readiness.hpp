@@ -37,10 +37,10 @@ inline std::string why_not_ready(node_status const& status) {
     return status.behind ? "it is far behind in applying the log" : "";
 }
 
-/// The same for a host, which is ready while it runs, even if some groups are in trouble.
+/// The same for a host, which is ready while it runs and syncs, even if some groups are in trouble.
 inline std::string why_not_ready(host_status const& status) {
     if (status.failure) return "this host has stopped: " + status.failure.text;
-    if (status.state == run_state::running) return "";
+    if (status.state == run_state::running) return status.is_disk_hung ? "its disk hangs" : "";
     return status.state < run_state::running ? "this host is starting"
                                              : "this host is shutting down";
 }

@@ -107,6 +107,14 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_far_behind_is_not_ready) {
     BOOST_TEST(service::why_not_ready(s) == "it is far behind in applying the log");
 }
 
+BOOST_AUTO_TEST_CASE(a_host_whose_disk_hangs_is_not_ready) {
+    host_status host;
+    host.state = run_state::running;
+    BOOST_TEST(service::why_not_ready(host) == "");
+    host.is_disk_hung = true;
+    BOOST_TEST(service::why_not_ready(host) == "its disk hangs");
+}
+
 BOOST_AUTO_TEST_CASE(a_transfer_tells_who_leads_and_for_how_long) {
     auto r = report();
     BOOST_TEST(service::transferred({2}, service::view_of(r, status()).members) == "node 2 leads");
