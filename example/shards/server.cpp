@@ -101,7 +101,7 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
 /// Runs until SIGINT or SIGTERM, or until the host fails.
 quorate::failure run(settings const& s) {
     asio::io_context context{1};
-    asio::thread_pool disk{2};
+    asio::thread_pool disk{4};
     quorate::host_options<> const options{.id = {s.id},
                                           .name = s.name,
                                           .directory = s.directory,

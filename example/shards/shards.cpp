@@ -55,7 +55,7 @@ struct server {
     }
 
     asio::io_context context{1};
-    asio::thread_pool disk{2};
+    asio::thread_pool disk{4};
     asio::executor_work_guard<asio::io_context::executor_type> work{context.get_executor()};
     shard_host host;
     std::thread thread{[this] { context.run(); }};

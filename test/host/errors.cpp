@@ -26,6 +26,7 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
         {"pending_writes_max", [](auto& o) { o.pending_writes_max = 0; }},
         {"wakes_per_second", [](auto& o) { o.wakes_per_second = 99; }},
         {"snapshot_transfers_max", [](auto& o) { o.snapshot_transfers_max = 0; }},
+        {"snapshot_jobs_max", [](auto& o) { o.snapshot_jobs_max = 0; }},
         {"group_log_bytes_max", [](auto& o) { o.group_log_bytes_max = 1; }},
         {"small_state_bytes_max", [](auto& o) { o.small_state_bytes_max = (1U << 20U) + 1; }},
         {"entry_bytes_max", [](auto& o) { o.node.entry_bytes_max = 64U << 20U; }},

@@ -33,6 +33,7 @@ failure check_options(host_options<Policies> const& o) {
     if (o.pending_writes_max == 0) return bad("pending_writes_max: must be positive");
     if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
     if (o.snapshot_transfers_max == 0) return bad("snapshot_transfers_max: must be positive");
+    if (o.snapshot_jobs_max == 0) return bad("snapshot_jobs_max: must be positive");
     if (records::command_bytes_max < o.node.entry_bytes_max)
         return bad("entry_bytes_max: must not exceed 63 MiB on a host");
     if (o.group_log_bytes_max < o.node.entry_bytes_max)

@@ -93,6 +93,10 @@ struct host_options {
     /// all later states of that replica, and all states of a durable machine. 0: always files.
     /// At most 1 MiB.
     std::uint64_t small_state_bytes_max = 64U << 10U;
+    /// How many jobs on snapshots are posted to `disk` at a time. As many again may save or load
+    /// states of more than 1 MiB. At least 1. The log never waits for a thread if `disk` has twice
+    /// this number, one more for backups, and one for the log.
+    std::uint32_t snapshot_jobs_max = 1;
 };
 
 }  // namespace quorate::inline v1
