@@ -49,7 +49,8 @@ public:
     template <class F>
     void execute(F&& f) const {
         if (process_->dead) return;
-        auto delay = cost_->draw(*world_);
+        bool const is_pool = kind_ == kind::disk && !process_->disk_threads.empty();
+        auto delay = is_pool ? take_thread() : cost_->draw(*world_);
         if (kind_ == kind::cpu) {
             // A disk job posts its completion. That may come long after the bytes are durable.
             if (process_->in_disk_job)
@@ -83,6 +84,13 @@ public:
 private:
     friend sync_event;
 
+    /// Gives a job to the disk thread that is free first. Returns the time until the job is done.
+    duration take_thread() const {
+        auto& free_at = *std::ranges::min_element(process_->disk_threads);
+        auto const takes = latency{cost_->least, cost_->most}.draw(*world_);
+        free_at = std::max(std::max(free_at, world_->now()) + takes, cost_->hangs_until);
+        return free_at - world_->now();
+    }
     executor with(bool never) const {
         auto e = *this;
         e.never_ = never;

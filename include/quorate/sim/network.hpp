@@ -23,6 +23,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -34,6 +35,7 @@ struct packet {
     transports::frame_head head;
     std::uint8_t kind;
     bool bulk;
+    bool is_chunk;
     std::uint64_t group;
     shared_bytes beside;
 
@@ -41,6 +43,7 @@ struct packet {
     explicit packet(parcel const& p, std::uint64_t endpoint = 0)
         : kind{transports::message_kind(p.message)},
           bulk{transports::is_bulk(endpoint, p)},
+          is_chunk{std::holds_alternative<messages::chunk_reply>(p.message.body)},
           group{endpoint == transports::any_group ? p.group : 0},
           beside{shared_bytes::allocate(transports::beside_size(p))} {
         transports::encode_head(head, group, p);
@@ -72,6 +75,8 @@ struct network_faults {
     std::uint32_t straggle = 0;   ///< and so many arrive late and out of order
     duration straggle_most = std::chrono::milliseconds{300};
     std::uint32_t bytes_per_ms = 0;  ///< of bulk parcels on one link; 0: without a bound
+    /// If not 0, chunks of snapshots have their own connection, with this rate.
+    std::uint32_t chunk_bytes_per_ms = 0;
 };
 
 struct network_counts {
@@ -303,14 +308,15 @@ private:
         bool up = false;  ///< a connection exists; the same in both directions
         std::uint32_t cuts = 0;
         /// Of control parcels, and of bulk ones, which they pass (transports/outbox.hpp).
-        std::array<instant, 2> last_arrival{};
+        /// The third is of chunks, if they have their own connection.
+        std::array<instant, 3> last_arrival{};
         instant stalled_until{};
         instant found_at{};  ///< when the look-up of the other one's name ends
         instant rejects_until{};
 
         void calm() {
             cuts = 0;
-            stalled_until = found_at = rejects_until = {};
+            stalled_until = found_at = rejects_until = last_arrival[2] = {};
         }
     };
 
@@ -346,10 +352,13 @@ private:
         auto& l = at(from, to);
         auto when =
             std::max(world_.now() + dice_.between(f.delay_least, f.delay_most), l.stalled_until);
-        auto& last = l.last_arrival[p.bulk ? 1 : 0];
+        std::size_t lane = p.bulk ? 1 : 0;
+        if (p.is_chunk && f.chunk_bytes_per_ms != 0) lane = 2;
+        auto const rate = std::array{0U, f.bytes_per_ms, f.chunk_bytes_per_ms}[lane];
+        auto& last = l.last_arrival[lane];
         when = std::max(when, last);
-        if (p.bulk && f.bytes_per_ms != 0)
-            when += std::chrono::milliseconds{1} * (p.head.size + p.beside.size()) / f.bytes_per_ms;
+        if (rate != 0)
+            when += std::chrono::milliseconds{1} * (p.head.size + p.beside.size()) / rate;
         last = when;
         // Later ones overtake it, but it overtakes nobody. Otherwise a question would pass a second
         // of queue, and its answer would make the leader send once more what is still in the queue.

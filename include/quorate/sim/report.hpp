@@ -43,9 +43,11 @@ struct fleet_counts {
     std::uint64_t state_files = 0;   ///< ... or needed a file
     std::uint64_t refusals = 0;      ///< writes that got queue_full
     std::uint64_t stops = 0;         ///< graceful ones, of a host
+    std::uint64_t hung_disks = 0;    ///< that the other hosts had to do without
+    std::uint64_t slow_disks = 0;    ///< likewise
 
     using counter = std::pair<std::string_view, std::uint64_t fleet_counts::*>;
-    static constexpr std::array<counter, 12> counters() {
+    static constexpr std::array<counter, 14> counters() {
         return {{{"created", &fleet_counts::created},
                  {"moved", &fleet_counts::moved},
                  {"destroyed", &fleet_counts::destroyed},
@@ -57,7 +59,9 @@ struct fleet_counts {
                  {"small_states", &fleet_counts::small_states},
                  {"state_files", &fleet_counts::state_files},
                  {"refusals", &fleet_counts::refusals},
-                 {"stops", &fleet_counts::stops}}};
+                 {"stops", &fleet_counts::stops},
+                 {"hung_disks", &fleet_counts::hung_disks},
+                 {"slow_disks", &fleet_counts::slow_disks}}};
     }
 };
 

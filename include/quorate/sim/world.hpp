@@ -84,6 +84,8 @@ struct process {
     /// The CPU time that it takes for each look at its clock, which every batch of work begins
     /// with. Its next events wait for that, so a process can be overloaded.
     duration cost_per_look{};
+    /// When each thread of its disk executor is free. Empty: each job has a thread of its own.
+    std::vector<instant> disk_threads{};
 };
 
 /// Virtual time and the events in it, ordered by (time, number). All that happens in a simulation
