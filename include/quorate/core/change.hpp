@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -144,6 +145,20 @@ member_id furthest_behind(state<Rules> const& s, leader const& l,
         least = std::min(least, {p.match, who});
     });
     return least.second;
+}
+
+/// See raft::note_queued_snapshots(). The time in a queue does not count toward a standstill. It is
+/// not progress either, or a transfer that always fails could keep a change going forever
+/// (rule: waiting-is-not-a-timeout).
+template <class Rules, class F>
+void note_queued_snapshots(state<Rules>& s, F is_queued) {
+    auto* const l = std::get_if<leader>(&s.office);
+    for (std::size_t at = 0; l && at < l->peers.size(); ++at) {
+        auto& r = l->peers[at].receives;
+        if (!r.at) continue;
+        if (r.queued_at < s.now) r.moved = std::min(s.now, r.moved + (s.now - r.queued_at));
+        r.queued_at = is_queued(s.voters.members()[at].id) ? s.now : instant::max();
+    }
 }
 
 /// How far the new voters of a change are.

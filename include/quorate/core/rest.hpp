@@ -17,6 +17,7 @@
 #include <quorate/message.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
+#include <utility>
 #include <variant>
 
 // Hides macros of other libraries from this header.
@@ -31,6 +32,8 @@ namespace quorate::inline v1::core {
 inline constexpr int rest_heartbeat_timeouts = 60;
 /// How long a resting follower waits for its leader, and the longest pause, in election timeouts.
 inline constexpr int rest_election_timeouts = 150;
+/// A follower without a leader pauses once a sync has lasted this many election timeouts.
+inline constexpr int rest_sync_timeouts = 10;
 
 template <class Rules>
 instant after_timeouts(state<Rules> const& s, instant from, int count) {
@@ -63,17 +66,21 @@ bool is_present(state<Rules> const& s, leader const& l, std::size_t at) {
 }
 
 /// Whether neither this leader nor a present member has anything left to do
-/// (rule: only-idle-groups-rest).
+/// (rule: only-idle-groups-rest). What is committed need not wait for a slow disk, not even for the
+/// leader's own (rule: rest-skips-slow-disks).
 template <class Rules>
 bool may_rest(state<Rules> const& s, leader const& l) {
-    bool const is_applied = !s.disk && s.applied == s.log.last_index();
+    bool const is_applied = s.applied == s.log.last_index();
     bool const is_busy = !l.reads.empty() || s.transfer || s.log.configuration()->value.target;
     if (!is_applied || is_busy || s.declines || !s.voters.is_voter(s.self)) return false;
-    auto const own_priority = s.priority(*s.voters.position(s.self));
+    auto const own = *s.voters.position(s.self);
+    if (s.disk && !l.peers[own].has_slow_disk) return false;
+    auto const own_priority = s.priority(own);
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
         if (s.is_self(at) || !is_present(s, l, at)) continue;
         bool const is_preferred = own_priority < s.priority(at) && may_be_preferred(s, l, at);
-        if (is_preferred || !l.peers[at].is_caught_up(s.log.last_index())) return false;
+        bool const lags = !l.peers[at].is_caught_up(s.log.last_index());
+        if (is_preferred || (lags && !l.peers[at].has_slow_disk)) return false;
     }
     return s.voters.commits([&](std::size_t at) { return is_present(s, l, at); });
 }
@@ -116,12 +123,34 @@ instant next_rest_heartbeat(state<Rules> const& s) {
     return at;
 }
 
+/// Whether a request to a slow member may be lost or postponed, and should be repeated before the
+/// next rest. Entries that have only just been sent are not worth that delay.
+template <class Rules>
+bool must_retry(state<Rules> const& s, leader const& l) {
+    if (!is_resting(s) && (s.rest.phase != rest_phase::awake || s.rest.has_retried)) return false;
+    for (std::size_t at = 0; at < l.peers.size(); ++at) {
+        auto const& p = l.peers[at];
+        if (s.is_self(at) || !is_present(s, l, at) || p.is_caught_up(s.log.last_index())) continue;
+        if (is_resting(s) || p.mode != peer_mode::replicate) return true;
+    }
+    return false;
+}
+
 /// Call before the heartbeat timer is handled: decides whether its heartbeats announce rest. A
 /// resting leader renews the rest without waking, unless the previous round lacks an answer.
 template <class Rules>
 void plan_rest(state<Rules>& s, leader& l) {
     if (!may_rest(s, l) || (is_resting(s) && !has_everyone_answered(s, l)))
         return wake_leader(s, l);
+    // The timer repeats unanswered requests. One that followed the announcement would end the rest.
+    bool const retries = must_retry(s, l);
+    for (peer& p : l.peers)
+        if (p.has_slow_disk) p.answered = !retries;
+    if (retries) {
+        wake_leader(s, l);
+        s.rest.has_retried = true;
+        return;
+    }
     if (s.rest.phase == rest_phase::announced) return;  // the same round is repeated
     if (is_resting(s)) s.rest.until = next_rest_heartbeat(s);
     else s.rest.phase = rest_phase::announced;
@@ -142,6 +171,29 @@ void review_rest(state<Rules>& s) {
         restart_quorum_check(s, *l, instant::max());
     }
     l->heartbeat_at = s.rest.until;
+}
+
+/// See raft::note_slow_disks(). A member whose disk has recovered may end the rest.
+template <class Rules, class F>
+void note_slow_disks(state<Rules>& s, F is_slow) {
+    auto* const l = std::get_if<leader>(&s.office);
+    bool has_changed = false;
+    for (std::size_t at = 0; l && at < l->peers.size(); ++at) {
+        bool const slow = is_slow(s.voters.members()[at].id);
+        if (std::exchange(l->peers[at].has_slow_disk, slow) != slow) has_changed = true;
+    }
+    if (has_changed) review_rest(s);
+}
+
+/// Whether a slow member acknowledges entries, and has been sent all others. One sync releases the
+/// acknowledgements of many groups, which must not all wake.
+template <class Rules>
+bool is_late_acknowledgement(state<Rules> const& s, leader const& l, message const& m) {
+    auto const* const answer = std::get_if<messages::append_reply>(&m.body);
+    auto const at = answer && answer->accepted ? s.voters.position(m.from) : std::nullopt;
+    if (!at) return false;
+    auto const& p = l.peers[*at];
+    return p.has_slow_disk && p.mode == peer_mode::replicate && s.log.last_index() < p.next;
 }
 
 /// Whether the message is a routine answer to a heartbeat. A late answer to an earlier round is
@@ -165,15 +217,18 @@ void start_long_timer(state<Rules>& s, rest_phase phase, int timeouts) {
 }
 
 /// Call before the election timer is handled: decides whether the node campaigns or pauses. Each
-/// failed pre-vote doubles the pause (rule: failed-pre-votes-back-off).
+/// failed pre-vote doubles the pause (rule: failed-pre-votes-back-off). A follower whose disk hangs
+/// pauses too. Otherwise all groups of its host would be awake when the disk returns.
 template <class Rules>
 void plan_campaign(state<Rules>& s, effects& out) {
     constexpr std::uint8_t doublings_max = 8;
     static_assert(rest_election_timeouts <= 1 << doublings_max);
     auto const* const c = std::get_if<candidate>(&s.office);
-    auto const pre_votes = s.may_ask() ? s.rest.pre_votes : doublings_max;
+    bool const is_hung =
+        !c && s.disk && after_timeouts(s, s.disk->since, rest_sync_timeouts) <= s.now;
+    auto const pre_votes = s.may_ask() && !is_hung ? s.rest.pre_votes : doublings_max;
     bool const has_failed = c && c->pre && !c->follows && pre_votes != 0;
-    if (s.disk || (s.may_ask() && !has_failed)) {
+    if (!is_hung && (s.disk || (s.may_ask() && !has_failed))) {
         end_rest(s);
         s.rest.pre_votes = std::min(static_cast<std::uint8_t>(pre_votes + 1), doublings_max);
         return;
@@ -216,7 +271,8 @@ void wake(state<Rules>& s, effects& out) {
 template <class Rules>
 bool is_woken_by(state<Rules> const& s, message const& m) {
     if (auto const* const l = std::get_if<leader>(&s.office))
-        return s.rest.phase != rest_phase::awake && !is_expected_answer(s, *l, m);
+        return s.rest.phase != rest_phase::awake && !is_expected_answer(s, *l, m) &&
+               !is_late_acknowledgement(s, *l, m);
     if (auto const* const ask = std::get_if<messages::pre_vote>(&m.body))
         return is_resting(s) || !is_up_to_date(s, ask->last);
     return std::holds_alternative<messages::vote>(m.body) ||
@@ -244,7 +300,8 @@ bool is_most_preferred(state<Rules> const& s) {
 
 /// See raft::session_began() (rule: new-session-wakes). After a pause the preferred member waits
 /// only until a leader would have sent a heartbeat. So the groups of hosts that open together need
-/// no election timeout and no transfer, and soon rest again.
+/// no election timeout and no transfer, and soon rest again. A new session also ends the wait after
+/// a long sync, or a host would delay its campaigns by twice the time that its disk hung.
 template <class Rules>
 void on_session_began(state<Rules>& s, node_id id, effects& out) {
     auto const* const f = s.following();
@@ -252,6 +309,7 @@ void on_session_began(state<Rules>& s, node_id id, effects& out) {
     if (follows_another) return;
     bool const was_paused = s.rest.phase == rest_phase::paused;
     wake(s, out);
+    s.election_at = std::min(s.election_at, after_timeouts(s, s.now, 2));
     if (was_paused && is_most_preferred(s))
         s.election_at = std::min(s.election_at, s.now + 2 * s.options.heartbeat_interval);
 }

@@ -24,6 +24,7 @@ enum class rest_phase : std::uint8_t {
 struct rest_state {
     rest_phase phase = rest_phase::awake;
     std::uint8_t pre_votes = 0;  ///< begun since the node was last woken
+    bool has_retried = false;    ///< a leader has repeated its requests to slow members
     std::uint64_t round = 0;     ///< of the heartbeats that announce rest; 0 if they do not
     /// When the long timer expires, if the node is resting or paused.
     instant until = instant::min();

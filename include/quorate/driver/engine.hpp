@@ -253,6 +253,10 @@ void running_engine<Policies>::start_job(lane which) {
     if (!memory) memory = new job_memory;
     auto const& where = which == lane::machine ? options_.machine : options_.disk;
     blocking_job<running_engine> job{pointer{this}, job_allocator<std::byte>{memory}, which};
+    if constexpr (queues_snapshot_jobs<Policies>)
+        if (which != lane::disk && which != lane::machine)
+            return Policies::post_snapshot_job(options_, std::move(job),
+                                               replica_.queue_snapshot_job(which));
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));
 }

@@ -91,8 +91,8 @@ public:
         auto log = shared_log<Policies>::make(
             executor(), home_.strand(),
             {std::move(store), options_.disk, options_.clock, options_.observer,
-             options_.log_slack_bytes, options_.group_log_bytes_max,
-             options_.small_state_bytes_max});
+             options_.log_slack_bytes, options_.group_log_bytes_max, options_.small_state_bytes_max,
+             options_.snapshot_jobs_max, options_.node.core.election_timeout});
         {
             std::lock_guard const lock{log_guard_};
             log_ = std::move(log);
@@ -222,7 +222,19 @@ private:
                         board_.update([&](host_status& s) { s.certificate = own; });
                         notice(own.warning);
                     },
-                .limits = [this] { return check_limits(); }};
+                .limits = [this] { return check_limits(); },
+                .disk = [this] { return check_disk(); }};
+    }
+    disk_health check_disk() {
+        auto const health = log_->check_disk();
+        bool const is_hung = health == disk_health::hung;
+        if (std::exchange(is_disk_hung_, is_hung) == is_hung) return health;
+        board_.update([&](host_status& s) { s.is_disk_hung = is_hung; });
+        notice(is_hung ? codecs::concat({"the log in ", options_.directory,
+                                         " cannot be synced, so this host keeps its links down "
+                                         "until it can; check the disk, or replace the host"})
+                       : "the log is synced again, and this host rejoins its groups");
+        return health;
     }
     reached_limits check_limits() {
         auto const reached = replicas_->limits();
@@ -279,6 +291,7 @@ private:
         if (state_ != run_state::stopping) enter(run_state::stopping);
         links_->close();
         if (replicas_) replicas_->stop_all();
+        if (log_) log_->stop_retrying();
         on_progress();
     }
     void close_log() {
@@ -328,6 +341,7 @@ private:
     run_state state_ = run_state::idle;
     failure failure_;
     bool is_full_ = false;  ///< as the status shows
+    bool is_disk_hung_ = false;
     bool is_closing_ = false;
     bool is_log_closing_ = false;
     bool is_abandoned_ = false;

@@ -23,8 +23,10 @@
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/disk_watch.hpp>
 #include <quorate/hosting/group_image.hpp>
 #include <quorate/hosting/group_snapshot_store.hpp>
+#include <quorate/hosting/job_queue.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/hosting/records.hpp>
@@ -88,6 +90,8 @@ public:
         /// A group whose entries take more bytes stops with store_full.
         std::uint64_t group_bytes_max = 256U << 20U;
         std::uint64_t small_state_bytes_max = 64U << 10U;  ///< as in host_options
+        std::uint32_t snapshot_jobs_max = 1;               ///< likewise
+        duration election_timeout = std::chrono::seconds{1};
     };
 
     /// May be called from any thread.
@@ -168,6 +172,23 @@ public:
                 is_durable ? 0 : settings_.small_state_bytes_max};
     }
 
+    /// See disk_watch::check().
+    disk_health check_disk() { return watch_.check(settings_.clock.now()); }
+    /// Posts a blocking job on snapshots to the disk's executor when its turn has come
+    /// (rule: snapshots-yield-to-the-log). Long jobs have their own turns, so that a large state
+    /// does not hold up the small ones.
+    void post_snapshot_job(std::function<void()> job, bool is_long) {
+        auto& queue = is_long ? long_jobs_ : short_jobs_;
+        if (settings_.disk) queue.post(*settings_.disk, std::move(job));
+        else queue.post(link_.executor(), std::move(job));
+    }
+
+    /// The host stops. From now on a shortage fails the log, because it may last, and the nodes
+    /// cannot stop while they wait for a sync. What was not synced is then lost, as in a crash.
+    void stop_retrying() {
+        is_stopping_ = true;
+        schedule();
+    }
     /// Syncs what is staged, unlocks the directory, and posts `done`. It may be called at any time
     /// once all nodes have stopped. If the log is closed already, `done` is called in place.
     void async_close(std::function<void()> done) {
@@ -248,6 +269,11 @@ private:
         waiters_.resume();  // some are left if a handler has thrown
     }
     void use_disk(instant now) {
+        if (is_stopping_ && disk_.is_short() && !failed_) {
+            on_failure_ = {};
+            fail({errc::not_running, "the host was stopped while its log waited for a shortage"});
+            schedule();
+        }
         bool const has_work = is_open_ && !failed_ &&
                               (journal_.has_records() || (journal_.is_cleaning() && !is_closing()));
         bool const is_idle = disk_.call() == disk_call::none;
@@ -262,6 +288,7 @@ private:
             disk_.want_mark();
         }
         if ((!is_open_ && !on_open_ && !is_closing()) || !disk_.begin(bool{failed_}, now)) return;
+        if (is_idle && is_open_) watch_.begin_call(now);
         if (is_idle && disk_.call() == disk_call::sync) {
             waiters_.begin_sync(journal_.last());
             mark_due_ = instant::max();
@@ -270,7 +297,7 @@ private:
     }
     void set_alarm() {
         auto const at = std::min(mark_due_, disk_.deadline());
-        if (at == instant::max()) return;
+        if (at == instant::max() || failed_) return;
         if (!alarm_.is_open()) alarm_.open(settings_.clock, link_.strand());
         alarm_.set(at, [self = pointer{this}] {
             self->alarm_.fired();
@@ -305,7 +332,8 @@ private:
         link_.hold();
         driver::blocking_job<shared_log> job{pointer{this},
                                              driver::job_allocator<std::byte>{job_memory_}, which};
-        if (settings_.disk) boost::asio::post(*settings_.disk, std::move(job));
+        if (which == removal_lane) post_snapshot_job(std::move(job), false);
+        else if (settings_.disk) boost::asio::post(*settings_.disk, std::move(job));
         else boost::asio::post(link_.executor(), std::move(job));
     }
     /// Blocks.
@@ -348,6 +376,7 @@ private:
             return schedule();
         }
         auto a = disk_.end(now);
+        watch_.end_call(now);
         if (was_short && !a.bad)
             tell(events::notice{"the shortage has passed, and the log goes on"});
         tell(events::disk_used{to_string(a.what), now - a.since});
@@ -443,6 +472,9 @@ private:
     snapshot_directories<files_type> directories_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
+    disk_watch watch_{settings_.election_timeout};
+    job_queue short_jobs_{settings_.snapshot_jobs_max};
+    job_queue long_jobs_{settings_.snapshot_jobs_max};
     boost::intrusive_ptr<driver::job_memory> job_memory_{new driver::job_memory};
     work_progress progress_;  ///< of the opening
 
@@ -456,6 +488,7 @@ private:
     instant mark_due_ = instant::max();
     bool is_scheduled_ = false;
     bool is_open_ = false;
+    bool is_stopping_ = false;
     bool is_closed_ = false;
     failure failed_;
 

@@ -49,6 +49,12 @@ struct idle_group : resting_group {
     bool has_leader_within(duration most) {
         return until(most, [this] { return leader() != 0; });
     }
+    /// Tells the leader that only this member has a slow disk.
+    void mark_slow(id slow) {
+        feed(head, [&](core_type& c, effects&) {
+            c.note_slow_disks([slow](node_id n) { return n.value == slow; }, now);
+        });
+    }
     void remove(id gone) {
         std::vector<id> voters;
         for (id n = 1; n <= size(); ++n)
@@ -125,6 +131,49 @@ BOOST_AUTO_TEST_CASE(a_leader_stays_awake_while_a_disk_or_its_machine_has_work) 
         g.poke(slow);
         BOOST_TEST(g.comes_to_rest(3 * beat));
     }
+}
+
+// (rule: rest-skips-slow-disks)
+BOOST_AUTO_TEST_CASE(a_slow_disk_neither_delays_rest_nor_ends_it_by_its_acknowledgement) {
+    idle_group g;
+    for (id const slow : {g.head, g.first}) {
+        g.mark_slow(slow);
+        g.at(slow).syncs = false;
+        g.propose(g.head);
+        g.run(2 * beat);
+        BOOST_TEST(g.rests());
+        g.at(slow).syncs = true;
+        g.poke(slow);
+        g.run(beat / 10);
+        BOOST_TEST(g.rests());
+        BOOST_TEST(g[slow].commit().value == g[g.head].last_index().value);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_slow_member_gets_lost_entries_at_the_long_heartbeat_or_when_it_recovers) {
+    for (bool const recovers : {false, true}) {
+        idle_group g;
+        g.mark_slow(g.first);
+        g.drops = [&](message const& m) { return m.to.id.value == g.first; };
+        g.propose(g.head);
+        g.drops = {};
+        g.run(timeout);
+        BOOST_TEST(g[g.first].last_index().value < g[g.head].last_index().value);
+        if (recovers) g.mark_slow(0);
+        g.run(recovers ? timeout : core::rest_heartbeat_timeouts * timeout);
+        BOOST_TEST(g[g.first].last_index().value == g[g.head].last_index().value);
+        BOOST_TEST((g.rests() && g.pre_votes == 0U));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_follower_whose_disk_hangs_pauses_when_it_has_lost_its_leader) {
+    idle_group g;
+    g.at(g.first).syncs = false;
+    g.propose(g.head);
+    g.run(beat);
+    g.set_link(g.head, g.first, false);
+    g.run((core::rest_sync_timeouts + 2) * timeout);
+    BOOST_TEST(!g[g.first].is_awake());
 }
 
 BOOST_AUTO_TEST_CASE(a_lost_announcement_is_repeated_before_the_leader_rests) {

@@ -37,6 +37,8 @@ public:
     bool runs() const { return runs_; }
     /// Whether the next job must run even if the node stops, because the snapshot's file is open.
     bool must_finish() const { return job_ == job::finish; }
+    /// Whether the job takes longer for a larger state.
+    bool handles_whole_state() const { return job_ != job::freeze; }
     /// Must the machine rest?
     bool uses_machine() const { return job_ == job::freeze || (job_ == job::save && !freezes_); }
 

@@ -18,6 +18,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/message.hpp>
 #include <quorate/snapshot_store.hpp>
+#include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
@@ -48,6 +49,24 @@ public:
         wanted_ = r;
     }
     bool is_busy() const { return job_ != job::none; }
+    /// Whether the job loads a state of several chunks.
+    bool loads_large_state() const { return job_ == job::load && 1 < now_->of.what.digest.chunks; }
+    /// Counts a job that waits for other groups' jobs as one more byte per `interval`, so that the
+    /// leader does not time out (rule: waiting-is-not-a-timeout). Call it in each batch.
+    void note_queued(bool is_queued, instant now, duration interval) {
+        if (!is_wanted()) return;
+        auto& since = now_->queued_at;
+        if (!is_queued) {
+            since.reset();
+        } else if (!since) {
+            since = now;
+        } else if (interval <= now - *since) {
+            since = now;
+            ++now_->intervals_queued;
+        }
+    }
+    /// To be added to the bytes that the core reports.
+    std::uint64_t intervals_queued() const { return is_wanted() ? now_->intervals_queued : 0; }
     /// The node stops: nothing more is fetched.
     void stop() {
         wanted_.reset();
@@ -171,6 +190,8 @@ private:
         typename store_type::draft draft{};
         std::uint64_t received = 0;              ///< bytes
         std::optional<std::uint32_t> damaged{};  ///< the last chunk that arrived damaged
+        std::optional<instant> queued_at{};      ///< when the current interval in the queue began
+        std::uint64_t intervals_queued = 0;
         bool is_head_asked = false;
         bool is_open = false;
         bool is_whole = false;  ///< it was in the store before

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOTS_HPP
 
 #include <algorithm>
+#include <atomic>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -142,9 +143,11 @@ public:
         }
         bool const is_replaced = install();
         receiver_.ask(raft, network_);
+        if constexpr (rules_of<Policies>::rests) note_queues();
         if (auto const& r = receiver_.wanted())
             pump_.step([&](auto& core, auto&) {
-                core.fetched(receiver_.done(), 2 * r->what.digest.bytes, pump_.now());
+                auto const more = receiver_.intervals_queued();
+                core.fetched(receiver_.done() + more, 2 * r->what.digest.bytes + more, pump_.now());
             });
         // A member that receives a snapshot may have kept the log from being cut.
         bool const is_held = raft.base().index < cut_to();
@@ -170,7 +173,16 @@ public:
         if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
         return maker_ && maker_->start_job();
     }
+    /// The job that has just begun goes to a host's queue. Returns whether it takes long, because
+    /// it saves or loads a state of several chunks.
+    bool queue(lane which) {
+        set_queued(which, true);
+        if (which == lane::fetch) return receiver_.loads_large_state();
+        return which == lane::save && maker_->handles_whole_state() &&
+               1 < schedule_.newest().digest.chunks;
+    }
     void run(lane which) {
+        if constexpr (queues_snapshot_jobs<Policies>) set_queued(which, false);
         if (which == lane::save) maker_->run(machine_.hosted());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
@@ -221,6 +233,16 @@ private:
         using store = typename Policies::snapshot_store;
         if constexpr (requires { store::chunk_bytes; }) return store::chunk_bytes;
         else return snapshot_stores::chunk_bytes_default;
+    }
+    void set_queued(lane which, bool is_queued) {
+        if (which == lane::fetch) is_fetch_queued_ = is_queued;
+        if (which == lane::send) is_send_queued_ = is_queued;
+    }
+    /// A transfer that waits for other groups has not stalled (rule: waiting-is-not-a-timeout).
+    void note_queues() {
+        receiver_.note_queued(is_fetch_queued_, pump_.now(), options_.core.election_timeout);
+        pump_.note_queued_snapshots(
+            [this](node_id to) { return is_send_queued_ || network_.is_snapshot_queued(to); });
     }
     bool is_at_work() const { return pump_.works() && !is_stopped_; }
     bool is_saving() const { return maker_ && maker_->is_busy(); }
@@ -421,6 +443,9 @@ private:
     failure failure_;                     ///< see snapshot_status
     instant next_try_;
     bool is_stopped_ = false;
+    /// The lane's job waits in a host's queue. The job resets that when it starts.
+    std::atomic<bool> is_fetch_queued_{false};
+    std::atomic<bool> is_send_queued_{false};
 };
 
 }  // namespace quorate::inline v1::driver
