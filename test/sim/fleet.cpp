@@ -116,6 +116,49 @@ struct crowded_fleet : open_fleet {
     }
 };
 
+/// Groups on the same hosts, at rest.
+struct busy_fleet : open_fleet {
+    static constexpr std::size_t count = 24;
+
+    explicit busy_fleet(sim::fleet_options o, sim::fleet_quorum const& quorum = first_three())
+        : open_fleet{o} {
+        for (std::size_t i = 0; i < count; ++i) program.create(quorum, {{1}});
+        checks.settles();
+        BOOST_REQUIRE_EQUAL(oracle().violation(), "");
+    }
+    /// Writes to one group after another at host 1. Returns how many were applied by the end.
+    std::size_t write_to_all(duration pause, std::size_t bytes = 0) {
+        auto const applied = std::make_shared<std::size_t>(0);
+        for (auto& g : groups()) {
+            refresh(g).write(1, bytes, [applied](error_code ec) { *applied += ec ? 0U : 1U; });
+            run_for(pause);
+        }
+        return *applied;
+    }
+    std::size_t awake(std::size_t n) { return count - at(n).node->status().resting; }
+    /// Moves all groups from host 1 to host 2 at once. Returns how many moves succeeded.
+    std::uint64_t drain() {
+        for (auto& g : groups()) BOOST_REQUIRE(program.move(g, sim::majority_among({{2}})));
+        BOOST_REQUIRE(poll(timeouts(400), [&] {
+            return std::ranges::none_of(groups(), [&](auto& g) { return program.is_busy(g); });
+        }));
+        return counts().fleet.moved;
+    }
+};
+
+sim::fleet_options with_small_budget() {
+    auto o = hosts(3);
+    o.awake_groups_max = 8;
+    return o;
+}
+/// Each write of 1,000 bytes causes a snapshot file of three chunks.
+sim::fleet_options with_snapshot_files(std::size_t count) {
+    auto o = hosts(count);
+    o.cluster.snapshot_log_bytes = 256;
+    o.small_state_bytes_max = 0;
+    return o;
+}
+
 }  // namespace
 
 // (rule: restart-waits-for-the-log)
@@ -250,6 +293,153 @@ BOOST_AUTO_TEST_CASE(the_groups_of_a_dead_host_elect_leaders_at_the_pace_of_the_
     BOOST_TEST(f.terms() - terms <= 2 * orphaned);
     BOOST_REQUIRE(f.start_all());
     f.await_rest();
+}
+
+// Host 3 leads some of the groups.
+// (rule: rest-skips-slow-disks)
+BOOST_AUTO_TEST_CASE(a_slow_disk_keeps_no_group_awake) {
+    busy_fleet f{with_small_budget()};
+    BOOST_REQUIRE(f.at(3).node->status().leading != 0U);
+    f.at(3).disk_latency = {f.timeouts(2), f.timeouts(2)};
+    f.write_to_all(milliseconds{40});
+    for (int round = 0; round < 3; ++round) BOOST_TEST(f.write_to_all(milliseconds{40}) == f.count);
+    f.run_for(milliseconds{150});
+    for (int look = 0; look < 20; ++look, f.run_for(milliseconds{60})) BOOST_TEST(f.awake(1) == 0U);
+    f.recover();
+}
+
+// (rule: hung-host-withdraws)
+BOOST_AUTO_TEST_CASE(a_host_withdraws_while_its_disk_hangs_and_then_leads_again) {
+    busy_fleet f{with_small_budget()};
+    auto const leading = f.at(3).node->status().leading;
+    auto const end = f.world().now() + f.timeouts(80);
+    f.at(3).disk_latency.hangs_until = end;
+    f.write_to_all(milliseconds{100});
+    f.run_for(f.timeouts(15));
+    BOOST_TEST(f.at(3).node->status().is_disk_hung);
+    BOOST_TEST(f.at(3).node->status().leading == 0U);
+    BOOST_TEST(f.write_to_all(milliseconds{40}) == f.count);
+    f.run_for(end - f.world().now() - milliseconds{1});
+    BOOST_TEST(f.awake(1) + f.awake(2) == 0U);
+    f.run_for(f.timeouts(15));
+    BOOST_TEST(!f.at(3).node->status().is_disk_hung);
+    BOOST_TEST(f.at(3).node->status().leading == leading);
+    BOOST_TEST(f.awake(3) == 0U);
+    f.recover();
+}
+
+// (rule: hung-host-withdraws)
+BOOST_AUTO_TEST_CASE(groups_that_need_a_hung_disk_do_not_starve_the_others) {
+    busy_fleet f{with_small_budget(), sim::majority_among({{1}, {3}})};
+    auto& other = f.group();
+    f.at(3).disk_latency.hangs_until = f.world().now() + f.timeouts(60);
+    BOOST_TEST(f.write_to_all(milliseconds{40}) == 0U);
+    f.run_for(f.timeouts(40));
+    std::optional<error_code> outcome;
+    other.write(1, 0, [&](error_code ec) { outcome = ec; });
+    f.await([&] { return outcome.has_value(); });
+    BOOST_TEST(!*outcome);
+    f.run_for(f.timeouts(20));
+    f.recover();
+}
+
+// Host 3 has the only copy of an entry, so the other member cannot win.
+BOOST_AUTO_TEST_CASE(a_replica_campaigns_soon_after_its_disk_has_hung_for_long) {
+    open_fleet f;
+    auto& g = f.program.create(sim::majority_among({{1}, {3}}), {{1}});
+    f.checks.settles();
+    auto const n = f.refresh(g).leader();
+    auto const end = f.world().now() + f.timeouts(60);
+    f.at(n).disk_latency.hangs_until = end;
+    f.isolate(n);
+    g.write(n, 0, [](error_code) {});
+    f.run_for(f.timeouts(15));
+    f.net().calm();
+    for (; f.world().now() < end; f.run_for(milliseconds{60})) g.read(n);
+    f.checks.commits();
+    f.recover();
+}
+
+BOOST_AUTO_TEST_CASE(hosts_commit_although_each_sync_exceeds_the_limit_for_a_hung_disk) {
+    open_fleet f;
+    auto& g = f.group();
+    for (std::size_t n = 1; n <= 3; ++n) f.at(n).disk_latency = {f.timeouts(12), f.timeouts(12)};
+    bool is_applied = false;
+    for (int tries = 0; tries < 20 && !is_applied; ++tries) {
+        g.write(std::max<std::size_t>(f.refresh(g).leader(), 1), 0,
+                [&](error_code ec) { is_applied = is_applied || !ec; });
+        f.run_for(f.timeouts(10));
+    }
+    BOOST_TEST(is_applied);
+    f.recover();
+}
+
+// (rule: snapshots-yield-to-the-log)
+BOOST_AUTO_TEST_CASE(the_snapshots_of_many_groups_do_not_delay_a_write_to_another) {
+    auto o = with_snapshot_files(1);
+    o.disk_threads = 1;
+    o.cluster.disk = {milliseconds{5}, milliseconds{5}};
+    busy_fleet f{o, sim::majority_among({{1}})};
+    auto& other = f.program.create(sim::majority_among({{1}}), {{1}});
+    f.checks.settles();
+    for (auto& g : f.groups())
+        if (&g != &other) f.refresh(g).write(1, 1000, [](error_code) {});
+    f.run_for(milliseconds{30});
+    bool is_applied = false;
+    f.refresh(other).write(1, 0, [&](error_code ec) { is_applied = !ec; });
+    f.run_for(milliseconds{50});
+    BOOST_TEST(is_applied);
+    f.run_for(seconds{2});
+    BOOST_TEST(f.groups().front().status(1).snapshots.bytes > 1000U);
+    f.recover();
+}
+
+// All snapshots together need 70 election timeouts on the link.
+// (rule: waiting-is-not-a-timeout)
+BOOST_AUTO_TEST_CASE(moves_outlast_the_wait_for_a_slow_link) {
+    for (std::uint32_t const transfers : {1U, 8U}) {
+        auto o = with_snapshot_files(2);
+        o.snapshot_transfers_max = transfers;
+        busy_fleet f{o, sim::majority_among({{1}})};
+        for (int round = 0; round < 4; ++round) f.write_to_all(milliseconds{10}, 1000);
+        f.net().faults.chunk_bytes_per_ms = 2;
+        BOOST_TEST(f.drain() == f.count);
+        f.recover();
+    }
+}
+
+// (rule: waiting-is-not-a-timeout)
+BOOST_AUTO_TEST_CASE(moves_outlast_the_wait_for_the_receivers_disk) {
+    auto o = with_snapshot_files(2);
+    o.snapshot_transfers_max = busy_fleet::count;
+    busy_fleet f{o, sim::majority_among({{1}})};
+    for (int round = 0; round < 4; ++round) f.write_to_all(milliseconds{10}, 1000);
+    // The new replicas exist by then. One job of each group then takes 24 election timeouts in all.
+    f.world().after(milliseconds{60}, nullptr, [&] {
+        f.at(2).disk_latency = {f.timeouts(1), f.timeouts(1)};
+    });
+    BOOST_TEST(f.drain() == f.count);
+    f.recover();
+}
+
+BOOST_AUTO_TEST_CASE(a_move_fails_if_the_receiver_can_load_no_snapshot) {
+    busy_fleet f{with_snapshot_files(2), sim::majority_among({{1}})};
+    for (int round = 0; round < 4; ++round) f.write_to_all(milliseconds{10}, 1000);
+    f.at(2).disk.faults.reads_fail = true;
+    BOOST_TEST(f.drain() == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_host_stops_while_its_log_waits_for_a_descriptor) {
+    auto o = hosts(1);
+    o.cluster.segment_bytes = 8U << 10U;
+    busy_fleet f{o, sim::majority_among({{1}})};
+    f.at(1).disk.faults.short_of_files = true;
+    BOOST_REQUIRE(f.write_to_all(milliseconds{10}, 1000) < f.count);
+    f.stop(1);
+    f.run_for(f.timeouts(1));
+    BOOST_REQUIRE(f.at(1).stopped == "stopped");
+    f.end_process(1);
+    f.recover();
 }
 
 BOOST_AUTO_TEST_CASE(a_creation_is_resumed_after_a_crash_at_any_step) {

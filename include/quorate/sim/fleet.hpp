@@ -84,6 +84,7 @@ public:
         auto& p = world_.spawn(static_cast<std::uint32_t>(n));
         p.disk = &h.disk;
         p.cost_per_look = options_.cost_per_look;
+        p.disk_threads.resize(options_.disk_threads);
         h.process = &p;
         h.disk.speed = &h.disk_latency;
         h.told_before = h.disk.told;

@@ -9,11 +9,13 @@
 #include <deque>
 #include <map>
 #include <quorate/core/rest.hpp>
+#include <quorate/hosting/disk_watch.hpp>
 #include <quorate/sim/fleet.hpp>
 #include <quorate/sim/fleet_operator.hpp>
 #include <quorate/sim/host.hpp>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -21,7 +23,7 @@
 
 namespace quorate::inline v1::sim {
 
-/// What must hold of a fleet once its faults have ended (O22 to O24).
+/// What must hold of a fleet once its faults have ended (O22 to O25).
 class fleet_checks {
 public:
     fleet_checks(fleet& f, fleet_operator& o) : fleet_{f}, operator_{o} {}
@@ -40,6 +42,29 @@ public:
         };
         if (!fleet_.poll(fleet_.timeouts(patience), is_done))
             fleet_.oracle().fail("O23: writes are refused for ever");
+    }
+
+    /// Lets the disk of host n hang. Each group that has a quorum without that host commits and
+    /// rests meanwhile. Returns when the disk works again.
+    void tolerates_hung_disk(std::size_t n) {
+        auto const end = now() + fleet_.timeouts(5 * hosting::hung_disk_timeouts);
+        fleet_.at(n).disk_latency.hangs_until = end;
+        ++fleet_.counts().fleet.hung_disks;
+        works_without(n);
+        if (end < now()) fleet_.oracle().fail("O25: the groups have waited for a hung disk");
+        fleet_.at(n).disk_latency.hangs_until = {};
+        fleet_.run_for(std::max(end - now(), duration{}));
+    }
+    /// The same for a disk whose jobs take two election timeouts each.
+    void tolerates_slow_disk(std::size_t n) {
+        auto& h = fleet_.at(n);
+        auto const usual = std::exchange(h.disk_latency, {fleet_.timeouts(2), fleet_.timeouts(2)});
+        ++fleet_.counts().fleet.slow_disks;
+        works_without(n);
+        h.disk_latency = usual;
+        auto end = now();
+        for (instant const free_at : h.process->disk_threads) end = std::max(end, free_at);
+        fleet_.run_for(end - now() + fleet_.timeouts(2));
     }
 
     /// All calls complete, and each group ends with its members, its preferred leader and rest.
@@ -93,16 +118,33 @@ private:
     bool lives(fleet_group const& g) const {
         return operator_.phase_of(g) == fleet_operator::phase::living;
     }
+    bool is_healthy(std::size_t n) const { return n != sick_ && fleet_.is_serving(n); }
+    void works_without(std::size_t n) {
+        sick_ = n;
+        commits(now() + fleet_.timeouts(hosting::hung_disk_timeouts));
+        auto const rests = [this](fleet_group& g) {
+            if (!lives(g) || !has_quorum(g)) return true;
+            return std::ranges::all_of(fleet_.refresh(g).replicas(), [&](std::size_t at) {
+                return !is_healthy(at) || g.status(at).resting;
+            });
+        };
+        auto& all = fleet_.groups();
+        fleet_.poll(fleet_.timeouts(2 * hosting::hung_disk_timeouts),
+                    [&] { return std::ranges::all_of(all, rests); });
+        if (auto const g = std::ranges::find_if_not(all, rests); g != all.end())
+            g->oracle().fail("O25: the disk of one host keeps it awake" + story_of(*g));
+        sick_ = 0;
+    }
     bool has_quorum(fleet_group& g) {
         bool has = true;
         g.oracle().for_each_effective_rule([&](decision_rule const& rule) {
-            has = has && decides(rule, [&](member_id m) { return fleet_.is_serving(m.id.value); });
+            has = has && decides(rule, [&](member_id m) { return is_healthy(m.id.value); });
         });
         return has || is_whole();
     }
     bool is_whole() const {
         for (std::size_t n = 1; n <= fleet_.size(); ++n)
-            if (!fleet_.is_serving(n)) return false;
+            if (!is_healthy(n)) return false;
         return true;
     }
     static std::string story_of(fleet_group& g) {
@@ -117,7 +159,8 @@ private:
     }
     void try_write(fleet_group& g, probe* p) {
         if (p->has_committed) return;
-        auto const all = fleet_.refresh(g).replicas();
+        auto all = fleet_.refresh(g).replicas();
+        std::erase(all, sick_);
         if (p->since + fleet_.timeouts(5) < now())
             return g.oracle().fail("O23: no write is committed in time" + story_of(g));
         if (all.empty()) return;
@@ -275,6 +318,8 @@ private:
 
     fleet& fleet_;
     fleet_operator& operator_;
+    /// The host whose disk the groups must do without; 0 if there is none.
+    std::size_t sick_ = 0;
     std::deque<std::map<group_id, probe>> probes_;  ///< their writes may complete later
 };
 

@@ -21,6 +21,8 @@ struct fleet_options {
     std::uint32_t snapshot_transfers_max = 1;
     duration leader_wait = std::chrono::milliseconds{600};
     duration cost_per_look{};  ///< see `process`
+    /// The threads of each host's `disk` executor. 0: each job has a thread of its own.
+    std::uint32_t disk_threads = 0;
 };
 
 }  // namespace quorate::inline v1::sim

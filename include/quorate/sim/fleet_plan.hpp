@@ -25,7 +25,8 @@ struct fleet_plan {
     std::size_t hosts = 3;
     std::size_t groups = 1;  ///< at first
     duration idle{};
-    std::uint32_t changes = 0;  ///< of 100 turns of the operator, so many change a group
+    std::uint32_t changes = 0;             ///< of 100 turns of the operator, so many change a group
+    std::uint32_t chunk_bytes_per_ms = 0;  ///< during the faults; see `network_faults`
 
     static fleet_plan draw(std::uint64_t seed) {
         using std::chrono::seconds;
@@ -41,6 +42,8 @@ struct fleet_plan {
         p.options.snapshot_transfers_max = pick(dice, 1U, 8U);
         // A state has about 50 bytes and the filler of its last command, so it grows and shrinks.
         p.options.small_state_bytes_max = pick(dice, 0U, 100U, 300U, 1200U, 65536U);
+        p.options.disk_threads = pick(dice, 0U, 0U, 1U, 4U);
+        p.chunk_bytes_per_ms = pick(dice, 0U, 0U, 3U, 30U);
         return p;
     }
 };
@@ -87,7 +90,9 @@ inline std::string describe(fleet_plan const& p) {
            " of 100 turns, idle for " + n(p.idle / std::chrono::seconds{1}) + " s; at most " +
            n(p.options.awake_groups_max) + " awake, " + n(p.options.wakes_per_second) +
            " wakes a second, log slack " + n(p.options.log_slack_bytes >> 10U) +
-           " KiB, small states up to " + n(p.options.small_state_bytes_max) + " bytes";
+           " KiB, small states up to " + n(p.options.small_state_bytes_max) + " bytes, " +
+           n(p.options.disk_threads) + " disk threads and " + n(p.chunk_bytes_per_ms) +
+           " bytes of chunks per ms (0: no bound)";
 }
 
 }  // namespace quorate::inline v1::sim

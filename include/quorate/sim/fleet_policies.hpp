@@ -86,6 +86,7 @@ struct fleet_observer : observer {
             if (!by.owner->dead) oracle.on_store(by.owner->node, inner.image->store);
             return {std::move(inner), &oracle, by.owner};
         }
+        static auto& log_of(auto const& o) { return *o.inner.log; }
     };
 };
 

@@ -25,7 +25,8 @@
 namespace quorate::inline v1::sim {
 
 /// One run of a fleet from a seed. Its groups are created, moved, destroyed and used under faults.
-/// Then the faults end, and all groups must recover. Last, one host fails while the groups rest.
+/// Then the faults end, and all groups must recover. Last, one host or its disk fails while the
+/// groups rest.
 class fleet_simulation {
 public:
     explicit fleet_simulation(replay r)
@@ -38,6 +39,7 @@ public:
 
     report run() {
         fleet_.net().faults = plan_.network;
+        fleet_.net().faults.chunk_bytes_per_ms = extra_.chunk_bytes_per_ms;
         for (std::size_t n = 1; n <= fleet_.size(); ++n) fleet_.start(n);
         for (std::size_t g = 0; g < extra_.groups; ++g) create();
         later(ms(50), [this] { operate(); });
@@ -56,8 +58,14 @@ public:
         checks.commits(end_of_sync_waits());
         checks.settles();
         auto const victim = any_host();
-        fleet_.crash_now(victim, dice_.chance(1, 2) ? crash::power : crash::process);
-        checks.commits(end_of_sync_waits());
+        if (auto const lot = dice_.below(6); lot == 0) {
+            checks.tolerates_hung_disk(victim);
+        } else if (lot == 1) {
+            checks.tolerates_slow_disk(victim);
+        } else {
+            fleet_.crash_now(victim, lot % 2 == 0 ? crash::power : crash::process);
+            checks.commits(end_of_sync_waits());
+        }
         end_faults();
         checks.commits(end_of_sync_waits());
         checks.settles();
