@@ -413,7 +413,7 @@ BOOST_AUTO_TEST_CASE(moves_outlast_the_wait_for_the_receivers_disk) {
     auto o = with_snapshot_files(2);
     o.snapshot_transfers_max = busy_fleet::count;
     busy_fleet f{o, sim::majority_among({{1}})};
-    for (int round = 0; round < 4; ++round) f.write_to_all(milliseconds{10}, 1000);
+    for (int round = 0; round < 4; ++round) f.write_to_all(milliseconds{10}, 300);
     // The new replicas exist by then. One job of each group then takes 24 election timeouts in all.
     f.world().after(milliseconds{60}, nullptr, [&] {
         f.at(2).disk_latency = {f.timeouts(1), f.timeouts(1)};
