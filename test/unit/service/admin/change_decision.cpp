@@ -108,8 +108,8 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_far_behind_is_not_ready) {
 }
 
 BOOST_AUTO_TEST_CASE(a_host_whose_disk_hangs_is_not_ready) {
-    host_status host;
-    host.state = run_state::running;
+    quorate::host_status host;
+    host.state = quorate::run_state::running;
     BOOST_TEST(service::why_not_ready(host) == "");
     host.is_disk_hung = true;
     BOOST_TEST(service::why_not_ready(host) == "its disk hangs");
