@@ -160,6 +160,8 @@ BOOST_AUTO_TEST_CASE(a_backup_is_resumed_in_the_middle_of_a_chunk) {
     BOOST_REQUIRE_MESSAGE(taken.status == 200, taken.body);
     auto const path = text_field(taken.body, "path");
     auto const cut = quorate::snapshot_stores::chunk_bytes_default * 3 / 2;
+    // As `curl -C -` asks when it finds yesterday's backup under the same file name.
+    BOOST_TEST(ask(o.address, "GET", path, "", "Range: bytes=100-\r\n").status == 409);
     auto const first =
         ask(o.address, "GET", path, "", "Range: bytes=0-" + std::to_string(cut - 1) + "\r\n");
     auto const again = ask(o.address, "POST", "/v1/backups",

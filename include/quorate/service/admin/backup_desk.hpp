@@ -84,8 +84,11 @@ public:
     }
     /// A download begins. A backup without chunks counts as fetched from then on.
     void note_download(held_backup const& b) {
+        held_.note_request(b);
         if (b.from.id.digest.chunks == 0) held_.note_read(b, 0, now());
     }
+    /// See held_backups.
+    bool was_requested(backup_pointer const& b) const { return held_.was_requested(b); }
     /// Errors: store_*. Precondition: the backup has a chunk with this number.
     void read(backup_pointer const& b, std::uint32_t number, callback<failure, backup_chunk> done) {
         held_.note_read(*b, number, now());

@@ -49,6 +49,14 @@ inline std::optional<byte_range> parse_range(std::string_view text, std::uint64_
     return byte_range{limited(first), limited(last, 1)};
 }
 
+/// Whether the request asks for the rest of a file without naming the version that the client has,
+/// as `curl -C -` does.
+inline bool resumes_unchecked(http_head const& head) {
+    std::string_view const text = head.field("Range");
+    auto const range = parse_range(text, UINT64_MAX);
+    return range && range->begin != 0 && text.ends_with('-') && head.count("If-Range") == 0;
+}
+
 /// Maps the offsets of a backup file to the chunks of the snapshot.
 class backup_image {
 public:

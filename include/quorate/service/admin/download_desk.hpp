@@ -50,6 +50,11 @@ public:
                 404, {errc::store_not_found, "this server holds no backup " + in_quotes(name) +
                                                  ": POST " + route_prefix(call.route.group) +
                                                  "backups takes a new one"}));
+        if (!backups_.was_requested(b) && resumes_unchecked(call.request.head))
+            return call.respond(
+                rejection(409, {errc::request_invalid,
+                                "no download of this backup has begun, so the file that this "
+                                "request continues is another backup: download to a new file"}));
         auto const d = std::make_shared<download>(name, b->group, backup_image{b->from});
         auto response = download_response(call.request.head, *b, d->image.size(), d->left);
         if (response.source_size == 0) return call.respond(std::move(response));

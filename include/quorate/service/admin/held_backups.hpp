@@ -59,14 +59,24 @@ public:
             return e.backup->group == group && e.backup->resume_key() == key;
         });
         if (at == all_.end()) return nullptr;
-        *at = {at->backup, now, false};
+        *at = {at->backup, now, false, at->was_requested};
         return at->backup;
     }
     /// Records that a chunk is being read.
     void note_read(held_backup const& b, std::uint32_t chunk, time_point now) {
         auto const at = std::ranges::find(all_, find(b.name, b.group), &entry::backup);
         auto const chunks = b.from.id.digest.chunks;
-        if (at != all_.end()) *at = {at->backup, now, chunks == 0 || chunk + 1 == chunks};
+        if (at != all_.end()) *at = {at->backup, now, chunks == 0 || chunk + 1 == chunks, true};
+    }
+    /// Records that a download begins.
+    void note_request(held_backup const& b) {
+        auto const at = std::ranges::find(all_, find(b.name, b.group), &entry::backup);
+        if (at != all_.end()) at->was_requested = true;
+    }
+    /// False if no download has begun, so that no client can have a part of this backup.
+    bool was_requested(backup_pointer const& b) const {
+        auto const at = std::ranges::find(all_, b, &entry::backup);
+        return at != all_.end() && at->was_requested;
     }
     /// Closes a backup if there is no room for another one of this group. False if all are in use.
     /// `being_taken`: the backups of other groups for which room was made, and that are not added
@@ -92,10 +102,11 @@ public:
         // file is used, because the older one may be damaged.
         auto const earlier = find(name, group);
         from.head.taken_at = earlier ? earlier->from.head.taken_at : unix_seconds;
+        bool const is_requested = was_requested(earlier);
         remove(earlier);
         all_.push_back(
             {std::make_shared<held_backup>(held_backup{std::move(name), std::move(from), group}),
-             now, false});
+             now, false, is_requested});
         return all_.back().backup;
     }
     /// False if it was not held.
@@ -111,6 +122,7 @@ private:
         backup_pointer backup;
         time_point used;
         bool is_fetched;  ///< its last chunk was read, and nothing since
+        bool was_requested;
     };
 
     std::vector<entry> all_;

@@ -47,7 +47,11 @@ BOOST_AUTO_TEST_CASE(a_backup_that_is_being_fetched_keeps_its_place) {
 BOOST_AUTO_TEST_CASE(a_backup_of_an_unchanged_state_can_still_be_resumed) {
     held_backups all;
     auto const first = all.add(snapshot_at(7), 100, start);
+    BOOST_TEST(!all.was_requested(first));
+    all.note_request(*first);
     auto const second = all.add(snapshot_at(7), 200, start);
+    BOOST_TEST(all.was_requested(second));
+    BOOST_TEST(!all.was_requested(all.add(snapshot_at(8), 200, start)));
     BOOST_TEST(first != second);
     BOOST_TEST(all.resume("7-100", start) == second);
     BOOST_TEST(!all.resume("7-200", start));
