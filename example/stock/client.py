@@ -21,6 +21,8 @@ Json = dict[str, Value]
 class Rejected(Exception):
     """The request was not executed, and never will be."""
 
+    keeps_session = True  # False if the session is unusable, for example after a restore
+
 
 class Unknown(Exception):
     """The write may have been applied, or may be applied later."""
@@ -47,8 +49,9 @@ class Client:
         once = {"Quorate-Session": session, "Quorate-Number": str(self.number)}
         try:
             answer = self._call(f"commands/{command}", fields, once)
-        except Rejected:
-            self.session = session  # a rejected write does not use up its number
+        except Rejected as rejected:
+            if rejected.keeps_session:
+                self.session = session  # a rejected write does not use up its number
             raise
         self.session, self.number = session, self.number + 1
         return answer["result"]
@@ -87,8 +90,12 @@ class Client:
                 give_up_at = time.monotonic() + self.patience
             is_final = status != 503 and (is_rejected or "session" in answer)
             if is_final or time.monotonic() > give_up_at:
-                why = answer.get("text", f"HTTP status {status}")
-                raise (Unknown if may_have_run else Rejected)(f"{self.addresses[0]}: {why}")
+                why = f"{self.addresses[0]}: " + answer.get("text", f"HTTP status {status}")
+                if may_have_run:
+                    raise Unknown(why)
+                rejected = Rejected(why)
+                rejected.keeps_session = answer.get("session", "busy") == "busy"
+                raise rejected
             self.addresses.append(self.addresses.pop(0))
             time.sleep(0.1)
 

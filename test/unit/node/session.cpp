@@ -98,6 +98,15 @@ BOOST_AUTO_TEST_CASE(whatever_is_lost_each_write_runs_once) {
     BOOST_TEST(c.sum() == 10);
 }
 
+BOOST_AUTO_TEST_CASE(a_session_that_a_restore_has_set_back_is_replaced) {
+    client c;
+    BOOST_TEST((c.add(1) == told{{}, 1}));
+    auto const backup = c.node.machine;
+    BOOST_TEST((c.add(10) == told{{}, 11}));
+    c.node.machine = backup;
+    BOOST_TEST((c.add(100) == told{{}, 101}));
+}
+
 // (rule: given-up-never-runs)
 BOOST_AUTO_TEST_CASE(a_write_behind_an_unknown_one_first_makes_sure_of_that) {
     client c;

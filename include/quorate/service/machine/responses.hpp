@@ -77,7 +77,7 @@ inline machine_refusal session_refusal(session_outcome outcome) {
         case session_outcome::too_early:
             return {409, errc::request_invalid,
                     "Quorate-Number: the previous number has not been executed; a rejected write "
-                    "does not use up its number",
+                    "does not use up its number, and after a restore you need a new session",
                     "too_early"};
         case session_outcome::other_command:
             return {409, errc::request_invalid,
