@@ -350,7 +350,9 @@ private:
         bool used = false;
         while (begin_disk()) {
             if constexpr (store_type::blocking) {
-                if (!engine.submit_sync()) engine.start_job(lane::disk);
+                // A host's node would run a submitted job on the strand, where nothing may block.
+                if (disk_use_ == disk_use::types || !engine.submit_sync())
+                    engine.start_job(lane::disk);
                 break;
             } else {
                 run_disk();

@@ -187,6 +187,20 @@ public:
         return level | (has_command ? byte_at(bytes, 2) + 1 : 1);
     }
 
+    /// If these bytes are a `once` with a command, appends the same write without it, which gives
+    /// up the number. Returns false otherwise. The command need not be decodable.
+    static bool give_up(bytes_view bytes, writer& out) {
+        constexpr std::size_t tail_bytes = 40;  // session, number and time
+        std::size_t const front = has_window_fields(bytes) ? window_bytes : 0;
+        if (byte_at(bytes, front) != once_number || byte_at(bytes, front + 1) != 1 ||
+            bytes.size() < front + 2 + tail_bytes)
+            return false;
+        out.bytes(bytes.first(front + 1));
+        out.u8(0);
+        out.bytes(bytes.last(tail_bytes));
+        return true;
+    }
+
 private:
     // The commands of the machine keep their numbers (rule: wrapper-keeps-numbers).
     static constexpr std::uint8_t once_number = 253;
@@ -431,12 +445,16 @@ public:
         table_ = {};
         lacks_records_ = false;
         if ((version & version_bit) != 0) table_.load(in);
+        has_read_results_ = (version & version_bit) != 0 && (!in.ok() || table_.in_use() != 0);
         if constexpr (durable_machine<M>) table_.change_all();
         auto const inner = version & ~(version_bit | second_version_bit);
         if constexpr (requires { machine_.load(in, inner); })
             if (inner != machines::version_of<M>()) return machine_.load(in, inner);
         machine_.load(in);
     }
+    /// Whether the last `load` had sessions to read. Their results precede the machine's state, so
+    /// a changed result type makes the whole state unreadable.
+    bool has_read_session_results() const { return has_read_results_; }
 
 private:
     using value = typename result::value;
@@ -462,7 +480,8 @@ private:
             if (!position_)
                 boost::throw_exception(std::runtime_error{
                     "its session records are damaged or lost; delete the machine's database, and "
-                    "the node rebuilds it from a snapshot and the log"});
+                    "the node rebuilds it from a snapshot and the log. But if the result type has "
+                    "changed, start the program that wrote them instead"});
     }
     /// Without a level, as in a member of another machine, earlier releases read the bytes unless
     /// the program has used owners or windows.
@@ -490,6 +509,7 @@ private:
     bool lacks_records_ = false;  ///< a state was found without them, at a level not yet known
     std::optional<machine_position> position_ = load_stored_sessions();
     bool has_sessions_ = true;
+    bool has_read_results_ = false;
     std::optional<form> form_;  ///< empty until `use_level`
 };
 

@@ -17,6 +17,9 @@
 #include <type_traits>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Calls a machine about its state, and never throws. snapshots/saved_state.hpp takes the state to
 /// a snapshot store and back.
 namespace quorate::inline v1::driver {
@@ -114,19 +117,33 @@ failure check_state_version(std::uint32_t version) {
                             ", the machine of this program has snapshot_version ", newest})};
 }
 
+/// A snapshot does not name the type of its sessions' results, so both causes are possible.
+[[gnu::cold]] inline failure misread_results(failure const& thrown) {
+    return {errc::machine_failed,
+            codecs::concat({"this program cannot read a state that stores the results of sessions: "
+                            "either the result type has changed, which sessions do not allow, or "
+                            "load reads other bytes than save wrote",
+                            thrown ? "; " : "", thrown.text})};
+}
+
 /// Lets a fresh machine load bytes of this version. `store_version` if it knows none of it.
 template <class Machine>
 failure load_machine(Machine& fresh, reader& in, std::uint32_t version) {
     if (auto f = check_state_version<Machine>(version)) return f;
-    return call_machine([] { return "loaded a state"; },
-                        [&] {
-                            if constexpr (loads_older<Machine>)
-                                if (version < machines::version_of<Machine>())
-                                    return fresh.load(in, version);
-                            fresh.load(in);
-                        });
+    auto bad = call_machine([] { return "loaded a state"; },
+                            [&] {
+                                if constexpr (loads_older<Machine>)
+                                    if (version < machines::version_of<Machine>())
+                                        return fresh.load(in, version);
+                                fresh.load(in);
+                            });
+    if constexpr (requires { fresh.has_read_session_results(); })
+        if ((bad || !in.done()) && fresh.has_read_session_results()) return misread_results(bad);
+    return bad;
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -71,6 +71,8 @@ struct machine_traits {
     bool is_durable;
     /// Whether each turn has a cost of its own: one call for a batch, or one commit.
     bool prefers_large_turns;
+    /// The structure of the result, for messages. Null unless sessions store results in the state.
+    std::string (*stored_result_text)(std::uint32_t alternative);
 
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const { return level == 0 ? level_at_first : level; }
@@ -152,6 +154,13 @@ std::string command_text([[maybe_unused]] std::uint32_t alternative) {
     else return codecs::concat({codecs::type_text<Command>(), " (not in a variant)"});
 }
 
+/// The whole type, whichever alternative is asked for.
+template <class Result>
+std::string result_text(std::uint32_t) {
+    if constexpr (std::is_void_v<Result>) return "void";
+    else return codecs::type_text<Result>();
+}
+
 template <class Machine>
 constexpr machine_traits traits_of() {
     using command = numbered_command<Machine>;
@@ -175,6 +184,8 @@ constexpr machine_traits traits_of() {
         return decode_value(bytes, decoded);
     };
     if constexpr (codable<command>) traits.command_text = command_text<command>;
+    if constexpr ((innermost<Machine>::wrappers & levels::with_sessions) != 0)
+        traits.stored_result_text = result_text<result>;
     return traits;
 }
 

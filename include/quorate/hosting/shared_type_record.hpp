@@ -1,0 +1,87 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_SHARED_TYPE_RECORD_HPP
+#define QUORATE_HOSTING_SHARED_TYPE_RECORD_HPP
+
+#include <algorithm>
+#include <atomic>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/type_record.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/types.hpp>
+#include <string>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// One type record for all groups of a host, which have the same state machine type. It covers the
+/// highest level at which any group has stored a command (rule: types-checked-at-open).
+template <class Files>
+class shared_type_record {
+public:
+    /// What a replica uses in place of its own `driver::type_record`. The shared record must
+    /// outlive it.
+    class replica_view {
+    public:
+        explicit replica_view(shared_type_record& shared) : shared_{&shared} {}
+
+        static failure open(incarnation) { return {}; }
+        /// The record may have been made for another group, so each replica scans its own log.
+        static bool has_matched() { return false; }
+        /// Does not block, even while another replica writes the record.
+        bool extend_to(std::uint32_t level) {
+            wanted_ = level;
+            return shared_->record_ && !levels::covers(shared_->level_, level);
+        }
+        failure write() { return shared_->write(wanted_); }
+
+    private:
+        shared_type_record* shared_;
+        std::uint32_t wanted_ = 0;
+    };
+
+    /// Reads the record, and fails with wrong_policies if this program's types differ. Call it
+    /// before any replica starts. `machine` must outlive this object. Blocks.
+    [[gnu::cold]] failure open([[maybe_unused]] Files const& files,
+                               [[maybe_unused]] std::string const& directory,
+                               [[maybe_unused]] driver::machine_traits const& machine,
+                               [[maybe_unused]] incarnation store) {
+        if constexpr (log_stores::resolving_files<Files>)
+            return driver::guarded("the file policy", [&] {
+                return record_.emplace(files, directory, machine).open(store);
+            });
+        else return {};
+    }
+    replica_view view() { return replica_view{*this}; }
+
+private:
+    /// Blocks. Several replicas may call it at once.
+    [[gnu::cold]] failure write(std::uint32_t level) {
+        std::lock_guard const lock{guard_};
+        std::uint32_t const before = level_;
+        auto const both = std::max(before & levels::alternatives, level & levels::alternatives) |
+                          ((before | level) & ~levels::alternatives);
+        if (record_ && record_->extend_to(both))
+            if (auto f = record_->write()) return f;
+        level_ = both;
+        return {};
+    }
+
+    std::mutex guard_;                                  ///< protects the value of `record_`
+    std::optional<driver::type_record<Files>> record_;  ///< none unless the files are real
+    std::atomic<std::uint32_t> level_{0};               ///< the record covers it
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif
