@@ -82,8 +82,9 @@ public:
     /// rate of `wakes_per_second`. A replica that cannot start is listed in `status()`.
     ///
     /// Completes when all of them have started. Errors: already_running, not_running,
-    /// option_invalid, store_*, address_in_use, address_invalid. After any but the first, the host
-    /// has stopped. Cancellation: none; use `async_stop`.
+    /// option_invalid, store_*, address_in_use, address_invalid, wrong_policies (the directory was
+    /// written with other command or result types). After any but the first, the host has stopped.
+    /// Cancellation: none; use `async_stop`.
     template <class Token = default_token>
     auto async_open(Token&& token = default_token()) {
         return call<Token>(token, [](engine_type& e, operation op) { e.open(std::move(op)); });

@@ -196,6 +196,7 @@ private:
 
     void on_log_open(failure bad) {
         if (state_ != run_state::starting) return;
+        if (!bad) bad = log_->check_types(*maker_.traits);
         if (!bad) bad = links_->open(identity(), listener());
         if (bad) return fail(std::move(bad));
         notice(log_->note());

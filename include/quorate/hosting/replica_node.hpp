@@ -57,7 +57,8 @@ struct replica_maker {
     /// Makes the node that owns a new engine.
     std::shared_ptr<replica_node<Policies>> (*adopt)(
         typename replica_node<Policies>::engine_type::pointer);
-    bool is_durable;  ///< see `durable_machine`
+    bool is_durable;                       ///< see `durable_machine`
+    driver::machine_traits const* traits;  ///< has static storage duration
 };
 
 /// A `replica_node` with its type. The static functions hide that type, and restore it.
@@ -79,7 +80,8 @@ public:
                 return driver::hosted_machine::host_from<Machine>(std::move(factory));
             };
         };
-        return {std::move(prepare), &adopt, durable_machine<Machine>};
+        static constexpr driver::machine_traits traits = driver::traits_of<Machine>();
+        return {std::move(prepare), &adopt, durable_machine<Machine>, &traits};
     }
     /// The result shares the ownership of `replica`. Precondition: `replica` is null or of this
     /// class.

@@ -28,6 +28,7 @@
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/hosting/records.hpp>
+#include <quorate/hosting/shared_type_record.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/hosting/sync_waiters.hpp>
 #include <quorate/log_store.hpp>
@@ -119,6 +120,11 @@ public:
 
     incarnation store() const { return store_; }
     start_number start() const { return start_; }
+    /// Opens `types()`; see shared_type_record::open. Blocks while it reads two small files.
+    failure check_types(driver::machine_traits const& machine) {
+        return types_.open(settings_.store.files, settings_.store.directory, machine, store_);
+    }
+    shared_type_record<files_type>& types() { return types_; }
     /// One line for the operator, such as that a torn tail was cut; mostly empty.
     std::string note() const { return note_; }
     /// In ascending order. There are none while the log is not open.
@@ -441,6 +447,7 @@ private:
     driver::store_lane<wal_type> disk_;
     journal journal_;
     snapshot_directories<files_type> directories_;
+    shared_type_record<files_type> types_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
     boost::intrusive_ptr<driver::job_memory> job_memory_{new driver::job_memory};
