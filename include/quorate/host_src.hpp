@@ -8,8 +8,10 @@
 #include <quorate/node/default_parts.hpp>
 
 #ifdef QUORATE_SEPARATE_HOST
+#include <quorate/backups/group_salvage.hpp>
 #include <quorate/backups/host_restorer.hpp>
 #include <quorate/backups/restore_host.hpp>
+#include <quorate/backups/salvage_group.hpp>
 #include <quorate/hosting/group_recovery.hpp>
 #include <quorate/hosting/host_engine.hpp>
 #include <quorate/hosting/lost_groups.hpp>
@@ -29,8 +31,13 @@ template class driver::engine<hosting::hosted_policies<default_policies>>;
 template class hosting::host_engine<default_policies>;
 
 template auto backups::restore_groups(backups::state_versions, std::string const&, host_options<>,
-                                      majority const&, std::string const&, work_progress&)
+                                      majority const&, std::string const&, work_progress&,
+                                      backups::restore_host_options const&,
+                                      backups::trial_load const&)
     -> std::pair<backups::restored_groups, failure>;
+template auto backups::salvage_replica(driver::hosted_machine&, host_options<>&, group_id,
+                                       std::string const&, std::vector<log_index> const&,
+                                       work_progress&) -> std::pair<backups::salvaged, failure>;
 template auto hosting::find_groups_without_quorum(host_options<>&, std::vector<node_id> const&)
     -> std::pair<std::vector<group_id>, failure>;
 template auto hosting::recover_groups(host_options<>&, std::vector<group_id> const&,

@@ -9,7 +9,9 @@
 #include <future>
 #include <quorate/backups/host_restorer.hpp>
 #include <quorate/backups/restore_host.hpp>
+#include <quorate/backups/salvage_group.hpp>
 #include <quorate/backups/take_all.hpp>
+#include <stdexcept>
 #include <string>
 #include <thread>
 #include <vector>
@@ -22,6 +24,19 @@ namespace fs = std::filesystem;
 
 struct later_numbers : numbers {
     static constexpr std::uint32_t snapshot_version = 1;
+};
+
+struct signed_numbers : numbers {
+    using command = std::int64_t;
+    result apply(command n) { return numbers::apply(static_cast<std::uint64_t>(n)); }
+};
+/// Changes its state before it throws.
+struct superstitious_numbers : numbers {
+    result apply(command n) {
+        numbers::apply(n);
+        if (n == 13) throw std::runtime_error{"unlucky"};
+        return group;
+    }
 };
 
 struct fixture : operated_fleet {
@@ -142,6 +157,61 @@ BOOST_FIXTURE_TEST_CASE(a_backup_under_load_has_every_earlier_write, fixture) {
     BOOST_TEST((restored.at({1}).new_cluster == at(9).find({1})->status().cluster));
     BOOST_TEST((restored.at({1}).new_cluster != old.cluster));
     BOOST_TEST((restored.at({1}).new_cluster != restored.at({2}).new_cluster));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_restore_takes_only_the_listed_groups, fixture) {
+    open_one();
+    BOOST_REQUIRE(!take(1).bad);
+    auto const restore_only = [&](std::vector<group_id> groups) {
+        return backups::restore_host<numbers>(backup, options_of(9), majority::of(9), "127.0.0.1:1",
+                                              progress, {1000, std::move(groups)},
+                                              [](group_id g) { return numbers{g}; });
+    };
+    BOOST_TEST(fails(restore_only({{2}, {4}}).second, errc::wrong_group, "has no group 4"));
+    BOOST_TEST(!fs::exists(directory_of(9)));
+    fs::remove(file_of(1));  // the other groups' files are not needed
+    auto const [restored, bad] = restore_only({{3}, {2}, {3}});
+    BOOST_TEST_REQUIRE(!bad, bad.text);
+    BOOST_TEST(restored.at({2}).old_quorum_system == "majority of {1}");
+    BOOST_REQUIRE(!open(9));
+    BOOST_TEST((at(9).groups() == std::vector<group_id>{{2}, {3}}));
+    BOOST_TEST(read(9, {3}).all.contains(3));
+    BOOST_TEST(1000U < at(9).find({3})->status().commit.value);
+}
+
+// (rule: types-checked-at-open) The new command decodes from the bytes of the old one.
+BOOST_FIXTURE_TEST_CASE(a_host_with_a_changed_command_type_does_not_open, fixture) {
+    open_one();
+    BOOST_REQUIRE(!stop(1));
+    host<signed_numbers> changed{context.get_executor(), options_of(1)};
+    BOOST_TEST(!!completed([&](auto h) { changed.async_open(std::move(h)); }));
+    BOOST_TEST_REQUIRE(
+        fails(changed.status().failure, errc::wrong_policies, "command type 0 is i64"));
+    BOOST_REQUIRE(!open(1));
+    BOOST_TEST(read(1, {2}).all.contains(2));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_group_is_salvaged_without_the_command_that_throws, fixture) {
+    configure = [](auto& o) { o.node.snapshot_log_bytes = 1024; };
+    open_one();
+    // The log is compacted, so the salvage needs the state that the shared log holds.
+    std::uint64_t count = 1;
+    for (; !at(1).find({2})->status().base; ++count) BOOST_REQUIRE(write(1, {2}, 100 + count));
+    BOOST_REQUIRE(!stop(1));
+    configure = [](auto&) {};
+    BOOST_REQUIRE(!open(1) && write(1, {2}, 13) && write(1, {2}, 14) && !stop(1));
+    auto const salvage = [&](group_id group, std::vector<log_index> const& skip) {
+        return backups::salvage_group<superstitious_numbers>(
+            options_of(1), group, backup, skip, progress, [] { return superstitious_numbers{}; });
+    };
+    BOOST_TEST(fails(salvage({4}, {}).second, errc::wrong_group, "no replica of group 4"));
+    auto const [found, refused] = salvage({2}, {});
+    BOOST_TEST_REQUIRE(fails(refused, errc::machine_failed, "unlucky"));
+    BOOST_TEST_REQUIRE(salvage({2}, {found.skipped.at(0).at}).second.text == "");
+    BOOST_REQUIRE(!restore() && !open(9));
+    auto const all = read(9, {2}).all;
+    BOOST_TEST(all.size() == count + 1);
+    BOOST_TEST((all.contains(14) && !all.contains(13)));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_restored_host_grows_to_three_members, fixture) {

@@ -7,6 +7,8 @@
 #include <filesystem>
 #include <fstream>
 #include <optional>
+#include <quorate/backups/restore.hpp>
+#include <quorate/backups/salvage.hpp>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -55,6 +57,9 @@ using added_field = tally<std::variant<put_with_note>>;
 using same_size = tally<std::variant<put_unsigned>>;
 using appended = tally<std::variant<put, put_with_note>, double>;
 using appended_other = tally<std::variant<put, put_unsigned>>;
+
+using with_sessions = quorate::sessions<first>;
+using other_result = quorate::sessions<tally<std::variant<put>, std::variant<bool, std::int64_t>>>;
 
 struct looks_for_record : first {
     static inline std::string path;
@@ -344,6 +349,81 @@ BOOST_FIXTURE_TEST_CASE(compatible_releases_open_and_can_be_rolled_back, written
     }
     BOOST_TEST(program<appended>{path}.reports("command type 1 is {i32, string} in this program"));
     BOOST_TEST(program<appended_other>{path}.write() == 6);
+}
+
+BOOST_AUTO_TEST_CASE(a_changed_result_is_refused_if_sessions_store_results) {
+    wal_test::temporary_directory const directory;
+    auto const path = directory.path() + "/data";
+    {
+        program<with_sessions> old{path};
+        auto const session = old.write(quorate::open_session{}).session;
+        old.write(quorate::once<first::command>{session, 1, put{}});
+        auto const index = old.snapshot();
+        old.write(first::command{});
+        old.snapshot();
+        old.await_compaction(index);
+    }
+    {
+        program<other_result> const wrong{path};
+        BOOST_TEST((wrong.error == errc::wrong_policies));
+        BOOST_TEST(wrong.reports("the result type is variant<bool, i64> in"), wrong.text);
+        BOOST_TEST(wrong.reports("store results of type i64;"), wrong.text);
+    }
+    // Backups and the directories of earlier releases have no record.
+    auto const backup = fs::directory_iterator { path + "/snapshots" } -> path().string();
+    quorate::node_options o;
+    o.id = {1};
+    o.store.directory = directory.path() + "/restored";
+    quorate::work_progress progress;
+    auto const restore = [&](auto machine) {
+        return quorate::backups::restore<decltype(machine)>(backup, o, quorate::majority::of(1),
+                                                            "a:1", progress, {},
+                                                            [&] { return machine; })
+            .second;
+    };
+    auto const refused = restore(other_result{});
+    BOOST_TEST(refused.text.find("the result type has changed") != std::string::npos, refused.text);
+    BOOST_TEST(!fs::exists(o.store.directory));
+    BOOST_TEST(restore(with_sessions{}).text == "");
+
+    fs::remove(path + "/result_types");
+    BOOST_TEST(program<other_result>{path}.reports("the result type has changed"));
+    BOOST_TEST(program<with_sessions>{path}.write(first::command{}).what == 3);
+}
+
+BOOST_AUTO_TEST_CASE(alternatives_of_the_result_are_recorded_once_the_level_enables_them) {
+    constexpr auto sessions = quorate::levels::with_sessions;
+    wal_test::temporary_directory const directory;
+    auto traits = quorate::driver::traits_of<other_result>();
+    traits.commands = quorate::driver::traits_of<appended>().commands;
+    traits.command_text = quorate::driver::traits_of<appended>().command_text;
+    // Opens the record with these fingerprints of the result, and extends it to the level.
+    auto const run = [&](std::vector<std::uint64_t> const& results, std::uint32_t level) {
+        traits.results = quorate::known_types::of(results);
+        quorate::driver::type_record<quorate::log_stores::system_files> record{
+            {}, directory.path(), traits};
+        return !record.open({1, 1}) && (!record.extend_to(level) || !record.write());
+    };
+    BOOST_TEST(run({9, 9}, 1));
+    BOOST_TEST(run({1, 8}, 1 | sessions));
+    BOOST_TEST(!run({9, 8}, 1 | sessions));
+    BOOST_TEST(run({1, 2}, 2 | sessions));
+    BOOST_TEST(!run({1, 8}, 2 | sessions));
+    BOOST_TEST(run({1}, 2 | sessions));
+    BOOST_TEST(run({1, 2, 3}, 1 | sessions));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_salvage_skips_only_named_commands_that_do_not_decode, written_directory) {
+    quorate::node_options o;
+    o.id = {1};
+    o.store.directory = path;
+    quorate::work_progress progress;
+    auto const [report, bad] = quorate::backups::salvage<added_field>(
+        o, path + "/salvaged", {}, progress, [] { return added_field{}; });
+    BOOST_TEST((bad.code == errc::machine_failed), bad.text);
+    BOOST_TEST(report.skipped.size() == 1U);
+    BOOST_TEST(!fs::exists(path + "/salvaged"));
+    BOOST_TEST(program<first>{path}.write() == 2);
 }
 
 // No peer of the first release is left that could refuse a handshake. These stores keep no record.

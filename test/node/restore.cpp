@@ -53,12 +53,13 @@ struct with_backup : three_nodes {
         return seen.value_or(-2);
     }
     template <class Machine = counter>
-    auto restore(std::string const& into, quorate::node_id id = {9}) {
+    auto restore(std::string const& into, quorate::node_id id = {9},
+                 quorate::backups::restore_options const& how = {}) {
         quorate::node_options<policies> o;
         o.id = id;
         o.store.directory = directory.path() + "/" + into;
         return quorate::backups::restore<Machine>(file, o, quorate::majority::of(id.value),
-                                                  "127.0.0.1:1", progress);
+                                                  "127.0.0.1:1", progress, how);
     }
 
     std::string file = directory.path() + "/backup";
@@ -83,6 +84,52 @@ BOOST_FIXTURE_TEST_CASE(a_backup_becomes_a_cluster_of_its_own_beside_the_old_one
     write(restored, 1);
     BOOST_TEST(value_at(restored) == 8);
     BOOST_TEST(value_at(*nodes[0]) == 107);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_restore_that_skips_ahead_repeats_no_fencing_token, with_backup) {
+    for (int i = 0; i < 3; ++i) write(*nodes[0], 1);
+    auto const old = nodes[0]->status();
+    BOOST_TEST(
+        (restore("9", {9}, {~std::uint64_t{0}}).second.code == quorate::errc::option_invalid));
+    auto const [report, bad] = restore("9", {9}, {1'000'000'000'000});
+    BOOST_REQUIRE_MESSAGE(!bad, bad.text);
+    BOOST_TEST(report.old_quorum_system == "majority of {1, 2, 3}");
+    make(9);
+    auto& restored = *nodes.back();
+    restored.async_open([](error_code ec, quorate::start_report r) { BOOST_TEST(!ec, r.text); });
+    std::optional<quorate::office> first;
+    BOOST_REQUIRE(run_until([&] { return restored.status().is_leader(); }));
+    restored.async_lead([&](error_code, quorate::office o) { first = o; });
+    BOOST_REQUIRE(run_until([&] { return first.has_value(); }));
+    BOOST_TEST(old.commit.value < first.value_or(quorate::office{}).fence.at.value);
+    BOOST_TEST(old.term.value + 1000 < first.value_or(quorate::office{}).term.value);
+    BOOST_TEST(value_at(restored) == 7);
+}
+
+BOOST_AUTO_TEST_CASE(skipped_terms_are_counted_in_elections_of_either_term_policy) {
+    using namespace quorate;
+    auto const head = [](std::string_view terms, term last) {
+        membership::configuration<majority> const c{
+            {majority::of(1), {{{{1}, {1, 1}}, "a:1", {1}, {}}}}, std::nullopt, {2}, false, {}};
+        writer payload;
+        membership::encode(payload, c, terms);
+        snapshot_head h;
+        h.base = {{last, {40}}, {{{last, {1}}, shared_bytes::copy_of(payload.view())}}};
+        return h;
+    };
+    auto const first = distinct_terms::next({}, {1});
+    auto latest = distinct_terms::next(first, {member_number_max});  // of the same round
+    for (int election = 0; election < 5; ++election)
+        latest = distinct_terms::next(latest, {member_number_max});
+    auto const from = head(distinct_terms::name, first);
+    for (auto const at : {backups::skipped_to<distinct_terms>(from, {2}, 5),
+                          backups::skipped_to<sequential_terms>(from, {2}, 5)}) {
+        BOOST_TEST(at.value_or(log_id{}).index.value == 45U);
+        BOOST_TEST(latest.value < at.value_or(log_id{}).term.value);
+    }
+    BOOST_TEST(!backups::skipped_to<distinct_terms>(from, {2}, std::uint64_t{1} << 39U));
+    BOOST_TEST((backups::skipped_to<sequential_terms>(head(sequential_terms::name, {7}), {2}, 5) ==
+                log_id{{13}, {45}}));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_directory_comes_whole_or_not_at_all, with_backup) {

@@ -6,6 +6,7 @@
 #include <boost/asio/detached.hpp>
 #include <cstdint>
 #include <quorate/serve_tls.hpp>
+#include <stdexcept>
 #include <string>
 #include <variant>
 
@@ -38,6 +39,7 @@ struct tickets {
         auto const* const s = std::get_if<sell>(&c);
         if (s && count + s->count > seats) return false;
         if (s) count += s->count;
+        if (s && s->count == 13) throw std::runtime_error{"unlucky"};  // a bug, for --salvage
         return true;
     }
     std::uint64_t answer(sold) const { return count; }

@@ -82,7 +82,8 @@ ALLOWED = {
     "node": DRIVER | {"node", "former", "clocks", "machines"},
     "former": BASE | {"core", "status", "node values", "node", "log_stores", "observers",
                       "snapshot_stores"},
-    "backups": DRIVER | {"log_stores", "snapshot_stores", "node", "hosting", "backups"},
+    "backups": DRIVER | {"log_stores", "snapshot_stores", "node", "machines", "hosting",
+                         "backups"},
     "hosting": DRIVER | POLICIES | {"node", "hosting"},
     # It instantiates what each of these layers has for hosts.
     "compiled host": {"driver", "node values", "hosting", "backups", "service"},
@@ -106,7 +107,8 @@ UNREACHABLE = [
      "the engine is compiled elsewhere"),
     ("quorate.hpp", ("COMPILATION",), ("quorate/service/", "boost/beast", "boost/json"),
      "only the service layer may"),
-    ("quorate/host.hpp quorate/hosting/lost_groups.hpp quorate/backups/restore_host.hpp",
+    ("quorate/host.hpp quorate/hosting/lost_groups.hpp quorate/backups/restore_host.hpp "
+     "quorate/backups/salvage_group.hpp",
      ("COMPILATION", "HOST"), HOST_ENGINE, "the host is compiled elsewhere"),
     ("quorate/host_src.hpp", ("COMPILATION", "HOST"), ("boost/beast", "boost/json", "openssl/"),
      "a compiled host needs no other library"),

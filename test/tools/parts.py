@@ -36,7 +36,8 @@ PARTS = {
                         "observers/host_metrics.hpp", "node"),
     "host": Part("`host`: many groups in one process",
                  "host.hpp hosting/ */shared.hpp snapshot_stores/lazy_files.hpp backups/*host*.hpp "
-                 "backups/take_all.hpp backups/take_all_steps.hpp", "backups host_status"),
+                 "backups/take_all.hpp backups/take_all_steps.hpp backups/*group*.hpp",
+                 "backups host_status"),
     "client": Part("`client`",
                    "client*.hpp service/client/ service/text/ service/machine/interface.hpp "
                    "service/port/any_tls.hpp service/port/client_stream.hpp "

@@ -66,15 +66,10 @@ failure write_part(Source& from, std::string const& path, work_progress& progres
     return out.seal();
 }
 
-/// Writes a backup to `path`, which must be free. The file gets that name when it is whole and
-/// durable. Until then it is `path` and `.part`, and a later call goes on with what is there, if
-/// `from` is of the same snapshot with the same time.
-///
-/// `from` has the chunks: what `async_take` gives, or whatever fetches them from there. It
-/// sets the pace. Blocks the calling thread. Errors: option_invalid (the name is taken), store_*,
-/// those of `from`, and that of `progress` if it must end.
-template <snapshot_stores::chunk_giver Source>
-failure write(Source& from, std::string const& path, work_progress& progress) {
+/// Makes the file `path`, which must be free. `fill(part)` writes and syncs it under a temporary
+/// name.
+template <class Fill>
+failure write_new_file(std::string const& path, Fill fill) {
     log_stores::system_files files;
     // Writing can take hours, and must end in the directory where it began
     // (rule: directory-is-fixed).
@@ -93,11 +88,24 @@ failure write(Source& from, std::string const& path, work_progress& progress) {
         f = {errc::store_io, path + ": cannot tell whether it exists: " + ec.message()};
     else if (found != std::filesystem::file_type::not_found)
         f = {errc::option_invalid, path + ": exists already; name a new file"};
-    if (!f) f = write_part(from, part, progress);
+    if (!f) f = fill(part);
     if (!f) f = files.rename(part, target);
     if (!f) f = files.sync_directory(directory);
     static_cast<void>(files.remove(target + ".lock"));
     return f;
+}
+
+/// Writes a backup to `path`, which must be free. The file gets that name when it is whole and
+/// durable. Until then it is `path` and `.part`, and a later call goes on with what is there, if
+/// `from` is of the same snapshot with the same time.
+///
+/// `from` has the chunks: what `async_take` gives, or whatever fetches them from there. It
+/// sets the pace. Blocks the calling thread. Errors: option_invalid (the name is taken), store_*,
+/// those of `from`, and that of `progress` if it must end.
+template <snapshot_stores::chunk_giver Source>
+failure write(Source& from, std::string const& path, work_progress& progress) {
+    return backups::write_new_file(
+        path, [&](std::string const& part) { return write_part(from, part, progress); });
 }
 
 }  // namespace quorate::inline v1::backups

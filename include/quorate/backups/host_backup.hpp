@@ -155,6 +155,11 @@ public:
         return {};
     }
 
+    /// Where the file of a group belongs, for a caller that writes and syncs it itself.
+    std::string file_of(group_id group) const { return group_file(directory_, group); }
+    /// Lists a group whose file the caller has written. The precondition is that of `add`.
+    void add_written(listed_group const& written) { groups_.push_back(written); }
+
     /// Completes the backup, durably. The list gets its name after all files are durable.
     failure finish() {
         std::ranges::sort(groups_, {}, &listed_group::group);

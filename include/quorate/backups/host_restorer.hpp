@@ -3,6 +3,7 @@
 #ifndef QUORATE_BACKUPS_HOST_RESTORER_HPP
 #define QUORATE_BACKUPS_HOST_RESTORER_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -27,10 +28,13 @@ namespace quorate::inline v1::backups {
 template <class Policies>
 class host_restorer {
 public:
-    host_restorer(std::string const& backup, host_options<Policies> o, work_progress& progress)
+    host_restorer(std::string const& backup, host_options<Policies> o, work_progress& progress,
+                  restore_host_options how, trial_load const& trial)
         : backup_{log_stores::system_files::resolve(backup)},
           options_{std::move(o)},
-          progress_{progress} {}
+          progress_{progress},
+          how_{std::move(how)},
+          trial_{trial} {}
 
     failure run(state_versions versions, quorum_of<Policies> const& alone,
                 std::string const& address) {
@@ -39,7 +43,8 @@ public:
         if (directory.empty()) return {errc::option_invalid, "restore: name the host's directory"};
         bool exists = false;
         if (auto f = check_empty(codecs::from_path(directory), exists)) return f;
-        auto const [listed, bad] = read_groups(backup_);
+        auto [listed, bad] = read_groups(backup_);
+        if (!bad) bad = select(listed);
         if (bad) return bad;
         if (options_.groups_max < listed.size())
             return {errc::option_invalid, codecs::concat({"restore: the backup has ", listed.size(),
@@ -55,18 +60,29 @@ public:
                                });
     }
 
-    std::map<group_id, restored> report() const {
-        std::map<group_id, restored> all;
-        for (auto const& [from, to] : plans_)
-            all[from.group] = {from.state, to.head.base.at, from.cluster, to.head.cluster};
-        return all;
-    }
+    std::map<group_id, restored> const& report() const { return report_; }
 
 private:
     using files_type = decltype(std::declval<host_options<Policies>>().store.files);
 
     static failure of_group(group_id group, failure const& f) {
         return {f.code, codecs::concat({"group ", group.value, ": ", f.text})};
+    }
+
+    /// Removes the groups that are not wanted. Precondition: `listed` ascends.
+    failure select(std::vector<listed_group>& listed) {
+        auto& wanted = how_.groups;
+        if (wanted.empty()) return {};
+        std::ranges::sort(wanted);
+        for (group_id const group : wanted)
+            if (!std::ranges::binary_search(listed, group, {}, &listed_group::group))
+                return {errc::wrong_group,
+                        codecs::concat({"restore: ", backup_, " has no group ", group.value,
+                                        "; name only groups of this backup"})};
+        std::erase_if(listed, [&](listed_group const& g) {
+            return !std::ranges::binary_search(wanted, g.group);
+        });
+        return {};
     }
 
     /// Reads the whole file of a group, and plans its replica.
@@ -78,9 +94,13 @@ private:
         auto& entropy = options_.entropy;
         member_id const self{options_.id, {entropy(), entropy() | 1U}};
         auto [replica, refused] = plan<typename Policies::terms>(
-            from.head(), self, {entropy(), entropy() | 1U}, alone, address);
+            from.head(), self, {entropy(), entropy() | 1U}, alone, address, how_.skip_ahead);
         if (refused) return std::move(refused);
-        if (auto f = read_all(from, progress_)) return f;
+        if (auto f = trial_ ? check_loads(trial_, from, group_file(backup_, g.group), g.group, {},
+                                          progress_)
+                            : read_all(from, progress_))
+            return f;
+        report_[g.group] = report_of<quorum_of<Policies>>(g.state, from.head(), replica);
         constexpr std::uint64_t fixed_records = 512;
         log_bytes_ += fixed_records + 2 * replica.head.base.configurations.front().payload.size();
         (is_small(g) ? log_bytes_ : file_bytes_) += g.state.digest.bytes;
@@ -121,6 +141,9 @@ private:
     std::string backup_;
     host_options<Policies> options_;
     work_progress& progress_;
+    restore_host_options how_;
+    trial_load trial_;
+    std::map<group_id, restored> report_;
     std::vector<std::pair<listed_group, restored_node>> plans_;
     std::uint64_t file_bytes_ = 0;
     std::uint64_t log_bytes_ = 0;  ///< an upper bound
@@ -130,9 +153,10 @@ private:
 template <class Policies>
 [[gnu::abi_tag("if_undefined_include_host_restorer_hpp")]] auto restore_groups(
     state_versions versions, std::string const& backup, host_options<Policies> options,
-    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress)
+    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress,
+    restore_host_options const& how, trial_load const& trial)
     -> std::pair<std::map<group_id, restored>, failure> {
-    host_restorer<Policies> restorer{backup, std::move(options), progress};
+    host_restorer<Policies> restorer{backup, std::move(options), progress, how, trial};
     if (auto f = restorer.run(versions, alone, address)) return {{}, std::move(f)};
     return {restorer.report(), failure{}};
 }

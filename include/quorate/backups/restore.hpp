@@ -6,26 +6,33 @@
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <quorate/backups/file.hpp>
+#include <quorate/backups/restore_options.hpp>
 #include <quorate/backups/restored.hpp>
 #include <quorate/backups/state_versions.hpp>
 #include <quorate/backups/stream.hpp>
+#include <quorate/backups/trial_load.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/membership/configuration_text.hpp>
 #include <quorate/node/default_parts.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/quorums/other_kind.hpp>
 #include <quorate/snapshot_store.hpp>
+#include <quorate/state_machine.hpp>
+#include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
@@ -34,6 +41,9 @@
 #include <type_traits>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Makes a new cluster of a backup: one node, which others then join. The cluster has a UUID of its
 /// own. So members of the old one that come back are refused by it, as is right: they may have
@@ -47,11 +57,34 @@ struct restored_node {
     member_id self;
 };
 
+/// Where the state of a backup is placed in the new log; see restore_options::skip_ahead. Nothing
+/// if that would leave less than half of all indexes or terms.
+template <class Terms>
+std::optional<log_id> skipped_to(snapshot_head const& from, member_number number,
+                                 std::uint64_t skip_ahead) {
+    auto const first = Terms::next({}, number);
+    auto const& old = from.base.at;
+    if (skip_ahead == 0) return log_id{first, old.index};
+    // What one election adds to the term, in the old cluster or in the new one.
+    auto step = Terms::next(first, number).value - first.value;
+    if (membership::name_rules(from.base.configurations.back().payload.view()).first ==
+        distinct_terms::name)
+        step = std::max(step, member_number_max + 1);
+    constexpr std::uint64_t half = std::uint64_t{1} << 63U;
+    if (half <= old.index.value || half - old.index.value <= skip_ahead || half <= old.term.value ||
+        (half - old.term.value) / step <= skip_ahead)
+        return std::nullopt;
+    // A later election may have been won by a member with a higher number.
+    term const last{old.term.value + skip_ahead * step + (step - 1)};
+    return log_id{Terms::next(last, number), old.index + skip_ahead};
+}
+
 /// Plans the first configuration of the new cluster. It stands where the state is: so the state and
 /// who decides belong together, as in any snapshot (rule: restored-is-another-cluster).
 template <class Terms, class Quorum>
 std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self, cluster_id fresh,
-                                       Quorum const& alone, std::string const& address) {
+                                       Quorum const& alone, std::string const& address,
+                                       std::uint64_t skip_ahead = 0) {
     auto const refuse = [](std::string const& why) {
         return std::pair{restored_node{}, failure{errc::configuration_invalid, "restore: " + why}};
     };
@@ -68,13 +101,48 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
                                                   {fresh, membership::era_of(before).level}};
     writer payload;
     membership::encode(payload, first, Terms::name);
-    log_id const at{Terms::next({}, number), from.base.at.index};
+    auto const skipped = skipped_to<Terms>(from, number, skip_ahead);
+    if (!skipped)
+        return {restored_node{},
+                {errc::option_invalid,
+                 codecs::concat({"restore: skipping ", skip_ahead,
+                                 " ahead would leave too few indexes or terms; choose less"})}};
+    log_id const at = *skipped;
     restored_node r{from, {at.term, {}}, self};
     r.head.base = {at, {{at, shared_bytes::copy_of(payload.view())}}};
     r.head.cluster = fresh;
     r.head.taken_at = 0;
     r.head.payload_bytes = first.era.level == 0 ? 0 : payload.size();
     return {std::move(r), failure{}};
+}
+
+/// The result of a restore of this state.
+template <class Quorum>
+restored report_of(snapshot_id const& state, snapshot_head const& from, restored_node const& to) {
+    auto const& before = from.base.configurations.back().payload;
+    auto const old = membership::quorum_system_in<Quorum>(before.view());
+    return {state,
+            to.head.base.at,
+            from.cluster,
+            to.head.cluster,
+            old ? membership::rule_text(*old)
+                : codecs::concat({"a system of type ", membership::name_rules(before.view()).second,
+                                  ", which this program cannot read"}),
+            before};
+}
+
+/// Fails if the program cannot load the state. `name` is that of the backup.
+template <snapshot_stores::chunk_giver Source>
+failure check_loads(trial_load const& trial, Source& from, std::string const& name, group_id group,
+                    std::string const& scratch_directory, work_progress& progress) {
+    progress.of += from.id().digest.bytes;
+    auto const load = [&](reader& in, std::uint32_t version) {
+        return trial({group, scratch_directory, in, version});
+    };
+    auto f = driver::load_state(from, load, progress);
+    if (f.code == errc::machine_failed)
+        f.text = "restore: " + name + ": " + f.text + "; restore it with the program that wrote it";
+    return f.code == errc::cancelled ? failure{} : f;
 }
 
 /// Copies the state into a snapshot store that is not open yet. `Source`: `file` or `stream`.
@@ -100,10 +168,20 @@ void stage_restored(restored_node const& r, Log& log) {
 
 /// Writes the state, and then the log.
 template <class Policies, class Source>
-failure write_restored(restored_node const& r, Source& from, node_options<Policies> const& o,
+failure write_restored(restored_node const& r, Source& from, std::string const& name,
+                       node_options<Policies> const& o, trial_load const& trial,
                        work_progress& progress) {
     typename Policies::snapshot_store snapshots{o.snapshots};
     if (auto f = write_state(r, from, snapshots, progress)) return f;
+    if (trial) {  // it loads the copy, because a stream can be read only once
+        typename Policies::snapshot_store::source copy;
+        auto const scratch = o.store.directory + "/trial";
+        auto f = snapshots.pin(snapshots.list().back(), copy);
+        if (!f) f = check_loads(trial, copy, name, {}, scratch, progress);
+        std::error_code ignored;
+        std::filesystem::remove_all(codecs::to_path(scratch), ignored);
+        if (f) return f;
+    }
     typename Policies::log_store log{o.store};
     if (auto f = log.open({open_mode::create_if_missing, r.self.id, r.self.store}).second) return f;
     stage_restored(r, log);
@@ -261,7 +339,8 @@ template <class Policies, class Source>
 std::pair<restored, failure> restore_from(state_versions versions, Source& from,
                                           std::string const& name, node_options<Policies> options,
                                           quorum_of<Policies> const& alone,
-                                          std::string const& address, work_progress& progress) {
+                                          std::string const& address, work_progress& progress,
+                                          restore_options const& how, trial_load const& trial) {
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
     auto const directory = target_of(options.store.directory);
     if (directory.empty() || !options.snapshots.directory.empty())
@@ -278,18 +357,18 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
     member_id const self{options.id, {options.entropy(), options.entropy()}};
     cluster_id const fresh{options.entropy(), options.entropy()};
     auto const [node, refused] =
-        plan<typename Policies::terms>(from.head(), self, fresh, alone, address);
+        plan<typename Policies::terms>(from.head(), self, fresh, alone, address, how.skip_ahead);
     if (refused) return refuse(refused);
 
     auto const write = [&, &r = node](std::string const& path, bool as_one_file) {
         options.store.directory = path;
         options.snapshots.directory = path + "/snapshots";
         if (as_one_file) fit_in_one_file(options.store, 0);
-        return write_restored<Policies>(r, from, options, progress);
+        return write_restored<Policies>(r, from, name, options, trial, progress);
     };
     if (auto f = backups::write_directory(codecs::from_path(directory), exists, write))
         return refuse(std::move(f));
-    return {{from.id(), node.head.base.at, from.head().cluster, node.head.cluster}, failure{}};
+    return {report_of<quorum_of<Policies>>(from.id(), from.head(), node), failure{}};
 }
 
 /// The `restore` below, with the machine as a value: `state_versions::of<Machine>()`. It can be
@@ -298,17 +377,21 @@ template <class Policies>
 std::pair<restored, failure> restore(state_versions versions, std::string const& path,
                                      node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress) {
+                                     work_progress& progress, restore_options const& how = {},
+                                     trial_load const& trial = {}) {
     file from{{}, log_stores::system_files::resolve(path)};
-    return restore_from(versions, from, path, std::move(options), alone, address, progress);
+    return restore_from(versions, from, path, std::move(options), alone, address, progress, how,
+                        trial);
 }
 /// The same from a stream.
 template <class Policies>
 std::pair<restored, failure> restore(state_versions versions, stream& from,
                                      node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress) {
-    return restore_from(versions, from, "the backup", std::move(options), alone, address, progress);
+                                     work_progress& progress, restore_options const& how = {},
+                                     trial_load const& trial = {}) {
+    return restore_from(versions, from, "the backup", std::move(options), alone, address, progress,
+                        how, trial);
 }
 
 /// Makes the directory of a node from a backup: the only voter of a new cluster. `Machine` is the
@@ -321,35 +404,54 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 /// must stay, such as a mount point. The next try removes it, but asks you to remove `snapshots`
 /// if that was moved up already. The snapshots must be in the directory of the log, the default.
 ///
-/// Blocks the calling thread. Errors: option_invalid (the directory is not empty, or not named),
-/// configuration_invalid, store_* (also of the backup; store_full: there is too little room).
+/// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named, or
+/// `skip_ahead` is too large), configuration_invalid, store_* (also of the backup; store_full:
+/// there is too little room).
 template <class Machine, class Policies>
 std::pair<restored, failure> restore(std::string const& path, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress) {
+                                     work_progress& progress, restore_options const& how = {}) {
     return backups::restore(state_versions::of<Machine>(), path, std::move(options), alone, address,
-                            progress);
+                            progress, how);
 }
 
 /// The same from a stream, which is read once, to its end.
 template <class Machine, class Policies>
 std::pair<restored, failure> restore(stream& from, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress) {
+                                     work_progress& progress, restore_options const& how = {}) {
     return backups::restore(state_versions::of<Machine>(), from, std::move(options), alone, address,
-                            progress);
+                            progress, how);
+}
+
+/// The same from a path or a stream, but it also loads the state into a temporary machine from
+/// `factory`. If that fails, for example because the result type of `sessions<>` has changed, the
+/// error is machine_failed and the directory is not made. A durable machine from `factory` must
+/// not use the node's database.
+template <class Machine, class Policies, class From, machine_factory<Machine> Factory>
+std::pair<restored, failure> restore(From&& from, node_options<Policies> options,
+                                     quorum_of<Policies> const& alone, std::string const& address,
+                                     work_progress& progress, restore_options const& how,
+                                     Factory factory) {
+    auto const load = [&](trial_state const& s) { return backups::load_into_new(factory, s); };
+    return backups::restore(state_versions::of<Machine>(), std::forward<From>(from),
+                            std::move(options), alone, address, progress, how,
+                            trial_load::by(load));
 }
 
 /// A value of another quorum type: does not compile, and says what to do.
 template <class Machine, class Policies, class From,
           quorums::other_kind_than<quorum_of<Policies>> Other>
 std::pair<restored, failure> restore(From const&, node_options<Policies> const&, Other const&,
-                                     std::string const&, work_progress&) {
+                                     std::string const&, work_progress&,
+                                     restore_options const& = {}) {
     quorum_of<Policies> needed;
     quorums::refuse_kind<Other>(needed);
     return {};
 }
 
 }  // namespace quorate::inline v1::backups
+
+#include <quorate/macros/pop.hpp>
 
 #endif

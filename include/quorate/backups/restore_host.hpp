@@ -3,15 +3,19 @@
 #ifndef QUORATE_BACKUPS_RESTORE_HOST_HPP
 #define QUORATE_BACKUPS_RESTORE_HOST_HPP
 
+#include <concepts>
 #include <map>
+#include <quorate/backups/restore_options.hpp>
 #include <quorate/backups/restored.hpp>
 #include <quorate/backups/state_versions.hpp>
+#include <quorate/backups/trial_load.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 
 // The steps of a restore. host_src.hpp compiles them for the default policies.
@@ -31,7 +35,8 @@ using restored_groups = std::map<group_id, restored>;
 template <class Policies>
 [[gnu::abi_tag("if_undefined_include_host_restorer_hpp")]] auto restore_groups(
     state_versions versions, std::string const& backup, host_options<Policies> options,
-    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress)
+    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress,
+    restore_host_options const& how, trial_load const& trial)
     -> std::pair<restored_groups, failure>;
 
 /// Makes the directory of a host from the directory that `async_take_all` wrote. It does for each
@@ -40,24 +45,45 @@ template <class Policies>
 /// of this host only, and `address` is where others will dial it. Open the host with the same
 /// options, and add hosts with empty directories by membership changes.
 ///
-/// It reads and checks the whole backup before it writes, so `progress` counts each byte twice.
+/// To restore lost groups while others still run, list them in `how.groups`. A second copy of a
+/// running group would answer reads with old data, and accept writes that the group never sees.
+///
+/// It reads and checks the groups' files before it writes, so `progress` counts each byte twice.
 /// The log, with all small states, takes one sync; each larger state takes a few more.
 /// Afterwards the directory has all groups or none. A crash leaves what that of `restore` leaves.
 ///
 /// Blocks the calling thread. Errors: option_invalid (also: the directory is not empty),
-/// configuration_invalid, store_not_found (the backup is incomplete), store_locked, store_*.
+/// configuration_invalid, wrong_group (the backup lacks a listed group), store_not_found (the
+/// backup is incomplete), store_locked, store_*.
 ///
 /// With QUORATE_SEPARATE_HOST and custom policies, also include backups/host_restorer.hpp.
 template <class Machine, class Policies>
+std::pair<restored_groups, failure> restore_host(
+    std::string const& backup, host_options<Policies> options, quorum_of<Policies> const& alone,
+    std::string const& address, work_progress& progress, restore_host_options const& how = {}) {
+    // rule: durable-machines-use-files
+    if constexpr (durable_machine<Machine>) options.small_state_bytes_max = 0;
+    return backups::restore_groups(state_versions::of<Machine>(), backup, std::move(options), alone,
+                                   address, progress, how, {});
+}
+
+/// The same, but before it writes, it also loads each state into a temporary machine from
+/// `make(group)`. If that fails, for example because the result type of `sessions<>` has changed,
+/// the error is machine_failed. A durable machine from `make` must not use the group's database.
+template <class Machine, class Policies, class Make>
+    requires std::same_as<std::invoke_result_t<Make&, group_id>, Machine>
 std::pair<restored_groups, failure> restore_host(std::string const& backup,
                                                  host_options<Policies> options,
                                                  quorum_of<Policies> const& alone,
                                                  std::string const& address,
-                                                 work_progress& progress) {
-    // rule: durable-machines-use-files
+                                                 work_progress& progress,
+                                                 restore_host_options const& how, Make make) {
     if constexpr (durable_machine<Machine>) options.small_state_bytes_max = 0;
+    auto const load = [&](trial_state const& s) {
+        return backups::load_into_new([&] { return make(s.group); }, s);
+    };
     return backups::restore_groups(state_versions::of<Machine>(), backup, std::move(options), alone,
-                                   address, progress);
+                                   address, progress, how, trial_load::by(load));
 }
 
 }  // namespace quorate::inline v1::backups

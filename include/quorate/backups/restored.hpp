@@ -5,6 +5,7 @@
 
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -14,16 +15,22 @@ namespace quorate::inline v1::backups {
 /// What a new cluster begins with.
 struct restored {
     snapshot_id from;  ///< the state, as the old cluster named it
-    log_id at;         ///< the same in the new one
+    log_id at;         ///< the same in the new one, after `skip_ahead`
     cluster_id old_cluster;
     cluster_id new_cluster;
+    /// The quorum system that the restore has replaced, such as "majority of {1, 2, 3}".
+    std::string old_quorum_system{};
+    /// The payload of the backup's configuration entry (doc/formats/wire.md).
+    shared_bytes old_configuration{};
 };
 
 /// What the report says, in lines for the operator.
 inline std::string to_text(restored const& r) {
     return codecs::concat({"restored: ", r.from.digest.bytes, " bytes of state, as of entry ",
                            r.from.at.index.value, " of cluster ", to_text(r.old_cluster),
-                           "\nnew cluster: ", to_text(r.new_cluster), "\n"});
+                           "\nnew cluster: ", to_text(r.new_cluster),
+                           ", which continues after entry ", r.at.index.value, " of term ",
+                           r.at.term.value, "\nold quorum system: ", r.old_quorum_system, "\n"});
 }
 
 }  // namespace quorate::inline v1::backups

@@ -125,13 +125,10 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
               false,
               newest->value.era};
     s.ballot = {own_term, self};
-    s.report = {self.id,
-                membership::to_text(newest->value),
-                {},
-                history.last_id(),
-                log.last + 1,
-                log.identity.cluster,
-                {}};
+    s.report = {self.id,      membership::to_text(newest->value),
+                {},           history.last_id(),
+                log.last + 1, log.identity.cluster,
+                {},           log.configurations.back().payload};
     newest->value.for_each_member([&](membership::member const& other) {
         if (other.who != self) s.report.missing.push_back(other);
     });

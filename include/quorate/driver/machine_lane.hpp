@@ -208,6 +208,8 @@ public:
         was_cut_ = false;
         if (!turn_.reads.empty()) end_reads(reads);
         if (auto const upto = cursor_.releasable(unneeded)) disk_.store().release(upto);
+        if (turn_.bad.code == errc::machine_failed && turn_.applied < turn_.last)
+            turn_.bad.text += "; if all replicas stop here, see --salvage in doc/repair.md";
         return std::exchange(turn_.bad, {});
     }
     /// Could another turn begin at once?

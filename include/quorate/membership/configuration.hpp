@@ -219,6 +219,15 @@ inline std::pair<std::string, std::string> name_rules(bytes_view bytes) {
     return in.ok() ? std::pair{terms, quorum} : std::pair<std::string, std::string>{};
 }
 
+/// The quorum system that a configuration entry of any term policy leads to: the new one if the
+/// entry is joint. Nothing if its type is not `Quorum`.
+template <class Quorum>
+std::optional<Quorum> quorum_system_in(bytes_view bytes) {
+    auto c = decode_configuration<Quorum>(bytes, name_rules(bytes).first);
+    if (!c) return std::nullopt;
+    return std::move(c->joint && c->target ? c->target->quorum : c->current.quorum);
+}
+
 /// The number for the next new member, by a configuration entry of whatever quorum system and term
 /// policy. None if the bytes are no such entry.
 inline member_number next_number_in(bytes_view bytes) {

@@ -5,6 +5,7 @@
 
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>
@@ -20,7 +21,8 @@ struct lost_quorum_report {
     /// Where the configuration stands in which the survivor is alone.
     log_index index;
     cluster_id old_cluster;
-    cluster_id new_cluster;  ///< none if nothing was written
+    cluster_id new_cluster;            ///< none if nothing was written
+    shared_bytes old_configuration{};  ///< `before`, as the payload of its log entry
 };
 
 /// What the report says, in lines for the operator.

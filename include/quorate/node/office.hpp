@@ -16,7 +16,8 @@ namespace quorate::inline v1 {
 /// - A command that names `term` is refused by a machine that compares it with the term of the
 ///   command's own entry (placing_machine). It was forwarded to a later leader otherwise.
 /// - Whoever else is told `fence` refuses one that is lower than another that it has seen of the
-///   same cluster. A term would not do: a restored cluster begins its terms anew.
+///   same cluster. A restored cluster has another UUID, and repeats indexes and terms unless the
+///   restore skips ahead (backups::restore_options).
 struct office {
     quorate::term term;
     log_position fence;

@@ -87,6 +87,11 @@ inline std::string complete_options(process_options& o) {
         if (m.id == o.id) self = &m;
     if (o.yes_lose_data && o.mode != start_mode::recover)
         return "--yes-lose-data is for --recover-lost-quorum";
+    if (o.skip_ahead != 0 && o.mode != start_mode::restore) return "--skip-ahead is for --restore";
+    if (!o.skipped_commands.empty() && o.salvage.empty()) return "--skip-command is for --salvage";
+    if (!o.salvage.empty() && o.mode != start_mode::open)
+        return "--salvage reads the data that --dir has: give it without --bootstrap, --found, "
+               "--join, --restore and --recover-lost-quorum";
     if (o.mode == start_mode::bootstrap && !self)
         return std::string{o.may_have_data ? "--found" : "--bootstrap"} +
                ": the list must contain this node, " + std::to_string(o.id.value);
@@ -95,7 +100,7 @@ inline std::string complete_options(process_options& o) {
     if (o.plain_peers && o.peer_tls.certificate.empty()) return "--plain-peers is for --peer-tls";
     if (o.peer.empty()) o.peer = self ? self->address : "127.0.0.1:7479";
     if (auto error = complete_addresses(o); !error.empty()) return error;
-    if (o.mode != start_mode::restore && o.mode != start_mode::recover)
+    if (o.mode != start_mode::restore && o.mode != start_mode::recover && o.salvage.empty())
         if (auto error = complete_advertised(o, self); !error.empty()) return error;
     return complete_times(o);
 }

@@ -8,9 +8,11 @@
 #include <functional>
 #include <optional>
 #include <quorate/driver/calls/initiations.hpp>
+#include <quorate/membership/configuration.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/service/admin/system_text.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>
@@ -25,11 +27,18 @@ inline constexpr char const* no_first_quorum =
     "this server's quorum type has no majority of these members: choose their quorum system in "
     "serve_options::first_quorum";
 
-/// The last line after a restore or a recovery.
-inline std::string first_quorum_warning(std::string const& tool) {
-    return "The old cluster's quorum system is not kept. If it was not a majority, set it again "
-           "with " +
-           tool + " system.\n";
+/// The last lines after a restore or a recovery: how to set the quorum system of the old cluster's
+/// configuration entry again.
+template <class Quorum>
+std::string first_quorum_warning(std::string const& tool, bytes_view old_configuration) {
+    std::string const head = "The old cluster's quorum system is not kept. ";
+    auto const old = membership::quorum_system_in<Quorum>(old_configuration);
+    if (!old) return head + "Choose a new one with " + tool + " system.\n";
+    if (!gates_of_system(*old))
+        return head + "It has no text form, so set it again with async_change_membership.\n";
+    return head +
+           "Add the other members, and set it again (with their new IDs, if those differ):\n    " +
+           tool + " system '" + system_text(*old) + "'\n";
 }
 
 /// The quorum system of a cluster that is bootstrapped, or restored or recovered with one member.

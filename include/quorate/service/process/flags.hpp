@@ -9,6 +9,7 @@
 #include <functional>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/words.hpp>
+#include <quorate/types.hpp>
 #include <span>
 #include <sstream>
 #include <string>
@@ -51,6 +52,29 @@ inline flag_reader number_into(std::uint32_t& out) {
             return name + ": " + in_quotes(value) + " is no number from 0 to " +
                    std::to_string(most);
         out = static_cast<std::uint32_t>(*number);
+        return std::string{};
+    };
+}
+/// Stores a decimal from 0 to 2^63 - 1.
+inline flag_reader large_number_into(std::uint64_t& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        auto const number = parse_integer(value);
+        if (!number || *number < 0)
+            return name + ": " + in_quotes(value) + " is not a number from 0 to 2^63 - 1";
+        out = static_cast<std::uint64_t>(*number);
+        return std::string{};
+    };
+}
+/// Appends the log indexes of a list such as "12,15".
+inline flag_reader indexes_into(std::vector<log_index>& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        for (auto const part : split_list(value)) {
+            auto const number = parse_integer(part);
+            if (!number || *number < 1)
+                return name + ": " + in_quotes(part) +
+                       " is not a log index; give a list such as 12,15";
+            out.push_back({static_cast<std::uint64_t>(*number)});
+        }
         return std::string{};
     };
 }

@@ -70,6 +70,10 @@ struct process_options {
     std::uint32_t election_wait = not_given;
     bool help = false;
     bool fast_failover = true;
+
+    std::uint64_t skip_ahead = 0;
+    std::string salvage;  ///< the backup to write
+    std::vector<log_index> skipped_commands;
 };
 
 }  // namespace quorate::inline v1::service

@@ -11,6 +11,7 @@
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/member_list.hpp>
+#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/process/recover.hpp>
@@ -32,6 +33,8 @@ struct server_program {
     backups::state_versions versions;  ///< of the state machine, for `--restore`
     /// Runs the server, and returns the exit code. The log lives until this returns.
     std::function<int(server_log&)> run;
+    /// If it is given, `--restore` refuses a backup that this machine cannot load.
+    offline_machine_maker make_machine{};
 };
 
 /// The `main` of a server. It takes over the signals and standard streams, parses the arguments
@@ -60,7 +63,9 @@ int process_main(int argc, char** argv, process_options& options, server_program
         if (!alone) log.warn(no_first_quorum);
         else if (options.mode == start_mode::recover)
             return recover_command<Policies>(options, program.names, *alone);
-        else return restore_command<Policies>(options, program.names, program.versions, *alone);
+        else
+            return restore_command<Policies>(options, program.names, program.versions, *alone,
+                                             program.make_machine);
     } catch (std::bad_alloc const&) {
         log.warn("the system grants no more memory: see ulimit -v, or the container's limit");
     } catch (std::exception const& e) {

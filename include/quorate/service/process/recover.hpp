@@ -47,7 +47,10 @@ int recover_command(process_options const& o, program_names const& names,
             "members. They, or any others,\nbecome members like new ones: start them with %s "
             "--join, and name them to %s add.\n",
             text.c_str(), names.program.c_str(), names.tool.c_str());
-        std::fputs(first_quorum_warning(names.tool).c_str(), stdout);
+        std::fputs(
+            first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
+                .c_str(),
+            stdout);
         return 0;
     }
     std::printf(

@@ -4,11 +4,13 @@
 #define QUORATE_SERVICE_PROCESS_RESTORE_HPP
 
 #include <cstdio>
+#include <optional>
 #include <quorate/backups/restore.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/piped_backup.hpp>
 #include <quorate/service/process/progress_line.hpp>
@@ -32,11 +34,24 @@ inline bool belongs_to_other_user([[maybe_unused]] std::string const& path) {
 #endif
 }
 
+/// Loads a backup's state into a temporary machine of the program. If the program cannot make a
+/// machine, perhaps because it lacks flags that only its server needs, there is no trial.
+inline failure load_on_trial(offline_machine_maker const& make, process_options const& o,
+                             backups::trial_state const& s) {
+    if (auto f = log_stores::system_files{}.make_directory(s.scratch_directory)) return f;
+    std::optional<driver::hosted_machine> machine;
+    auto const thrown = driver::call_machine(
+        [] { return ""; }, [&] { machine = make_offline_machine(make, o, s.scratch_directory); });
+    if (thrown || !machine || machine->open({})) return {errc::cancelled, {}};
+    return machine->load(s.in, s.version);
+}
+
 /// Executes `--restore`, prints the result, and returns the exit code: 0, or 1 after an error.
 /// Blocks.
 template <class Policies>
 int restore_command(process_options const& o, program_names const& names,
-                    backups::state_versions versions, quorum_of<Policies> const& alone) {
+                    backups::state_versions versions, quorum_of<Policies> const& alone,
+                    offline_machine_maker const& make_machine) {
     auto const address = o.advertise.empty() ? o.peer : o.advertise;
     if (is_everywhere(address))
         return print_error(names.program,
@@ -48,18 +63,32 @@ int restore_command(process_options const& o, program_names const& names,
     options.id = o.id;
     options.store.directory = o.directory;
     work_progress progress;
+    backups::restore_options const how{o.skip_ahead};
+    auto const load = [&](backups::trial_state const& s) {
+        return load_on_trial(make_machine, o, s);
+    };
+    auto const trial = make_machine ? backups::trial_load::by(load) : backups::trial_load{};
     auto const [report, bad] = [&] {
         progress_line const line{progress};
         auto pipe = piped_backup(o.backup);
-        return pipe ? backups::restore(versions, *pipe, options, alone, address, progress)
-                    : backups::restore(versions, o.backup, options, alone, address, progress);
+        return pipe ? backups::restore(versions, *pipe, options, alone, address, progress, how,
+                                       trial)
+                    : backups::restore(versions, o.backup, options, alone, address, progress, how,
+                                       trial);
     }();
     if (bad) return print_error(names.program, bad.text);
     std::printf(
         "%snext: start it, without --restore. Others become members like new ones: start "
         "them with %s --join, and name\nthem to %s add\n",
         backups::to_text(report).c_str(), names.program.c_str(), names.tool.c_str());
-    std::fputs(first_quorum_warning(names.tool).c_str(), stdout);
+    if (o.skip_ahead == 0)
+        std::puts(
+            "Log indexes and terms will repeat. If they serve as fencing tokens, restore again "
+            "with --skip-ahead.");
+    std::fputs(
+        first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
+            .c_str(),
+        stdout);
     return 0;
 }
 

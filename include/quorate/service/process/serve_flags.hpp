@@ -26,6 +26,17 @@ inline flag_table serve_flags(process_options& o, program_names const& names, bo
                               std::span<flag const> own) {
     flag_table t;
     add_start_flags(t, o, names);
+    t.add({"--salvage", "FILE",
+           "if a command stops every node, writes this node's data to the new backup FILE without "
+           "that command, and exits. Restore FILE afterwards (doc/repair.md)",
+           [&o](std::string const& name, std::string const& value) {
+               // An unset variable in a script must not start the server instead.
+               return value.empty() ? name + " needs a value" : text_into(o.salvage)(name, value);
+           }});
+    t.add({"--skip-command", "LIST",
+           "the log indexes of the commands that --salvage leaves out: 12 or 12,15. It refuses to "
+           "skip a command that does not fail",
+           indexes_into(o.skipped_commands)});
     add_address_flags(t, o, names);
     if (has_tls) add_tls_flags(t, o);
     add_access_flags(t, o, "--client");

@@ -3,7 +3,9 @@
 #ifndef QUORATE_SERVICE_PROCESS_SERVE_WITH_HPP
 #define QUORATE_SERVICE_PROCESS_SERVE_WITH_HPP
 
+#include <concepts>
 #include <memory>
+#include <quorate/driver/machine/machine.hpp>
 #include <quorate/service/machine/table_of.hpp>
 #include <quorate/service/process/serve_options.hpp>
 #include <quorate/service/process/served_program.hpp>
@@ -22,11 +24,16 @@ int serve_with(int argc, char** argv, serve_options<M, Choice> o, Make make) {
         if (o.use_node) o.use_node(*n);
         return any_node<policies>{n, driver::engine_access::of(*n)};
     };
+    auto const make_machine = [&](process_options const& flags) {
+        if constexpr (std::same_as<decltype(make(flags)), sessions<M>>)
+            return driver::hosted_machine::host(make(flags), true);
+        else return driver::hosted_machine::host_from<sessions<M>>(make(flags));
+    };
     return service::serve_main<policies>(
         argc, argv,
         {std::move(o.name), std::move(o.summary), std::move(o.flags), std::move(o.configure),
          std::move(o.first_quorum), service::table_of<sessions<M>>(),
-         backups::state_versions::of<sessions<M>>(), make_node});
+         backups::state_versions::of<sessions<M>>(), make_node, make_machine});
 }
 
 }  // namespace quorate::inline v1::service

@@ -13,6 +13,7 @@
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>
 #include <vector>
@@ -40,6 +41,7 @@ struct served_program {
     std::function<any_node<Policies>(typename Policies::executor const&, node_options<Policies>,
                                      process_options const&)>
         make_node;
+    offline_machine_maker make_machine;
 };
 
 /// Does what `serve` describes. Defined in serve_main.hpp.

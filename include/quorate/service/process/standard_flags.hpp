@@ -76,6 +76,11 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
                "and may be a mount point. At its next start, the node is the only member of a new "
                "cluster",
            read_backup, once});
+    t.add({"--skip-ahead", "N",
+           "with --restore, continues N log entries and N terms after the backup, so that fencing "
+           "tokens do not repeat. Choose more than the old cluster can have written since, such as "
+           "1000000000",
+           large_number_into(o.skip_ahead)});
     t.add({"--recover-lost-quorum", "",
            "as a last resort, creates a new single-node cluster from this node's data, and exits. "
            "Without --yes-lose-data it only reports what may be lost",
@@ -229,7 +234,7 @@ inline std::string usage_text(flag_table const& flags, program_names const& name
     auto const start = "  " + names.program + " --id N --dir PATH ";
     return start + "[--client ADDR] [--peer ADDR] [--advertise ADDR]\n" +
            "      at the first start of a node, add --bootstrap LIST or --join\n" + start +
-           "--restore FILE [--peer ADDR] [--advertise ADDR]\n" + start +
+           "--restore FILE [--skip-ahead N] [--peer ADDR] [--advertise ADDR]\n" + start +
            "--recover-lost-quorum [--yes-lose-data]\n\n" + flags.help() +
            "\nExit codes:\n"
            "  0  stopped by SIGINT or SIGTERM, or the restore or recovery succeeded\n"

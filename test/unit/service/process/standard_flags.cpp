@@ -66,6 +66,12 @@ BOOST_AUTO_TEST_CASE(options_say_what_is_wrong_with_them) {
                "");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--yes-lose-data"}) ==
                "--yes-lose-data is for --recover-lost-quorum");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--restore", "b", "--skip-ahead", "9000000000"}) ==
+               "");
+    BOOST_TEST(error({"--id", "1", "--dir", "d", "--skip-ahead", "1"}) ==
+               "--skip-ahead is for --restore");
+    BOOST_TEST(error({"--skip-ahead", "-1"}) ==
+               "--skip-ahead: '-1' is not a number from 0 to 2^63 - 1");
     BOOST_TEST(error({"--join", "--recover-lost-quorum"}) ==
                "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", "h:70000"}) ==

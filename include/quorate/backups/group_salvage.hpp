@@ -1,0 +1,58 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_BACKUPS_GROUP_SALVAGE_HPP
+#define QUORATE_BACKUPS_GROUP_SALVAGE_HPP
+
+#include <quorate/backups/host_backup.hpp>
+#include <quorate/backups/log_salvager.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/hosting/group_snapshot_store.hpp>
+#include <quorate/hosting/options.hpp>
+#include <quorate/hosting/snapshot_directories.hpp>
+#include <quorate/hosting/stopped_log.hpp>
+#include <quorate/snapshot_stores/memory.hpp>
+#include <quorate/snapshot_stores/small_states.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::backups {
+
+/// See salvage_group.hpp.
+template <class Policies>
+[[gnu::abi_tag("if_undefined_include_group_salvage_hpp")]] auto salvage_replica(
+    driver::hosted_machine& machine, host_options<Policies>& options, group_id group,
+    std::string const& directory, std::vector<log_index> const& skip, work_progress& progress)
+    -> std::pair<salvaged, failure> {
+    hosting::stopped_log<Policies> log{options};
+    if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
+    auto const image = log.images().find(group);
+    if (!image)
+        return {{},
+                {errc::wrong_group, codecs::concat({"salvage: this host has no replica of group ",
+                                                    group.value, "; use another host"})}};
+    snapshot_stores::small_states::pointer const small_states{new snapshot_stores::small_states};
+    if (auto const& state = image->state)
+        small_states->use([&](snapshot_stores::memory& s) { s.adopt(*state); });
+    hosting::snapshot_directories const directories{options.store.files, options.directory};
+    hosting::group_snapshot_store<Policies> snapshots{
+        {{directories.path_of(*image), options.store.files}, small_states}};
+    auto const contents = log.contents_of(*image);
+    log_salvager salvager{machine, image->log, contents, snapshots, progress};
+
+    host_backup_writer out;
+    auto bad = out.open(directory);
+    if (!bad) bad = salvager.run(skip, out.file_of(group));
+    if (bad) return {salvager.report(), std::move(bad)};
+    out.add_written({group, salvager.report().cluster, salvager.report().state});
+    return {salvager.report(), out.finish()};
+}
+
+}  // namespace quorate::inline v1::backups
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,65 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_BACKUPS_SALVAGE_HPP
+#define QUORATE_BACKUPS_SALVAGE_HPP
+
+#include <quorate/backups/file.hpp>
+#include <quorate/backups/log_salvager.hpp>
+#include <quorate/backups/salvaged.hpp>
+#include <quorate/driver/completed_options.hpp>
+#include <quorate/driver/machine/machine.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_store.hpp>
+#include <quorate/node/default_parts.hpp>
+#include <quorate/node/options.hpp>
+#include <quorate/state_machine.hpp>
+#include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::backups {
+
+/// `salvage` without the type of the state machine, so that it is compiled once for all machines.
+template <class Policies>
+std::pair<salvaged, failure> salvage_node(driver::hosted_machine& machine,
+                                          node_options<Policies> const& options,
+                                          std::string const& path,
+                                          std::vector<log_index> const& skip,
+                                          work_progress& progress) {
+    typename Policies::log_store store{options.store};
+    auto const opened = store.open({open_mode::must_exist, options.id, {}});
+    if (opened.second) return {{}, opened.second};
+    typename Policies::snapshot_store snapshots{driver::completed(options).snapshots};
+    log_salvager salvager{machine, store, opened.first, snapshots, progress};
+    auto bad = backups::write_new_file(
+        path, [&](std::string const& part) { return salvager.run(skip, part); });
+    store.close();
+    return {salvager.report(), std::move(bad)};
+}
+
+/// Writes a backup of a stopped node, without the commands that stop it (doc/repair.md). It loads
+/// the newest snapshot, and applies the rest of the log, including entries that were not committed.
+/// `skip` must list exactly the commands on which `apply` throws or that do not decode. A skipped
+/// write of a session counts as given up. `restore` then makes a new cluster from the file `path`.
+///
+/// `options` are the node's. Its entries and snapshots do not change, but opening the log counts as
+/// a start. `factory` makes the machines; a durable one must have an empty, temporary database. The
+/// log is applied once more for each command that fails.
+///
+/// Blocks the calling thread, and throws what `factory` throws at first. Errors: machine_failed (a
+/// failing command is not in `skip`; the result's `skipped` lists those that were found),
+/// option_invalid (`path` exists, or a listed entry does not fail), configuration_invalid,
+/// store_locked (the node runs), store_*.
+template <class Machine, class Policies, machine_factory<Machine> Factory>
+std::pair<salvaged, failure> salvage(node_options<Policies> const& options, std::string const& path,
+                                     std::vector<log_index> const& skip, work_progress& progress,
+                                     Factory factory) {
+    auto machine = driver::hosted_machine::host_from<Machine>(std::move(factory));
+    return backups::salvage_node(machine, options, path, skip, progress);
+}
+
+}  // namespace quorate::inline v1::backups
+
+#endif

@@ -1,0 +1,77 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_SALVAGE_HPP
+#define QUORATE_SERVICE_PROCESS_SALVAGE_HPP
+
+#include <cstdio>
+#include <filesystem>
+#include <quorate/backups/salvage.hpp>
+#include <quorate/codecs/utf8_path.hpp>
+#include <quorate/node/options.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/offline_machine.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/progress_line.hpp>
+#include <quorate/service/process/restore.hpp>
+#include <quorate/work_progress.hpp>
+#include <string>
+#include <system_error>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// A new directory that is removed with its contents. An existing one is left alone.
+class scratch_directory {
+public:
+    explicit scratch_directory(std::string const& path) : path_{codecs::to_path(path)} {
+        if (!std::filesystem::create_directory(path_, error_) && !error_)
+            error_ = std::make_error_code(std::errc::file_exists);
+    }
+    scratch_directory(scratch_directory const&) = delete;
+    scratch_directory& operator=(scratch_directory const&) = delete;
+    ~scratch_directory() {
+        if (!error_) std::filesystem::remove_all(path_, error_);
+    }
+    /// Why it was not created.
+    std::error_code error() const { return error_; }
+
+private:
+    std::filesystem::path path_;
+    std::error_code error_;
+};
+
+/// Executes `--salvage`, prints the result, and returns the exit code: 0, or 1 after an error.
+/// Blocks, and throws what `make_machine` throws.
+template <class Policies>
+int salvage_command(process_options const& o, program_names const& names,
+                    offline_machine_maker const& make_machine) {
+    if (o.salvage == "-")
+        return print_error(names.program, "--salvage cannot write to a pipe: name a file");
+    // Opening the log creates a file, which the server must be able to read.
+    if (belongs_to_other_user(o.directory))
+        return print_error(names.program,
+                           o.directory + " belongs to another user: do this as that user");
+    auto const scratch_path = o.salvage + ".salvaging";
+    scratch_directory const scratch{scratch_path};
+    if (scratch.error())
+        return print_error(names.program, "cannot create the temporary directory " + scratch_path +
+                                              ": " + scratch.error().message() +
+                                              "; name another file");
+    auto machine = make_offline_machine(make_machine, o, scratch_path);
+    node_options<Policies> options;
+    options.id = o.id;
+    options.store.directory = o.directory;
+    work_progress progress;
+    auto const [report, bad] = [&] {
+        progress_line const line{progress};
+        return backups::salvage_node(machine, options, o.salvage, o.skipped_commands, progress);
+    }();
+    if (bad) return print_error(names.program, bad.text);
+    std::printf("%snext: stop all members, and restore %s into a new directory with %s --restore\n",
+                backups::to_text(report).c_str(), o.salvage.c_str(), names.program.c_str());
+    return 0;
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif
