@@ -12,12 +12,14 @@
 #include <exception>
 #include <iostream>
 #include <quorate/backups/restore_host.hpp>
+#include <quorate/backups/salvage_group.hpp>
 #include <quorate/host.hpp>
 #include <quorate/hosting/lost_groups.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
+#include <quorate/service/text/words.hpp>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -37,7 +39,30 @@ struct settings {
     std::vector<quorate::node_id> lost;
     std::vector<quorate::group_id> except;
     bool recovers = false;
+    quorate::backups::restore_host_options restore;  ///< its groups are also those of --salvage
+    std::string salvage;
+    std::vector<quorate::log_index> skipped_commands;
 };
+
+/// Reads a list such as "7,41-45".
+service::flag_reader groups_into(std::vector<quorate::group_id>& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        constexpr std::uint64_t count_max = 1'000'000;
+        for (auto const part : service::split_list(value)) {
+            std::uint64_t first = 0;
+            char const* const end = part.data() + part.size();
+            auto read = std::from_chars(part.data(), end, first);
+            auto last = first;
+            if (read.ec == std::errc{} && read.ptr != end && *read.ptr == '-')
+                read = std::from_chars(read.ptr + 1, end, last);
+            if (read.ec != std::errc{} || read.ptr != end || last < first ||
+                count_max - out.size() <= last - first)
+                return name + ": give at most a million groups, in a list such as 7,41-45";
+            for (std::uint64_t i = 0; i <= last - first; ++i) out.push_back({first + i});
+        }
+        return std::string{};
+    };
+}
 
 service::flag_table flags_of(settings& s) {
     using service::text_into;
@@ -50,6 +75,20 @@ service::flag_table flags_of(settings& s) {
     t.add({"--restore", "BACKUP",
            "first restores a directory from quoratectl backup into an empty DIR",
            text_into(s.backup)});
+    t.add(
+        {"--groups", "LIST",
+         "with --restore: only these groups, such as 7,41-45. Leave out all groups that still run",
+         groups_into(s.restore.groups)});
+    t.add({"--skip-ahead", "N",
+           "with --restore: continues N log entries and N terms after the backup, so that fencing "
+           "tokens do not repeat",
+           service::large_number_into(s.restore.skip_ahead)});
+    t.add({"--salvage", "BACKUP",
+           "writes the one group of --groups to a new backup, without the commands that stop it, "
+           "and exits (doc/repair.md)",
+           text_into(s.salvage)});
+    t.add({"--skip-command", "LIST", "with --salvage: the log indexes of those commands",
+           service::indexes_into(s.skipped_commands)});
     t.add({"--lost", "N",
            "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
            "without these hosts, and exits",
@@ -98,6 +137,30 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
     return {};
 }
 
+quorate::failure restore(settings const& s, quorate::host_options<> const& options) {
+    quorate::work_progress progress;
+    auto const [groups, bad] = quorate::backups::restore_host<machine>(
+        s.backup, options, quorate::majority{options.id}, s.peer, progress, s.restore,
+        [](quorate::group_id) { return machine{}; });
+    if (bad) return bad;
+    for (auto const& [group, report] : groups)
+        std::cout << "group " << group.value << ": restored as of entry "
+                  << report.from.at.index.value << "; its quorum system was "
+                  << report.old_quorum_system << '\n';
+    std::cout << "This host is now their only voter. To make each a majority again: quoratectl add "
+                 "GROUPS HOSTS\n";
+    return {};
+}
+
+quorate::failure salvage(settings const& s, quorate::host_options<> const& options) {
+    quorate::work_progress progress;
+    auto const [report, bad] = quorate::backups::salvage_group<machine>(
+        options, s.restore.groups.front(), s.salvage, s.skipped_commands, progress,
+        [] { return machine{}; });
+    if (!bad) std::cout << to_text(report);
+    return bad;
+}
+
 /// Runs until SIGINT or SIGTERM, or until the host fails.
 quorate::failure run(settings const& s) {
     asio::io_context context{1};
@@ -108,12 +171,9 @@ quorate::failure run(settings const& s) {
                                           .transport = {.listen = s.peer},
                                           .disk = disk.get_executor()};
     if (!s.lost.empty()) return recover(s, options);
-    if (!s.backup.empty()) {
-        quorate::work_progress progress;
-        auto const [groups, bad] = quorate::backups::restore_host<machine>(
-            s.backup, options, quorate::majority{options.id}, s.peer, progress);
-        if (bad) return bad;
-    }
+    if (!s.salvage.empty()) return salvage(s, options);
+    if (!s.backup.empty())
+        if (auto bad = restore(s, options)) return bad;
     quorate::host<machine> host{context.get_executor(), options};
     quorate::server_options port{.listen = s.listen};
     port.hints.listen_option = "--listen";
@@ -130,6 +190,19 @@ quorate::failure run(settings const& s) {
     host.async_wait_stopped([&](error_code) { signals.cancel(); });
     context.run();
     return host.status().failure;
+}
+
+/// Returns one line that says what is wrong, or an empty string.
+std::string check_backup_flags(settings const& s) {
+    bool const restores = !s.backup.empty();
+    bool const salvages = !s.salvage.empty();
+    if (s.restore.skip_ahead != 0 && !restores) return "--skip-ahead needs --restore";
+    if (!s.skipped_commands.empty() && !salvages) return "--skip-command needs --salvage";
+    if (!s.restore.groups.empty() && !restores && !salvages)
+        return "--groups needs --restore or --salvage";
+    if (salvages && (restores || !s.lost.empty() || s.restore.groups.size() != 1))
+        return "--salvage needs --groups with one group, and neither --restore nor --lost";
+    return {};
 }
 
 int fail(int code, std::string const& why) {
@@ -156,6 +229,7 @@ int main(int argc, char** argv) try {
         return fail(2, "give --id (1 or more), --dir, --peer and --listen; --help explains them");
     if (s.recovers && s.lost.empty()) return fail(2, "--recover needs --lost");
     if (!s.except.empty() && s.lost.empty()) return fail(2, "--except needs --lost");
+    if (auto const bad = check_backup_flags(s); !bad.empty()) return fail(2, bad);
     auto const bad = run(s);
     return bad ? fail(1, bad.text) : 0;
 } catch (std::exception const& e) {

@@ -382,6 +382,13 @@ class Trial:
     def same_name(self) -> None:
         """A restored host has the name of the original ones."""
         restored = self.servers[10]
+        restore = f"--restore {self.root / 'backup'}"
+        for groups in "3-2", "1-", "1-99999999999":
+            expect(restored.run(f"{restore} --groups {groups}").returncode == 2, groups)
+        restored.start("--restore", str(self.root / "backup"), "--groups", "2-3")
+        expect(restored.status()["groups"] == 2, restored.status())
+        restored.end()
+        shutil.rmtree(restored.directory)
         restored.start("--restore", str(self.root / "backup"))
         wait_until(lambda: restored.status()["leading"] == self.groups, "the restored groups")
         self.ctl(f"create {self.groups + 1}", [2, 10], 1, "restored or recovered")
