@@ -56,12 +56,14 @@ public:
         auto const [log, bad] = store_.open({mode, log_stores::owner_host, fresh});
         if (bad) return bad;
         is_open_ = true;
+        store_id_ = log.identity.store;
         work_progress unseen;
         auto f = journal_.open(store_, log, options_.id, cluster_of_name(options_.name), unseen);
         if (f) f.text = options_.directory + ": " + f.text;
         return f;
     }
 
+    incarnation store() const { return store_id_; }
     image_list const& images() const { return journal_.images(); }
     /// What the node of this image would find.
     recovered_log contents_of(group_image const& image) const {
@@ -95,6 +97,7 @@ private:
     host_options<Policies>& options_;
     typename Policies::log_store store_;
     hosting::journal journal_;
+    incarnation store_id_;
     bool is_open_ = false;
 };
 
