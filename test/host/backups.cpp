@@ -187,6 +187,9 @@ BOOST_FIXTURE_TEST_CASE(a_host_with_a_changed_command_type_does_not_open, fixtur
     BOOST_TEST(!!completed([&](auto h) { changed.async_open(std::move(h)); }));
     BOOST_TEST_REQUIRE(
         fails(changed.status().failure, errc::wrong_policies, "command type 0 is i64"));
+    auto const salvaged = backups::salvage_group<signed_numbers>(
+        options_of(1), {2}, backup, {}, progress, [] { return signed_numbers{}; });
+    BOOST_TEST(fails(salvaged.second, errc::wrong_policies, "command type 0 is i64"));
     BOOST_REQUIRE(!open(1));
     BOOST_TEST(read(1, {2}).all.contains(2));
 }

@@ -418,8 +418,13 @@ BOOST_FIXTURE_TEST_CASE(a_salvage_skips_only_named_commands_that_do_not_decode, 
     o.id = {1};
     o.store.directory = path;
     quorate::work_progress progress;
-    auto const [report, bad] = quorate::backups::salvage<added_field>(
-        o, path + "/salvaged", {}, progress, [] { return added_field{}; });
+    auto const salvage = [&] {
+        return quorate::backups::salvage<added_field>(o, path + "/salvaged", {}, progress,
+                                                      [] { return added_field{}; });
+    };
+    BOOST_TEST((salvage().second.code == errc::wrong_policies));
+    fs::remove(record);
+    auto const [report, bad] = salvage();
     BOOST_TEST((bad.code == errc::machine_failed), bad.text);
     BOOST_TEST(report.skipped.size() == 1U);
     BOOST_TEST(!fs::exists(path + "/salvaged"));

@@ -6,6 +6,7 @@
 #include <quorate/backups/host_backup.hpp>
 #include <quorate/backups/log_salvager.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
@@ -29,6 +30,8 @@ template <class Policies>
     -> std::pair<salvaged, failure> {
     hosting::stopped_log<Policies> log{options};
     if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
+    auto types = driver::type_record_in(options, options.store.files, machine.traits());
+    if (auto f = types.open(log.store())) return {{}, std::move(f)};
     auto const image = log.images().find(group);
     if (!image)
         return {{},

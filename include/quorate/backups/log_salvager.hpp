@@ -70,6 +70,13 @@ private:
         if (log_.configurations.empty())
             return {errc::configuration_invalid,
                     "salvage: this log belongs to no cluster yet; use another member"};
+        // An older program would offer to skip the acknowledged writes that it does not know.
+        auto const level = membership::era_of(log_.configurations.back().payload.view()).level;
+        if (auto const known = machine_.traits().commands.level; !levels::covers(known, level))
+            return {errc::wrong_policies,
+                    codecs::concat(
+                        {"salvage: the cluster uses ", levels::text(level, " kinds of commands"),
+                         ", and this program knows ", levels::text(known), "; use a newer one"})};
         // No node has this store, so none accepts what a durable machine commits here.
         if (auto f = machine_.open({~log_.identity.store.high, ~log_.identity.store.low})) return f;
         if (machine_.position().at.index)

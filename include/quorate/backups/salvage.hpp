@@ -8,6 +8,7 @@
 #include <quorate/backups/salvaged.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/node/default_parts.hpp>
@@ -33,8 +34,12 @@ std::pair<salvaged, failure> salvage_node(driver::hosted_machine& machine,
     if (opened.second) return {{}, opened.second};
     typename Policies::snapshot_store snapshots{driver::completed(options).snapshots};
     log_salvager salvager{machine, store, opened.first, snapshots, progress};
-    auto bad = backups::write_new_file(
-        path, [&](std::string const& part) { return salvager.run(skip, part); });
+    // A program with other types would misread acknowledged writes, or offer to skip them.
+    auto types = driver::make_type_record<Policies>(options, machine.traits());
+    auto bad = types.open(opened.first.identity.store);
+    if (!bad)
+        bad = backups::write_new_file(
+            path, [&](std::string const& part) { return salvager.run(skip, part); });
     store.close();
     return {salvager.report(), std::move(bad)};
 }
@@ -51,6 +56,7 @@ std::pair<salvaged, failure> salvage_node(driver::hosted_machine& machine,
 /// Blocks the calling thread, and throws what `factory` throws at first. Errors: machine_failed (a
 /// failing command is not in `skip`; the result's `skipped` lists those that were found),
 /// option_invalid (`path` exists, or a listed entry does not fail), configuration_invalid,
+/// wrong_policies (the directory has other types or a higher level than this program),
 /// store_locked (the node runs), store_*.
 template <class Machine, class Policies, machine_factory<Machine> Factory>
 std::pair<salvaged, failure> salvage(node_options<Policies> const& options, std::string const& path,

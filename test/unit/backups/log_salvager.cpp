@@ -43,10 +43,9 @@ struct batch_summer : summer {
 /// A log whose entry 1 is a configuration.
 template <class Machine>
 struct salvage_of {
-    salvage_of() {
+    explicit salvage_of(std::uint32_t level = driver::traits_of<Machine>().commands.level) {
         writer configuration;
-        membership::encode(configuration,
-                           membership::era{cluster, driver::traits_of<Machine>().commands.level});
+        membership::encode(configuration, membership::era{cluster, level});
         append(entry_kind::configuration, configuration.view());
     }
     void append(entry_kind kind, bytes_view payload) {
@@ -100,6 +99,10 @@ BOOST_AUTO_TEST_CASE(a_program_that_fails_on_every_command_is_not_replayed_for_e
     salvage_of<batch_summer> s;
     for (int i = 0; i < 100; ++i) s.add(13);
     BOOST_TEST(s.run({}).text.ends_with(",17,18"));
+}
+
+BOOST_AUTO_TEST_CASE(a_program_below_the_level_of_the_log_is_refused) {
+    BOOST_TEST((salvage_of<batch_summer>{2}.run({}).code == errc::wrong_policies));
 }
 
 BOOST_AUTO_TEST_CASE(a_skipped_write_gives_up_its_number_and_its_session_continues) {

@@ -35,14 +35,16 @@ inline bool belongs_to_other_user([[maybe_unused]] std::string const& path) {
 }
 
 /// Loads a backup's state into a temporary machine of the program. If the program cannot make a
-/// machine, perhaps because it lacks flags that only its server needs, there is no trial.
+/// machine, perhaps because it lacks flags that only its server needs, there is no trial. Nor is
+/// there one if a durable machine ignores the scratch directory and opens a database with data.
 inline failure load_on_trial(offline_machine_maker const& make, process_options const& o,
                              backups::trial_state const& s) {
     if (auto f = log_stores::system_files{}.make_directory(s.scratch_directory)) return f;
     std::optional<driver::hosted_machine> machine;
     auto const thrown = driver::call_machine(
         [] { return ""; }, [&] { machine = make_offline_machine(make, o, s.scratch_directory); });
-    if (thrown || !machine || machine->open({})) return {errc::cancelled, {}};
+    if (thrown || !machine || machine->open({}) || machine->position().at.index)
+        return {errc::cancelled, {}};
     return machine->load(s.in, s.version);
 }
 
