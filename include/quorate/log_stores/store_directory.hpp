@@ -39,7 +39,7 @@ public:
         if (auto f = files_.lock(path_ + "/lock", lock_)) return f;
         if (auto f = list(found)) return f;
         if (found.empty() && mode == open_mode::must_exist) return missing();
-        return remove_unfinished();
+        return found.empty() && holds_host_backup() ? refuse_backup() : remove_unfinished();
     }
     /// Was there a spare when the directory was entered?
     bool has_spare() const { return std::ranges::find(names_, spare_name) != names_.end(); }
@@ -93,6 +93,25 @@ public:
 
 private:
     failure missing() const { return {errc::store_not_found, path_ + ": there is no store here"}; }
+    /// Whether the files are those of a host's backup, complete or not (doc/formats/host.md).
+    bool holds_host_backup() const {
+        bool has_list = false;
+        bool has_group = false;
+        for (auto const& name : names_) {
+            has_list = has_list || name == "groups" || name == "unfinished";
+            has_group = has_group || (name.starts_with("group-") && name.ends_with(".backup"));
+        }
+        return has_list && has_group;
+    }
+    /// A new store there would be empty, and look like a restore that has lost everything.
+    failure refuse_backup() {
+        leave();
+        static_cast<void>(files_.remove(path_ + "/lock"));
+        return {errc::store_foreign,
+                path_ +
+                    ": this is the backup of a host, not a data directory; restore it into an "
+                    "empty directory, with --restore or backups::restore_host"};
+    }
     failure list(std::vector<segment_name>& found) {
         found.clear();
         names_.clear();

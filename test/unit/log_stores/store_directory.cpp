@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <filesystem>
+#include <fstream>
 #include <quorate/backups/file.hpp>
 #include <quorate/log_stores/store_directory.hpp>
 #include <quorate/log_stores/system_files.hpp>
@@ -13,6 +14,7 @@
 #include <quorate/testing/snapshot_sample.hpp>
 #include <string>
 #include <support/store_calls.hpp>
+#include <support/temporary_directory.hpp>
 #include <support/two_places.hpp>
 
 /// Stores stay with the directory that they were given (rule: directory-is-fixed).
@@ -128,5 +130,19 @@ BOOST_AUTO_TEST_CASE(a_log_does_not_go_on_in_a_copy_of_its_directory) {
     BOOST_TEST(wal_test::says(fill(log), errc::store_io, "the log was moved or removed"));
 }
 #endif
+
+BOOST_AUTO_TEST_CASE(no_store_is_made_in_the_backup_of_a_host) {
+    for (std::string const other : {"groups", "unfinished", "notes"}) {
+        wal_test::temporary_directory const directory;
+        for (auto const& name : {other, std::string{"group-7.backup"}})
+            std::ofstream{directory.path() + "/" + name} << "x";
+        system_log log{{.directory = directory.path()}};
+        auto const bad = log.open(wal_test::make_it).second;
+        BOOST_TEST((bad.code == (other == "notes" ? errc::ok : errc::store_foreign)), other);
+        if (!bad) continue;
+        BOOST_TEST(bad.text.find("--restore") != std::string::npos);
+        BOOST_TEST(std::distance(fs::directory_iterator{directory.path()}, {}) == 2);
+    }
+}
 
 BOOST_AUTO_TEST_SUITE_END()
