@@ -223,7 +223,7 @@ public:
     /// much, which may take long on a node that is cut off: cancel it. Further errors:
     /// wrong_cluster (the position is of another cluster, such as the one before a restore: read
     /// without one), position_unknown (no leader has that entry), and no_leader (this node was
-    /// removed).
+    /// removed, or has not joined a cluster yet).
     template <class Query, class Token = default_token>
     auto async_read(Query query, at_least state, Token&& token = default_token()) {
         return read_if(std::move(query), {state.seen, {}}, std::forward<Token>(token));

@@ -75,7 +75,11 @@ public:
             if (!read.op || !read.condition) return false;
             auto const& c = *read.condition;
             if (!c.seen.cluster) return take_aged(read, c.age);
-            if (c.seen.cluster != own) return complete(read.op, errc::wrong_cluster, nullptr), true;
+            if (c.seen.cluster != own) {
+                // A node that has not joined yet cannot tell whether the position is foreign.
+                complete(read.op, own ? errc::wrong_cluster : errc::no_leader, nullptr);
+                return true;
+            }
             ++size_;
             is_sorted_ = positions_.empty() || (is_sorted_ && positions_.back().read.id <= read.id);
             positions_.push_back({std::move(read), queue_.now() + doubt_after_, 0});

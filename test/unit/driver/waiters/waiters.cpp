@@ -147,6 +147,20 @@ BOOST_AUTO_TEST_CASE(
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_node_without_a_cluster_calls_no_position_foreign) {
+    fixture d;
+    for (std::size_t const n : {0U, 1U}) {
+        std::vector<driver::pending_read> batch;
+        batch.push_back(d.read(n));
+        batch.back().condition =
+            std::make_unique<driver::read_condition>(driver::read_condition{{{7, 7}, {1}}, {}});
+        d.waiters.reads->take_conditional(batch, {n, n}, {});
+    }
+    d.run();
+    BOOST_TEST((d.ended[0] == errc::no_leader));
+    BOOST_TEST((d.ended[1] == errc::wrong_cluster));
+}
+
 BOOST_AUTO_TEST_CASE(reads_beyond_the_bound_are_rejected_and_the_first_ones_kept) {
     fixture d;
     std::vector<driver::pending_read> batch;
