@@ -12,11 +12,13 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/pending_change.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/small_states.hpp>
 #include <quorate/types.hpp>
 #include <span>
+#include <string>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -82,7 +84,7 @@ using state = snapshot_stores::small_state;
 struct record {
     group_id group;
     std::variant<start, begin, end, gone, ballot, joined, cluster_id, entries, truncate, compact,
-                 reset, state>
+                 reset, state, pending_change>
         content;
 };
 
@@ -155,6 +157,28 @@ inline void encode(writer& out, group_id group, state r) {
     for (std::uint32_t n = 0; n < r.id().digest.chunks && !r.read(n, c); ++n) out.bytes(c.bytes);
 }
 
+/// No entry has term 0, so no snapshot has this base.
+inline constexpr log_id pending_change_base{{0}, {1}};
+
+/// Writes a `state` that `start` discards. Release 7400c5e0 skips that pair, so a host can return
+/// to that release.
+inline void encode(writer& out, group_id group, pending_change const& r) {
+    writer payload;
+    payload.u8(static_cast<std::uint8_t>(r.what));
+    payload.u32(r.list);
+    for (auto const& h : r.hosts) {
+        payload.number(h.id);
+        payload.text(h.address);
+    }
+    snapshot_head head;
+    head.base = {pending_change_base,
+                 {{pending_change_base, shared_bytes::copy_of(payload.view())}}};
+    put_head(out, group, kind::state);
+    head.encode(out);
+    out.u32(0);
+    encode(out, {}, start{});
+}
+
 inline log_id get_id(reader& in) { return {in.number<term>(), in.number<log_index>()}; }
 inline log_base get_base(reader& in) {
     log_base base{get_id(in), {}};
@@ -175,6 +199,18 @@ inline state get_state(reader& in) {
         rest = rest.subspan(piece.size());
     }
     return to.written();
+}
+
+/// Reads the `start` that follows the state with this base.
+inline pending_change get_pending_change(reader& in, log_base const& base) {
+    if (in.number<group_id>() || static_cast<kind>(in.u8()) != kind::start) in.fail();
+    reader payload{base.configurations.empty() ? bytes_view{}
+                                               : base.configurations.front().payload.view()};
+    pending_change r{static_cast<pending_change::kind>(payload.u8()), payload.u32()};
+    while (payload.ok() && payload.remaining() != 0 && r.hosts.size() < pending_change::hosts_max)
+        r.hosts.push_back({payload.number<node_id>(), std::string{payload.text()}});
+    if (!payload.done() || pending_change::kind::destruction < r.what) in.fail();
+    return r;
 }
 
 /// Reads the next record. Total: it fails with store_version for a kind that a newer program may
@@ -205,6 +241,8 @@ inline failure decode(reader& in, record& out) {
         case kind::state: c = get_state(in); break;
         default: in.fail();
     }
+    if (auto const* const s = std::get_if<state>(&c); s && in.ok())
+        if (s->id().at == pending_change_base) c = get_pending_change(in, s->head().base);
     if (!in.ok() || (k == kind::start) == static_cast<bool>(out.group))
         return {errc::store_corrupt, "a record is malformed"};
     return {};

@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_REPLAY_HPP
 
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -12,11 +13,13 @@
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/group_image.hpp>
+#include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/records.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <set>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -58,6 +61,8 @@ public:
                                                          " has records, but no image"})};
         return {};
     }
+    /// Call it after the last entry. Its groups have images, unless `finish` fails.
+    std::map<group_id, pending_change> take_pending() { return std::move(pending_); }
 
 private:
     using memory = log_stores::memory;
@@ -75,6 +80,15 @@ private:
     bool apply(group_id, records::start) {
         unfinished_.reset();
         state_.reset();
+        // Each run repeats them. Release 7400c5e0 does not, and may have made them obsolete.
+        pending_.clear();
+        return true;
+    }
+    bool apply(group_id group, pending_change const& r) {
+        if (unfinished_) return false;
+        if (!images_.find(group)) return skip(group);
+        if (r.what == pending_change::kind::none) pending_.erase(group);
+        else pending_[group] = r;
         return true;
     }
     bool apply(group_id group, records::state const& r) {
@@ -100,6 +114,7 @@ private:
     bool apply(group_id group, records::gone) {
         if (unfinished_ || (!images_.find(group) && !was_cut_)) return false;
         images_.erase(group);
+        pending_.erase(group);
         without_image_.erase(group);
         return true;
     }
@@ -108,6 +123,8 @@ private:
         auto const image = unfinished_ ? unfinished_ : images_.find(group);
         auto state = std::exchange(state_, std::nullopt);
         if (!image) return skip(group);
+        if constexpr (std::is_same_v<Change, cluster_id>)
+            if (!unfinished_) pending_.erase(group);
         if constexpr (requires { r.to; }) {
             if (state && state->id().at.index < r.to.at.index) return false;
             image->state = std::move(state);
@@ -158,6 +175,7 @@ private:
     base_state state_;  ///< of the previous record
     group_id state_group_;
     std::set<group_id> without_image_;
+    std::map<group_id, pending_change> pending_;
 };
 
 }  // namespace quorate::inline v1::hosting

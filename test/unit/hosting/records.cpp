@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <array>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <quorate/codecs/match.hpp>
@@ -86,6 +87,21 @@ BOOST_AUTO_TEST_CASE(records_have_the_documented_bytes) {
     check({17}, state,
           "1100000000000000 0c" + hex(head.view()) + "67000000" +
               hex(testing::make_sample(5, 103).state));
+}
+
+// Release 7400c5e0 reads a state, and a start that discards it.
+BOOST_AUTO_TEST_CASE(a_pending_change_has_the_form_of_a_discarded_state) {
+    using hosting::pending_change;
+    snapshot_head head;
+    head.base.at = {{0}, {1}};
+    std::array<unsigned char, 18> const payload{1, 9, 0, 0, 0, 2, 0, 0, 0,
+                                                0, 0, 0, 0, 1, 0, 0, 0, 'h'};
+    head.base.configurations = {
+        {head.base.at, shared_bytes::copy_of(std::as_bytes(std::span{payload}))}};
+    writer bytes;
+    head.encode(bytes);
+    check({17}, pending_change{pending_change::kind::creation, 9, {{{2}, "h"}}},
+          "1100000000000000 0c" + hex(bytes.view()) + "00000000 0000000000000000 01");
 }
 
 BOOST_AUTO_TEST_CASE(what_is_no_record_is_refused) {

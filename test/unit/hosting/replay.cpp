@@ -129,4 +129,14 @@ BOOST_AUTO_TEST_CASE(records_out_of_order_are_corrupt) {
     BOOST_TEST(after_image(damaged));
 }
 
+BOOST_AUTO_TEST_CASE(a_pending_change_ends_with_a_run_that_does_not_repeat_it) {
+    hosting::pending_change const pending{hosting::pending_change::kind::destruction};
+    script s;
+    s.image(1).image(2).of(1, pending).of(2, pending).of(0, records::start{}).of(2, pending);
+    hosting::replay r{false};
+    BOOST_REQUIRE(!r.take(s.bytes.view(), {}));
+    auto const found = r.take_pending();
+    BOOST_TEST((found.size() == 1 && found.contains({2})));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
