@@ -6,6 +6,7 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -14,6 +15,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/hosting/group_image.hpp>
 #include <quorate/hosting/log_figures.hpp>
+#include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/records.hpp>
 #include <quorate/hosting/replay.hpp>
 #include <quorate/log_store.hpp>
@@ -53,6 +55,7 @@ public:
         if (!log.last) add_entry(entry_kind::configuration, label_.view());
         if (!log.identity.cluster) unbound_name_ = name;
         write({}, records::start{});
+        for (auto const& [group, pending] : pending_) write(group, pending);
         return {};
     }
 
@@ -70,8 +73,24 @@ public:
     /// Precondition: the image is in `images()`.
     void drop(group_image const& image) {
         live_ -= image.weight();
+        forget_pending(image.group);
         write(image.group, records::gone{});
         images_.erase(image.group);
+    }
+
+    /// Of kind `none` if there is none.
+    pending_change pending(group_id group) const {
+        auto const at = pending_.find(group);
+        return at == pending_.end() ? pending_change{} : at->second;
+    }
+    /// Precondition: the group has an image.
+    void save_pending(group_id group, pending_change const& now) {
+        assert(images_.find(group));
+        write(group, now);
+        forget_pending(group);
+        if (now.what == pending_change::kind::none) return;
+        live_ += now.weight();
+        pending_[group] = now;
     }
 
     // The staging calls of log_store.hpp, with its preconditions. The image must be in `images()`.
@@ -85,6 +104,7 @@ public:
     }
     void bind_cluster(group_image& image, cluster_id c) {
         change(image, c, [&] { image.log.bind_cluster(c); });
+        forget_pending(image.group);
     }
     void append(group_image& image, entry_run run) {
         // A small run may be a slice of a large receive buffer, which an idle group would keep.
@@ -183,6 +203,8 @@ private:
         }
         if (!bad) bad = found.finish(images_);
         live_ = images_.weight();
+        pending_ = found.take_pending();
+        for (auto const& each : pending_) live_ += each.second.weight();
         if (written_ < log.bytes) written_ = log.bytes;
         handed_ = written_;
         return bad;
@@ -249,6 +271,11 @@ private:
         write(image.group, records::reset{{found.base, std::move(found.configurations)}});
         write_entries(image, next(found.base.index));
         write(image.group, records::end{});
+        if (auto const at = pending_.find(image.group); at != pending_.end())
+            write(image.group, at->second);
+    }
+    void forget_pending(group_id group) {
+        if (auto const found = pending_.extract(group)) live_ -= found.mapped().weight();
     }
 
     bool is_longer_than(std::uint64_t slack) const {
@@ -281,6 +308,7 @@ private:
     shared_bytes label_;
     cluster_id unbound_name_;  ///< to which the store is still to be bound
     image_list images_;
+    std::map<group_id, pending_change> pending_;
     writer records_;                 ///< of the open entry
     std::vector<entry_run> closed_;  ///< entries that the store has not been given
     log_index next_{1};              ///< of the open entry

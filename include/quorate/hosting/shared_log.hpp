@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -27,6 +28,7 @@
 #include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/log_figures.hpp>
+#include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/records.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/hosting/sync_waiters.hpp>
@@ -140,6 +142,17 @@ public:
         if (!image) return;
         journal_.drop(*image);
         directories_.drop(*image, journal_.last());
+        schedule();
+    }
+    /// The group's image, as it is staged; null unless has(group).
+    std::shared_ptr<group_image const> image_of(group_id group) const { return find(group); }
+    pending_change pending(group_id group) const {
+        return is_open_ ? journal_.pending(group) : pending_change{};
+    }
+    /// Stages it, if it differs from `pending(group)`. Does nothing unless has(group).
+    void save_pending(group_id group, pending_change const& now) {
+        if (!has(group) || now == pending(group)) return;
+        journal_.save_pending(group, now);
         schedule();
     }
     /// Posts `done` once everything staged so far is durable, or the log has failed or closed.

@@ -191,4 +191,31 @@ BOOST_AUTO_TEST_CASE(a_log_without_label_or_with_other_entries_is_corrupt) {
     BOOST_TEST((verdict(store) == errc::store_corrupt));
 }
 
+BOOST_AUTO_TEST_CASE(a_pending_change_survives_cleaning_and_ends_with_a_new_cluster) {
+    using hosting::pending_change;
+    pending_change const pending{pending_change::kind::destruction, 0, {{{2}, "h"}}};
+    memory store;
+    auto j = opened(store);
+    for (std::uint64_t group = 1; group <= 3; ++group) {
+        j.create({group}, {group, 1});
+        j.bind_cluster(*j.images().find({group}), {group, 2});
+        j.save_pending({group}, pending);
+    }
+    for (std::uint64_t term = 1; term <= 400; ++term) {
+        j.save_ballot(*j.images().find({2}), {{term}, {}});
+        j.hand_over(store);
+        if (term % 100 == 0) j = opened(store);
+    }
+    BOOST_REQUIRE(log_index{300} < store.base().index);
+    j.bind_cluster(*j.images().find({2}), {7, 7});  // as the recovery of a lost quorum does
+    j.drop(*j.images().find({3}));
+    j.hand_over(store);
+    auto const again = opened(store);
+    for (std::uint64_t group = 1; group <= 3; ++group) {
+        BOOST_TEST((j.pending({group}) == (group == 1 ? pending : pending_change{})));
+        BOOST_TEST((again.pending({group}) == j.pending({group})));
+    }
+    BOOST_TEST(again.figures().live_bytes == j.figures().live_bytes);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
