@@ -12,6 +12,7 @@
 #include <quorate/membership/wanted.hpp>
 #include <quorate/sim/fleet.hpp>
 #include <quorate/sim/random.hpp>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -112,6 +113,7 @@ private:
         phase at = phase::creating;
         bool is_created = false;
         std::size_t wakes = 0;
+        std::set<std::size_t> destroyers{};  ///< the hosts that were asked to destroy the group
     };
     struct call {
         group_id group;
@@ -182,7 +184,12 @@ private:
             return;
         }
         auto const n = wake_leader(g);
+        auto& asked = task_of(g).destroyers;
+        // A host finishes an interrupted destruction by itself, and only its disk shows that.
+        for (auto const host : asked)
+            if (n == 0 && fleet_.is_serving(host) && !g.started(host)) fleet_.inspect(host);
         if (n == 0) return;
+        asked.insert(n);
         fleet_.at(n).node->async_destroy(
             g.id(), majority_among({{n}}), begin(g, n, [this, &g, n](error_code ec) {
                 if (ec) return;
