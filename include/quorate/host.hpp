@@ -98,13 +98,17 @@ public:
     /// the group already, `members` changes nothing. Only the listed hosts are asked whether the
     /// group exists: once it was destroyed, or has left all of them, the call creates a second one.
     ///
-    /// Completes when this host's replica knows a leader, however long that takes. Errors:
+    /// Of two concurrent creations with different lists that share a host, only one makes a group.
+    ///
+    /// Completes when this host's replica knows that the group's first entry is committed, however
+    /// long that takes. The group then survives what its quorum system tolerates. Errors:
     /// not_running, option_invalid (a reserved number), configuration_invalid, address_invalid,
     /// wrong_group (declined on this host), machine_failed, host_full (if the full host was not
     /// linked before, the creation continues until it has room, or until `async_drop`),
     /// wrong_cluster (the group exists, and has not named this host within `forward_timeout`; an
-    /// empty replica stays until `async_drop`), change_in_progress (it is being dropped), store_*,
-    /// cancelled. Cancellation (`terminal`, `partial`): ends the wait; the creation continues.
+    /// empty replica stays until `async_drop`), change_in_progress (it is being dropped, or
+    /// another creation came first; an empty replica may stay), store_*, cancelled. Cancellation
+    /// (`terminal`, `partial`): ends the wait; the creation continues.
     template <class Token = default_token>
         requires(!std::convertible_to<Token, quorum>)
     auto async_create(group_id group, std::vector<first_member> members,
@@ -124,6 +128,9 @@ public:
     /// Deletes a group from all its hosts. Call it at the host whose replica leads. It removes the
     /// other members, waits until they have dropped their replicas or `forward_timeout` has passed,
     /// and drops its own. The replica of a host that is down remains as an orphan.
+    ///
+    /// After a crash or outcome_unknown, this host finishes the destruction by itself if the other
+    /// members were removed. Otherwise the group lives on, with all its members.
     ///
     /// Completes when this host's replica is durably gone. Errors: not_running, wrong_group (no
     /// such replica here), and those of `node::async_change_membership`, such as not_leader. After

@@ -11,6 +11,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/sim/fleet_checks.hpp>
+#include <set>
 #include <vector>
 #include "scene.hpp"
 
@@ -49,10 +50,11 @@ struct open_fleet : sim::fleet {
         return refresh(g);
     }
     /// Calls `async_create` at host n, apart from the operator.
-    outcome_slot create_at(std::size_t n, sim::fleet_group const& g) {
+    outcome_slot create_at(std::size_t n, sim::fleet_group const& g,
+                           sim::fleet_quorum const& quorum = first_three()) {
         auto const told = std::make_shared<std::optional<error_code>>();
-        at(n).node->async_create(g.id(), sim::members_of<first_member>(g.id(), first_three()),
-                                 first_three(), [told](error_code ec) { *told = ec; });
+        at(n).node->async_create(g.id(), sim::members_of<first_member>(g.id(), quorum), quorum,
+                                 [told](error_code ec) { *told = ec; });
         return told;
     }
     void move(sim::fleet_group& g, std::vector<node_id> const& to) {
@@ -63,6 +65,12 @@ struct open_fleet : sim::fleet {
     bool has(std::size_t n, sim::fleet_group const& g) {
         auto const all = at(n).node->groups();
         return std::ranges::count(all, g.id()) != 0;
+    }
+    /// How many different groups have the number of `g`.
+    std::size_t copies_of(sim::fleet_group& g) {
+        std::set<cluster_id> all;
+        for (auto const n : refresh(g).replicas()) all.insert(g.status(n).cluster);
+        return all.size() - all.count({});
     }
     void isolate(std::size_t n) {
         for (std::size_t other = 1; other <= size(); ++other) {
@@ -320,6 +328,126 @@ BOOST_AUTO_TEST_CASE(a_creation_fails_if_the_group_exists_without_this_host) {
     auto const told = f.create_at(3, g);
     f.await([&] { return told->has_value(); });
     BOOST_TEST((**told == errc::wrong_cluster));
+    f.recover();
+}
+
+// (rule: created-means-committed)
+BOOST_AUTO_TEST_CASE(a_created_group_outlives_its_creator) {
+    for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+        open_fleet f{hosts(3), seed};
+        auto& g = f.add_group();
+        auto const told = f.create_at(1, g);
+        BOOST_REQUIRE(f.run_while(seconds{10}, [&] { return told->has_value(); }));
+        BOOST_TEST(!**told);
+        f.isolate(1);
+        f.crash_now(1, sim::crash::power);
+        f.await([&] { return f.refresh(g).leader() != 0; });
+    }
+}
+
+// (rule: one-creation-at-a-time)
+BOOST_AUTO_TEST_CASE(two_creations_that_share_a_host_make_one_group) {
+    using ids = std::vector<node_id>;
+    std::uint64_t seed = 0;
+    for (auto const& second : {ids{{2}, {3}, {4}}, ids{{3}, {4}}, ids{{1}, {4}}})
+        for (int delay = 0; delay < 4; ++delay) {
+            open_fleet f{hosts(4), ++seed};
+            auto& g = f.add_group();
+            auto const one = f.create_at(1, g);
+            f.run_for(microseconds{300} * delay);
+            auto const other = f.create_at(4, g, sim::majority_among(second));
+            f.await([&] { return *one && *other; });
+            BOOST_TEST((!**one || !**other));
+            BOOST_TEST(f.copies_of(g) == 1U);
+        }
+}
+
+// (rule: one-creation-at-a-time)
+BOOST_AUTO_TEST_CASE(a_claim_outlives_a_crash_and_the_silence_of_its_creator) {
+    open_fleet f{hosts(4)};
+    auto& g = f.add_group();
+    auto const one = f.create_at(1, g);
+    BOOST_REQUIRE(f.run_while(seconds{1}, [&] { return !!g.oracle().at(1).staged().cluster; }));
+    f.isolate(1);
+    f.crash_now(2, sim::crash::power);
+    BOOST_REQUIRE(f.start_all());
+    auto const other = f.create_at(4, g, sim::majority_among({{2}, {4}}));
+    f.run_for(f.timeouts(10));
+    BOOST_TEST(!other->has_value());
+    f.calm();
+    f.await([&] { return *one && *other; });
+    BOOST_TEST((!**one && **other));
+    BOOST_TEST(f.copies_of(g) == 1U);
+}
+
+BOOST_AUTO_TEST_CASE(an_abandoned_creation_frees_its_replicas) {
+    for (std::size_t const creator : {2U, 4U}) {
+        open_fleet f{hosts(4)};
+        auto& g = f.add_group();
+        f.crash_now(3, sim::crash::process);
+        f.create_at(1, g);
+        f.run_for(f.timeouts(2));
+        BOOST_REQUIRE(f.has(2, g));
+        for (std::size_t const n : {1U, 2U}) f.crash_now(n, sim::crash::power);
+        BOOST_REQUIRE(f.start_all());
+        auto const told = f.create_at(creator, g, sim::majority_among({{2}, {4}}));
+        f.await([&] { return told->has_value(); });
+        BOOST_TEST(!**told);
+    }
+}
+
+// Nobody repeats the call (rule: destruction-is-logged).
+BOOST_AUTO_TEST_CASE(a_crash_leaves_a_group_whole_or_destroyed) {
+    std::set<std::size_t> replicas_left;
+    bool was_alone = false;
+    for (std::uint64_t steps = 0; !was_alone; steps += 11) {
+        open_fleet f;
+        auto& g = f.program.create(first_three(), {{1}});
+        f.run_for(f.timeouts(5));
+        g.oracle().may_lose_voters = true;
+        auto const n = f.refresh(g).leader();
+        BOOST_REQUIRE(n != 0);
+        f.at(n).node->async_destroy(g.id(), sim::majority_among({{n}}), [](error_code) {});
+        auto const end = f.world().events() + steps;
+        f.run_while(seconds{10}, [&] { return end <= f.world().events(); });
+        auto const last = g.status(n);
+        was_alone = last.members.size() == 1 && last.configured_at <= last.commit;
+        f.crash_now(n, steps % 2 == 0 ? sim::crash::power : sim::crash::process);
+        BOOST_REQUIRE(f.start_all());
+        if (was_alone) BOOST_TEST(!f.at(n).node->find(g.id()));  // so it takes no writes
+        f.run_for(f.timeouts(10) + f.options().cluster.forward_timeout);
+        std::size_t left = 0;
+        for (std::size_t each = 1; each <= 3; ++each) left += f.has(each, g) ? 1U : 0U;
+        replicas_left.insert(left);
+        if (left == 3) {  // and shrinking the group is no destruction
+            f.move(g, {{n}});
+            f.crash_now(n, sim::crash::power);
+            BOOST_REQUIRE(f.start_all());
+            f.run_for(f.timeouts(5) + f.options().cluster.forward_timeout);
+            BOOST_TEST(f.has(n, g));
+        }
+        BOOST_REQUIRE_EQUAL(f.oracle().violation(), "");
+    }
+    BOOST_TEST((replicas_left == std::set<std::size_t>{0, 3}));
+}
+
+// The old replica answers the leader, and hears of its removal while the leader waits for host 4.
+// (rule: invited-replicas-stay)
+BOOST_AUTO_TEST_CASE(a_replica_that_was_asked_to_return_is_not_dropped) {
+    auto o = hosts(4);
+    o.cluster.forward_timeout = 10 * o.cluster.core.election_timeout;
+    open_fleet f{o};
+    auto& g = f.group();
+    auto const leader = g.leader();
+    auto const n = leader % 3 + 1;
+    f.move(g, {{leader}, {n % 3 + 1}});
+    f.isolate(4);
+    auto const moved = f.counts().fleet.moved;
+    BOOST_REQUIRE(f.has(n, g) && f.program.move(g, sim::majority_among({{1}, {2}, {3}, {4}})));
+    f.run_for(f.timeouts(4));
+    f.calm();
+    f.await([&] { return !f.program.is_busy(g); });
+    BOOST_TEST(f.counts().fleet.moved == moved + 1);
     f.recover();
 }
 

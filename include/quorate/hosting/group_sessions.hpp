@@ -61,6 +61,8 @@ public:
     group_sessions(group_id group, local_identity self) : group_{group}, self_{std::move(self)} {}
 
     group_id group() const { return group_; }
+    /// What the replica says of itself in handshakes.
+    local_identity const& self() const { return self_; }
     /// Whether the replica dials that host, asks it, or has a session with it.
     bool knows(node_id id) const { return find(id) != nullptr; }
     /// Whether messages may be sent to that host.
@@ -161,6 +163,11 @@ public:
         std::erase_if(peers_, [](peer const& p) {
             return p.address.empty() && p.question.empty() && !p.who && !p.may_be_dead;
         });
+    }
+
+    /// Asks that host's replica who it is. The answer begins no session, and the node ignores it.
+    void probe(node_id id, session_context& c) const {
+        say(id, transports::hello{{}, group_.value, id, self_, true}, c);
     }
 
     /// An introduction has arrived over a link that is up.

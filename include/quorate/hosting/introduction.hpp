@@ -5,6 +5,7 @@
 
 #include <optional>
 #include <quorate/codecs/match.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/message.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/handshake_format.hpp>
@@ -33,11 +34,24 @@ struct introduction {
     std::variant<transports::hello, transports::hello_reply, answer, absent, ended> what;
 };
 
+/// Whether that replica is about to create its group.
+inline bool is_creator(local_identity const& who) {
+    return !who.cluster && !who.first_members.empty();
+}
+/// Whether the sender is a leader that is about to make the receiver a member.
+inline bool is_from_admitter(transports::hello const& h) { return h.only_asks && h.sender.cluster; }
+
 /// Whether a host that lacks the group may create a replica for this hello. A member's ordinary
 /// hello would revive a group that was destroyed (rule: only-invitations-create).
 inline bool is_invitation(transports::hello const& h) {
-    return h.only_asks || (!h.sender.cluster && !h.sender.first_members.empty());
+    return h.only_asks ? is_from_admitter(h) : is_creator(h.sender);
 }
+
+/// What a host decides about a hello before the replica's node sees it.
+struct screening {
+    bool is_postponed = false;  ///< it is kept until `links::resume`
+    failure refusal{};
+};
 
 /// The parcel that carries an introduction between two hosts.
 inline parcel to_parcel(member_id from, member_id to, introduction const& i) {

@@ -56,6 +56,9 @@ struct link_listener {
     std::function<void(certificate_status const&)> on_certificate;
     /// Asked at least once per heartbeat interval, for the pulses.
     std::function<reached_limits()> limits;
+    /// An introduction has arrived for a group with a node. The result counts only for a hello.
+    std::function<screening(group_id, node_id from, introduction const&, local_identity const& own)>
+        screen{};
 };
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
@@ -153,6 +156,21 @@ public:
     void forget(group_id group) {
         for (auto const& hello : kept_.take(group, table_))
             say(hello.sender.self.id, {group, introduction::absent{}});
+    }
+    /// Screens the group's postponed hellos again.
+    void resume(group_id group) {
+        if (!kept_.has(group)) return;
+        attached_.push_back(group);
+        schedule_round();
+    }
+    /// Asks that host about its replica; the answer goes to `link_listener::screen`. While the link
+    /// is down, this only dials `address`. Precondition: the group's replica has no cluster.
+    void probe(group_id group, node_id id, std::string const& address) {
+        auto* const p = find(group);
+        if (!p) return;
+        if (table_.name(id, address)) on_table_changed();
+        p->sessions.probe(id, context_);
+        carry_out(*p);
     }
     /// Later handshakes say this of the host.
     void introduce(local_identity const& self) {
@@ -357,6 +375,13 @@ private:
         if (!hello) kept_.drop(i.group, from);
         if (auto* const p = find(i.group)) {
             refresh(*p);
+            auto const verdict = listener_.screen
+                                     ? listener_.screen(i.group, from, i, p->sessions.self())
+                                     : screening{};
+            if (hello && verdict.is_postponed)
+                return kept_.keep(i.group, std::move(*hello), table_);
+            if (hello && verdict.refusal)
+                return say(from, {i.group, transports::hello_reply{verdict.refusal, {}}});
             p->sessions.on(from, i, context_);
             return refresh(*p);
         }

@@ -18,6 +18,7 @@
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
 #include <quorate/hosting/links.hpp>
+#include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/hosting/replica_fate.hpp>
 #include <quorate/hosting/replica_node.hpp>
@@ -26,6 +27,7 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <variant>
 #include <vector>
 
 namespace quorate::inline v1::hosting {
@@ -108,29 +110,37 @@ public:
     }
 
     /// Removes all other members, waits until they have dropped their replicas, and drops this one.
-    /// They learn of their removal only from this replica.
+    /// They learn of their removal only from this replica. The intent is logged first, so that this
+    /// host finishes the work after a crash (rule: destruction-is-logged).
     void destroy(group_id group, quorum alone, operation op) {
         auto* const r = find(group);
         if (!r) return end_call(op, missing());
         if (r->at != stage::running)
             return end_call(op, {errc::not_running, "the group's node does not run on this host"});
-        if (r->destruction)
+        if (r->destruction && r->destruction->op)
             return end_call(op, {errc::change_in_progress, "the group is being destroyed already"});
-        r->destruction = std::make_unique<destruction>(std::move(op));
-        for (auto const& m : r->node->status().members)
-            if (m.who.id != host_.options.id &&
-                std::ranges::count(r->removed_members, m.who.id) == 0)
-                r->removed_members.push_back(m.who.id);
-        ask<driver::requests::change<quorum>>(
-            *r, on_node(group, &replica_set::on_alone),
-            wanted_membership<quorum>{.members = {{host_.options.id, {}}},
-                                      .quorum = std::move(alone)});
+        auto const status = r->node->status();
+        if (auto bad = check_leads(status)) return end_call(op, bad);
+        if (!r->destruction) r->destruction = std::make_unique<destruction>();
+        r->destruction->op = std::move(op);
+        if (r->destruction->is_alone) return;
+        auto pending = host_.log->pending(group);
+        if (pending.what != pending_change::kind::destruction)
+            pending = {pending_change::kind::destruction};
+        for (auto const& m : status.members)
+            if (m.who.id != host_.options.id) pending.add({m.who.id});
+        host_.log->save_pending(group, pending);
+        continue_destruction(group, *r, [this, group, q = std::move(alone)](replica& same) {
+            ask<driver::requests::change<quorum>>(
+                same, on_node(group, &replica_set::on_alone),
+                wanted_membership<quorum>{.members = {{host_.options.id, {}}}, .quorum = q});
+        });
     }
 
     void drop(group_id group, operation op) {
         auto* const r = find(group);
         if (!r) return end_call(op, missing());
-        r->droppers.push_back(std::move(op));
+        if (op) r->droppers.push_back(std::move(op));
         r->intent.must_drop = true;
         if (r->at == stage::stopped) drop_now(group, *r);
         else stop(*r);
@@ -155,6 +165,23 @@ public:
             if (auto bad = refuse_replica(at, host_.over->table().limits_of(at)))
                 end_creations(*r, bad);
         if (r->destruction) finish_if_alone(group, *r);
+    }
+    screening screen(group_id group, node_id from, introduction const& i,
+                     local_identity const& own) {
+        auto* const r = find(group);
+        if (!r || !r->node) return {};
+        auto const* const hello = std::get_if<transports::hello>(&i.what);
+        if (hello && is_from_admitter(*hello)) note_invitation(group, *r, *hello);
+        if (own.cluster) return {};
+        r->intent.is_creator = is_creator(own);
+        if (hello && !hello->only_asks) return screen_hello(group, *r, hello->sender);
+        if (auto const* const reply = std::get_if<transports::hello_reply>(&i.what))
+            on_reply_to_creator(group, *r, *reply);
+        if (std::holds_alternative<introduction::absent>(i.what)) on_claimant(group, *r, from, {});
+        if (auto const* const a = std::get_if<introduction::answer>(&i.what);
+            a && !a->reply.refusal)
+            on_claimant(group, *r, from, a->reply.identity.sender);
+        return {};
     }
 
     // ---- the end of the host
@@ -184,7 +211,7 @@ public:
             if (!why) continue;
             end_creations(r, *why);
             for (auto& op : r.droppers) end_call(op, *why);
-            if (r.destruction) end_call(r.destruction->op, *why);
+            end_destruction(r, *why);
         }
     }
 
@@ -204,26 +231,29 @@ private:
         dropping,
     };
     struct destruction {
-        explicit destruction(operation o) : op{std::move(o)} {}
-
-        operation op;
-        /// Runs from the moment when this replica is the only member.
+        operation op;  ///< none while the host follows an interrupted destruction by itself
+        /// Bounds the wait for the removed members; before that, it paces `follow_destruction`.
         std::unique_ptr<timer_type> timer;
+        bool is_alone = false;         ///< the other members are removed
+        bool was_interrupted = false;  ///< an earlier attempt may still take effect
     };
     struct replica {
         std::shared_ptr<node_type> node;
         std::uint64_t run = 0;            ///< numbers the nodes of this host
         std::unique_ptr<plan_type> plan;  ///< of a creation that no node has been given yet
-        std::vector<creator> creators;    ///< they wait for a leader
+        std::vector<creator> creators;    ///< they wait for the first commit
         std::vector<operation> droppers;
         std::unique_ptr<replica_set::destruction> destruction;
-        /// By all attempts to destroy the group: one that failed may have removed them already.
-        std::vector<node_id> removed_members;
+        /// Runs while a leader may act on this replica's answer to its question.
+        std::unique_ptr<timer_type> invitation;
+        log_index invited_at;               ///< of that leader's newest configuration
         std::unique_ptr<timer_type> grace;  ///< delays the replacement of a joiner
         /// After `came_second`, the creators wait this long for the group to name the replica.
         std::unique_ptr<timer_type> admission;
         stage at = stage::stopped;
         replica_intent intent;
+        claimant_state claimants = claimant_state::unknown;  ///< by the last probe
+        bool is_claim_staged = false;                        ///< and not durable yet
         bool is_opening = false;
         bool hands_over = false;
     };
@@ -244,6 +274,9 @@ private:
     }
     static void end_creations(replica& r, failure const& why) {
         for (auto& c : std::exchange(r.creators, {})) end_call(c.second, why);
+    }
+    static void end_destruction(replica& r, failure const& why) {
+        if (auto const d = std::exchange(r.destruction, {}); d && d->op) end_call(d->op, why);
     }
 
     /// A handler for an operation of the group's current node. It calls `step` on the strand,
@@ -307,6 +340,86 @@ private:
                                                     : host_.over->table().limits_of(m.id)))
                 return bad;
         return {};
+    }
+
+    // ---- creations that compete for an empty replica (rule: one-creation-at-a-time)
+
+    /// Claims the replica for a creation. Errors: wrong_cluster if that creation must fail, and
+    /// change_in_progress if it should try again.
+    failure claim(group_id group, replica& r, std::string const& first_members,
+                  pending_change::host const& by) {
+        auto const self = host_.options.id;
+        auto const list = checksum_of_list(first_members);
+        auto held = host_.log->pending(group);
+        if (!r.plan && !r.intent.is_creator) release_claim(held, self);
+        bool const is_granted = try_claim(held, list, by);
+        host_.log->save_pending(group, held);
+        auto const seen = std::exchange(r.claimants, claimant_state::unknown);
+        if (is_granted) return {};
+        auto const text = codecs::concat(
+            {"host ", self.value, " takes part in another creation of this group, begun by host ",
+             held.hosts.empty() ? self.value : held.hosts.front().id.value});
+        if (must_yield(list, held, held.has(self) ? claimant_state::creating : seen))
+            return {errc::wrong_cluster, text + "; use that group, or choose another number"};
+        for (auto const& h : held.hosts)
+            if (h.id != self) host_.over->probe(group, h.id, h.address);
+        return {errc::change_in_progress,
+                text + "; if that host is lost for good, drop the empty replica"};
+    }
+    /// Claims the replica for this host's own creation, unless it has the group. Precondition: it
+    /// has a plan.
+    failure claim_for_plan(group_id group, replica& r) {
+        auto const image = host_.log->image_of(group);
+        if (!image || image->log.last()) return {};
+        return claim(group, r, r.plan->text(), {host_.options.id});
+    }
+    /// The node answers a creator only when the claim for its list is durable.
+    screening screen_hello(group_id group, replica& r, local_identity const& who) {
+        // A session that a joiner begins would let this creator count on it without a claim.
+        if (!is_creator(who)) return {.is_postponed = !who.cluster && r.intent.is_creator};
+        if (r.is_claim_staged) return {.is_postponed = true};
+        auto const before = host_.log->pending(group);
+        if (auto bad = claim(group, r, who.first_members, {who.self.id, who.address}))
+            return {.refusal = std::move(bad)};
+        if (!before.hosts.empty() && before.list == checksum_of_list(who.first_members)) return {};
+        r.is_claim_staged = true;
+        host_.log->when_durable([self = this->shared_from_this(), group](failure const& bad) {
+            auto* const claimed = self->find(group);
+            if (bad || !claimed) return;
+            claimed->is_claim_staged = false;
+            self->host_.over->resume(group);
+        });
+        return {.is_postponed = true};
+    }
+    /// That host has said what its replica does; `now` is empty if it runs none.
+    void on_claimant(group_id group, replica& r, node_id id, local_identity const& now) {
+        auto held = host_.log->pending(group);
+        if (!held.has(id)) return;
+        if (now.cluster) {
+            r.claimants = claimant_state::has_group;
+        } else if (is_creator(now) && checksum_of_list(now.first_members) == held.list) {
+            r.claimants = claimant_state::creating;
+        } else {
+            r.claimants = claimant_state::unknown;
+            release_claim(held, id);
+            host_.log->save_pending(group, held);
+        }
+    }
+    /// A creator that must yield restarts as a joiner, which frees the replicas that it claimed.
+    void on_reply_to_creator(group_id group, replica& r, transports::hello_reply const& reply) {
+        if (!r.intent.is_creator) return;
+        auto const& refusal = reply.refusal;
+        if (auto const& who = reply.identity.sender; !refusal && is_creator(who)) {
+            // This replica's hello has begun a session, so the other creator counts on it too.
+            auto held = host_.log->pending(group);
+            if (!held.hosts.empty() && held.list == checksum_of_list(who.first_members))
+                held.add({who.self.id, who.address});
+            host_.log->save_pending(group, held);
+        }
+        if (refusal.code != errc::wrong_cluster || r.plan || r.at != stage::running) return;
+        end_creations(r, {errc::change_in_progress, transports::printable(refusal.text)});
+        r.intent.must_restart = true;
+        stop(r);
     }
 
     // ---- starting
@@ -386,7 +499,8 @@ private:
         ++nodes_;
         using request = driver::requests::start<quorum>;
         auto started = on_node(group, &replica_set::on_started);
-        if (auto const plan = std::exchange(r->plan, {}))
+        r->intent.is_creator = r->plan && !claim_for_plan(group, *r);
+        if (auto const plan = r->intent.is_creator ? std::exchange(r->plan, {}) : nullptr)
             ask<request>(*r, std::move(started), driver::start_call::bootstrap, plan->members,
                          plan->quorum);
         else
@@ -398,10 +512,17 @@ private:
         if (ec || r.at != stage::starting) return;  // `on_stopped` follows
         r.at = stage::running;
         r.intent.bootstraps = report.kind == start_kind::bootstrapped;
-        host_.board.put(group, r.node);
+        bool const is_doomed = host_.log->pending(group).what == pending_change::kind::destruction;
+        // Once the other members are removed, the node runs only to tell them so. Nobody finds it.
+        if (!is_doomed || !is_only_member(r.node->status())) host_.board.put(group, r.node);
         note_started(r);
         if (r.intent.must_drop || is_closing_) stop(r);
         else follow_plan(group, r);
+        if (is_doomed) {
+            r.destruction = std::make_unique<destruction>();
+            r.destruction->was_interrupted = true;
+            follow_destruction(group, r);
+        }
         host_.on_progress();
     }
     void note_started(replica& r) {
@@ -413,18 +534,26 @@ private:
     /// creator that lives gets an election timeout to finish first.
     void follow_plan(group_id group, replica& r) {
         if (r.plan && r.node->status().state == run_state::waiting && !r.grace)
-            after(r.grace, host_.options.node.core.election_timeout, group,
-                  &replica_set::replace_joiner);
+            await_creator(group, r);
         if (!r.grace) r.plan.reset();
-        if (!r.creators.empty()) wait(group, r, until::leader_known, &replica_set::on_leader);
+        if (!r.creators.empty()) wait(group, r, is_created, &replica_set::on_created);
     }
-    void on_leader(group_id, replica& r, error_code ec) {
+    void await_creator(group_id group, replica& r) {
+        after(r.grace, host_.options.node.core.election_timeout, group,
+              &replica_set::replace_joiner);
+    }
+    void on_created(group_id, replica& r, error_code ec) {
         if (!ec) end_creations(r, {});
     }
-    void replace_joiner(group_id, replica& r) {
+    void replace_joiner(group_id group, replica& r) {
         r.grace.reset();
         if (r.at != stage::running) return;
         if (r.node->status().state != run_state::waiting) return r.plan.reset();
+        if (auto const bad = claim_for_plan(group, r)) {
+            if (bad.code != errc::wrong_cluster) return await_creator(group, r);
+            r.plan.reset();
+            return end_creations(r, {errc::change_in_progress, bad.text});
+        }
         r.intent.must_restart = true;
         stop(r);
     }
@@ -439,12 +568,38 @@ private:
     /// The wait for the removal also ends, with an error, when the node has stopped. The node
     /// restarts unless it is still removed then.
     void on_removed(group_id group, replica& r, error_code ec) {
+        if (!ec && r.at == stage::running && is_invited(r, r.node->status()))
+            return wait(group, r, is_in_its_group, &replica_set::on_admitted_again);
         if (!ec && r.at == stage::running) {
             r.intent.must_restart = true;
             stop(r);
         }
         on_stopped(group, r, {});
     }
+    void on_admitted_again(group_id group, replica& r, error_code ec) {
+        if (ec) on_stopped(group, r, {});
+        else wait(group, r, has_left_its_group, &replica_set::on_removed);
+    }
+
+    /// A leader names the store that has answered its question, up to `forward_timeout` later. A
+    /// removed replica stays until then (rule: invited-replicas-stay).
+    void note_invitation(group_id group, replica& r, transports::hello const& question) {
+        auto const& o = host_.options.node;
+        r.invited_at = question.sender.configuration.index;
+        after(r.invitation,
+              clocks::capped(o.forward_timeout) + clocks::capped(o.core.election_timeout), group,
+              &replica_set::end_invitation);
+    }
+    static bool is_invited(replica const& r, node_status const& s) {
+        return r.invitation && s.configured_at <= r.invited_at;
+    }
+    void end_invitation(group_id, replica& r) {
+        r.invitation.reset();
+        if (r.at != stage::running || !has_left_its_group.holds(r.node->status(), 0)) return;
+        r.intent.must_restart = true;
+        stop(r);
+    }
+
     /// Waits if the node is still stopping.
     void on_stopped(group_id group, replica& r, error_code) {
         auto const last = r.node->status();
@@ -455,13 +610,12 @@ private:
         --nodes_;
         if (std::exchange(r.hands_over, false)) --handing_over_;
         note_started(r);
+        r.intent.is_invited = is_invited(r, last);
         auto const fate = fate_of(last, r.intent);
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
-        if (r.destruction)
-            end_call(
-                std::exchange(r.destruction, {})->op,
-                {errc::outcome_unknown, "the node stopped while its group was being destroyed"});
+        end_destruction(
+            r, {errc::outcome_unknown, "the node stopped while its group was being destroyed"});
         if (fate == replica_fate::restart && !is_closing_) {
             restart(group, r, last);
         } else {
@@ -493,24 +647,6 @@ private:
                           "number, or change its membership at its leader"});
     }
 
-    void on_alone(group_id group, replica& r, error_code ec, change_report const& report) {
-        if (!r.destruction) return;
-        if (ec)
-            return end_call(std::exchange(r.destruction, {})->op,
-                            {static_cast<errc>(ec.value()), report.text});
-        after(r.destruction->timer, host_.options.node.forward_timeout, group,
-              &replica_set::finish_destruction);
-        finish_if_alone(group, r);
-    }
-    void finish_if_alone(group_id group, replica& r) {
-        auto const has_left = [&](node_id id) { return host_.board.is_absent(group, id); };
-        if (r.destruction->timer && std::ranges::all_of(r.removed_members, has_left))
-            finish_destruction(group, r);
-    }
-    void finish_destruction(group_id group, replica& r) {
-        drop(group, std::move(std::exchange(r.destruction, {})->op));
-    }
-
     /// Precondition: the replica has no node that runs.
     void drop_now(group_id group, replica& r) {
         r.at = stage::dropping;
@@ -531,6 +667,77 @@ private:
     void erase(group_id group) {
         host_.board.erase(group);
         replicas_.erase(group);
+    }
+
+    // ---- destroying
+
+    static failure check_leads(node_status const& s) {
+        if (s.is_leader()) return {};
+        if (s.state != run_state::running)
+            return {errc::not_running, "the group's node does not run on this host"};
+        if (!s.leader) return {errc::no_leader, "destroy: no leader is known here"};
+        return {errc::not_leader, codecs::concat({"destroy: host ", s.leader.value, " leads"})};
+    }
+    /// Calls `step(replica&)` when all that is staged is durable, unless the node has stopped.
+    template <class Step>
+    void continue_destruction(group_id group, replica& r, Step step) {
+        host_.log->when_durable(
+            [self = this->shared_from_this(), group, run = r.run, step](failure const& bad) {
+                auto* const same = self->find(group);
+                if (!bad && same && same->run == run && same->destruction) step(*same);
+            });
+    }
+    void on_alone(group_id group, replica& r, error_code ec, change_report const& report) {
+        if (!r.destruction) return;
+        if (!ec) return await_removed_members(group, r);
+        auto& d = *r.destruction;
+        failure const why{static_cast<errc>(ec.value()), report.text};
+        d.was_interrupted = d.was_interrupted || why.code == errc::outcome_unknown;
+        if (!d.was_interrupted) return give_up_destruction(group, r, why);
+        auto op = std::exchange(d.op, {});
+        follow_destruction(group, r);
+        end_call(op, why);
+    }
+    /// Finds out whether an interrupted attempt has removed the other members.
+    void follow_destruction(group_id group, replica& r) {
+        wait(group, r, until::leader_known, &replica_set::judge_destruction);
+    }
+    void judge_destruction(group_id group, replica& r, error_code ec) {
+        if (ec || !r.destruction || r.destruction->op || r.destruction->is_alone) return;
+        auto const s = r.node->status();
+        auto const image = host_.log->image_of(group);
+        if (!image || !has_settled_members<quorum>(s, image->log, Policies::terms::name))
+            return after(r.destruction->timer, host_.options.node.core.heartbeat_interval, group,
+                         &replica_set::follow_destruction);
+        if (is_only_member(s)) await_removed_members(group, r);
+        else give_up_destruction(group, r, {});
+    }
+    /// The group lives on. A caller hears of that only when no restart can resume the destruction.
+    void give_up_destruction(group_id group, replica& r, failure const& why) {
+        host_.log->save_pending(group, {});
+        if (!r.destruction->op) return r.destruction.reset();
+        r.destruction->is_alone = false;
+        r.destruction->timer.reset();
+        continue_destruction(group, r, [why](replica& same) { end_destruction(same, why); });
+    }
+    void await_removed_members(group_id group, replica& r) {
+        r.destruction->is_alone = true;
+        after(r.destruction->timer, host_.options.node.forward_timeout, group,
+              &replica_set::finish_destruction);
+        finish_if_alone(group, r);
+    }
+    void finish_if_alone(group_id group, replica& r) {
+        auto const has_left = [&](auto const& h) { return host_.board.is_absent(group, h.id); };
+        if (!r.destruction->is_alone) return;
+        auto const pending = host_.log->pending(group);
+        if (std::ranges::all_of(pending.hosts, has_left)) finish_destruction(group, r);
+    }
+    void finish_destruction(group_id group, replica& r) {
+        if (!is_only_member(r.node->status()))
+            return give_up_destruction(
+                group, r,
+                {errc::membership_changed, "destroy: a member was added meanwhile; try again"});
+        drop(group, std::move(std::exchange(r.destruction, {})->op));
     }
 
     parts host_;

@@ -92,6 +92,8 @@ BOOST_AUTO_TEST_CASE(only_a_question_or_an_unfinished_bootstrap_invites) {
     h.sender.first_members.clear();
     BOOST_TEST(!hosting::is_invitation(h));
     h.only_asks = true;
+    BOOST_TEST(!hosting::is_invitation(h));  // a probe
+    h.sender.cluster = replica_identity(2).cluster;
     BOOST_TEST(hosting::is_invitation(h));
 }
 

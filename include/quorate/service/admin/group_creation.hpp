@@ -63,8 +63,8 @@ inline cluster_answer creation_answer(group_id group, failure const& why, bool e
         case errc::cancelled:
             return {unknown, errc::outcome_unknown,
                     group_name(group) +
-                        " has no leader yet, and its creation continues; check that all its hosts "
-                        "run and reach each other, and repeat the request"};
+                        " has committed nothing yet, and its creation continues; check that all "
+                        "its hosts run and reach each other, and repeat the request"};
         case errc::change_in_progress: return {conflict, why.code, why.text};
         case errc::option_invalid:
         case errc::configuration_invalid:
