@@ -222,7 +222,12 @@ private:
                         board_.update([&](host_status& s) { s.certificate = own; });
                         notice(own.warning);
                     },
-                .limits = [this] { return check_limits(); }};
+                .limits = [this] { return check_limits(); },
+                .screen =
+                    [this](group_id group, node_id from, introduction const& i,
+                           local_identity const& own) {
+                        return replicas_->screen(group, from, i, own);
+                    }};
     }
     reached_limits check_limits() {
         auto const reached = replicas_->limits();
