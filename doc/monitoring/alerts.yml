@@ -119,7 +119,7 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} groups that a member's host lacks"
+          summary: "{{ $labels.instance }} has {{ $value }} groups with a missing replica or an old address"
       - alert: QuorateHostFull
         expr: quorate_host_full == 1
         labels: {severity: page}

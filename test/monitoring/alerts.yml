@@ -204,7 +204,7 @@ tests:
         alertname: QuorateGroupsDegraded
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, trouble: degraded, severity: ticket}
-            exp_annotations: {summary: "a has 2 groups that a member's host lacks"}
+            exp_annotations: {summary: "a has 2 groups with a missing replica or an old address"}
       - eval_time: 15m
         alertname: QuorateHostFull
         exp_alerts:

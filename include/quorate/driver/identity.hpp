@@ -18,11 +18,11 @@
 #include <quorate/known_types.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/membership/places.hpp>
 #include <quorate/message.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -145,7 +145,7 @@ public:
     /// and each would wait for the others.
     failure listens_at(std::string const& address) {
         if (address_.empty()) address_ = address;
-        if (port_of(address_) == port_of(address)) return {};
+        if (membership::port_of(address_) == membership::port_of(address)) return {};
         return {errc::option_invalid,
                 codecs::concat(
                     {"bootstrap: the list says that node ", self_.id.value, " is at ", address_,
@@ -181,7 +181,8 @@ public:
         if (address_.empty()) return "";  // it does not listen yet
         auto const* const m = c.find(self_);
         bool const alone = c.current.members.size() == 1 && !c.target;
-        bool const is_sought_elsewhere = m && !alone && differ(m->address, address_);
+        bool const is_sought_elsewhere =
+            m && !alone && membership::are_different_places(m->address, address_);
         if (std::exchange(sought_elsewhere_, is_sought_elsewhere) == is_sought_elsewhere) return "";
         if (!is_sought_elsewhere)
             return codecs::concat({"the others look for this node at ", address_, " now"});
@@ -202,20 +203,6 @@ public:
     }
 
 private:
-    /// Are these two places? Where one is a name and the other a number, only the ports tell.
-    static bool differ(std::string const& a, std::string const& b) {
-        if (port_of(a) != port_of(b)) return true;
-        auto const is_name = [](std::string_view s) {
-            return !s.starts_with('[') && s.find_first_not_of("0123456789.:") != s.npos;
-        };
-        return a != b && (port_of(a).empty() || is_name(a) == is_name(b));
-    }
-    /// Empty if the address has none, as with in_process.
-    static std::string_view port_of(std::string_view address) {
-        auto const colon = address.rfind(':');
-        return colon == address.npos ? std::string_view{} : address.substr(colon);
-    }
-
     start_call call_ = start_call::open;
     std::uint32_t level_most_ = 0;
     core::on_demand<bootstrap_attempt<quorum>> bootstrapping_;

@@ -11,6 +11,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/log_figures.hpp>
+#include <quorate/membership/places.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -39,7 +40,9 @@ enum class trouble : std::uint8_t {
     orphan,
     stalled,     ///< its disk or its state machine makes no progress
     leaderless,  ///< it knows no leader, or waits for its group to be created
-    degraded,    ///< it works, but a member's host lacks the group, as after the loss of a disk
+    /// It works, but a member's host lacks the group, as after the loss of a disk, or the group has
+    /// an outdated address for this host.
+    degraded,
 };
 
 inline char const* to_string(trouble t) {
@@ -109,6 +112,16 @@ void count_trouble(host_status& all, group_id group, trouble what, Text text) {
     if (all.troubles.size() > host_status::troubles_max) all.troubles.pop_back();
 }
 
+/// The address that the group has for this replica, if its host is elsewhere now; otherwise null.
+/// The links hide that until the other hosts restart or move too.
+inline std::string const* outdated_address(node_status const& s) {
+    if (s.members.size() < 2 || s.address.empty()) return nullptr;
+    for (auto const& m : s.members)
+        if (m.who.id == s.id && membership::is_outdated_address(m.address, s.address))
+            return &m.address;
+    return nullptr;
+}
+
 /// Calls `add(trouble, text)` if the replica is in trouble. `text()` says why.
 template <class Add>
 void diagnose(replica_status const& r, std::span<link_status const> links, Add add) {
@@ -131,7 +144,14 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
     auto const lacks = [&](char const* advice) {
         return codecs::concat({"host ", lacking.value, " runs no replica of it; ", advice});
     };
+    auto const* const old_address = outdated_address(s);
+    auto const has_moved = [&] {
+        return codecs::concat({"the group looks for this host at ", *old_address, ", not at ",
+                               s.address, "; run 'quoratectl address ", s.id.value,
+                               "', or advertise the former"});
+    };
     if (s.leader) {
+        if (!lacking && old_address) return add(trouble::degraded, has_moved);
         if (!lacking) return;
         return add(trouble::degraded, [&] {
             return lacks(
@@ -155,6 +175,7 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         if (!unreachable) return "it knows no leader";
         auto text =
             codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});
+        if (old_address) text += "; if hosts have moved, give each the new addresses of the others";
         return lacking ? text + "; " + lacks("it may be an orphan") : text;
     });
 }

@@ -72,4 +72,24 @@ BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
     BOOST_TEST(all.troubles.back().group.value == 18U);
 }
 
+BOOST_AUTO_TEST_CASE(a_replica_whose_group_has_an_old_address_of_its_host_is_degraded) {
+    auto s = member_of_two();
+    s.id = s.leader = {1};
+    auto const is_degraded = [&](char const* configured, char const* actual) {
+        s.members[0].address = configured;
+        s.address = actual;
+        auto const found = hosting::trouble_of({{1}, s}, {});
+        return found && found->what == trouble::degraded;
+    };
+    BOOST_TEST(!is_degraded("10.0.0.1:7", "10.0.0.1:7"));
+    BOOST_TEST(!is_degraded("name:7", "10.0.0.1:7"));
+    BOOST_TEST(!is_degraded("10.0.0.1:7", "0.0.0.0:7"));
+    BOOST_TEST(!is_degraded("a:7,b:8", "a:7"));
+    BOOST_TEST(is_degraded("10.0.0.1:7", "0.0.0.0:8"));
+    BOOST_TEST(is_degraded("a:7,b:8", "a:8"));
+    BOOST_TEST_REQUIRE(is_degraded("10.0.0.1:7", "10.0.0.2:7"));
+    auto const text = hosting::trouble_of({{1}, s}, {}).value().text;
+    BOOST_TEST(text.find("10.0.0.1:7, not at 10.0.0.2:7; run 'quoratectl address 1'") != text.npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
