@@ -17,6 +17,7 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <string>
 #include <system_error>
@@ -34,6 +35,7 @@ struct settings {
     std::uint32_t id = 0;
     std::string directory, peer, listen, backup;
     std::string name = "shards";
+    std::vector<quorate::first_member> peers;
     std::vector<quorate::node_id> lost;
     std::vector<quorate::group_id> except;
     bool recovers = false;
@@ -45,6 +47,10 @@ service::flag_table flags_of(settings& s) {
     t.add({"--id", "N", "this host's ID: a number of 1 or more", service::number_into(s.id)});
     t.add({"--dir", "DIR", "this host's own data directory", text_into(s.directory)});
     t.add({"--peer", "HOST:PORT", "where other hosts connect; it has no TLS", text_into(s.peer)});
+    t.add({"--peers", "LIST", "new addresses of hosts that have moved: 2=10.0.0.2:7479,3=...",
+           [&s](std::string const& name, std::string const& value) {
+               return service::parse_members(name, value, s.peers);
+           }});
     t.add({"--listen", "HOST:PORT", "where clients and quoratectl connect", text_into(s.listen)});
     t.add({"--name", "NAME", "the same for all hosts; default: shards", text_into(s.name)});
     t.add({"--restore", "BACKUP",
@@ -102,11 +108,12 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
 quorate::failure run(settings const& s) {
     asio::io_context context{1};
     asio::thread_pool disk{2};
-    quorate::host_options<> const options{.id = {s.id},
-                                          .name = s.name,
-                                          .directory = s.directory,
-                                          .transport = {.listen = s.peer},
-                                          .disk = disk.get_executor()};
+    quorate::host_options<> options{.id = {s.id},
+                                    .name = s.name,
+                                    .directory = s.directory,
+                                    .transport = {.listen = s.peer},
+                                    .disk = disk.get_executor()};
+    for (auto const& peer : s.peers) options.addresses[peer.id] = peer.address;
     if (!s.lost.empty()) return recover(s, options);
     if (!s.backup.empty()) {
         quorate::work_progress progress;
