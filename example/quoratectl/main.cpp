@@ -68,12 +68,14 @@ Hosts of many groups (GROUPS is like 7 or 1-3000,4000; HOST is an ID; add a new 
   drain HOST [to HOST,...]    move all replicas away from a host, so that it can be stopped
   replace LOST NEW            give the replicas of a lost host to a host with a new ID
   destroy GROUPS              delete groups and their data
-  drop GROUPS [on HOST,...]   delete replicas that are orphans, stopped, or were never admitted
+  drop GROUPS [on HOST,...]   delete replicas that are orphans, outdated, stopped or empty
+  address HOST                store a host's new peer address in all its groups
   upgrade [GROUPS]            upgrade the groups, as above
   backup DIRECTORY [except GROUPS], verify DIRECTORY
                               back up all groups, or check such a backup
 Put 'plan' before a change for a dry run. Repeat an interrupted change to finish it. Append 'force'
-to destroy or drop several groups. With --group, all other commands go to one group.
+to destroy or drop several groups, or to drop a group's last copies. With --group, all other
+commands go to one group.
 
 Other commands:
   transfer [ID]               transfer leadership to another voter

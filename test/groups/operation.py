@@ -423,6 +423,17 @@ class Trial:
         self.ctl(f"--group {self.groups + 1} members", [6], 1, "no host has group")
         self.ctl("upgrade", [3], 0, f"upgraded 0 groups; {self.groups} needed no change")
 
+    def new_address(self) -> None:
+        """Host 6 has only group 1."""
+        moved = self.servers[6]
+        moved.end(signal.SIGTERM)
+        moved.command[moved.command.index(moved.peer)] = self.servers[1].peer  # host 1 has left
+        moved.start()
+        wait_until(lambda: moved.status()["degraded"] == 1, "a warning of the old address")
+        self.ctl("groups trouble", [6], 0, "run 'quoratectl address 6'")
+        self.ctl("address 6", [6], 0, "updated 1 group")
+        wait_until(lambda: moved.status()["degraded"] == 0, "the new address")
+
     def destroy(self) -> None:
         """Host 6 misses the end of group 1, and keeps an orphan."""
         self.servers[6].end()
@@ -432,8 +443,9 @@ class Trial:
         self.servers[6].start()
         wait_until(lambda: self.servers[6].status()["orphans"] == 1, "an orphan")
         self.ctl("groups trouble", [6], 0, "orphan on host 6")
-        self.ctl("destroy 1", [6], 1, "delete them with 'drop 1'")
-        self.ctl("drop 1 on 6", [6], 0, "dropped 1 group")
+        self.ctl("destroy 1", [6], 1, "delete them with 'drop 1 force'")
+        self.ctl("drop 1 on 6", [6], 1, "all copies")
+        self.ctl("drop 1 force", [6], 0, "dropped 1 group")
         wait_until(lambda: not self.layout([3, 4, 5, 6]), "all replicas to be deleted")
         self.ctl(f"destroy {self.all} force", [3], 0, "destroyed 0 groups")
 
@@ -450,6 +462,7 @@ class Trial:
         with timed(f"read all {len(self.writes)} acknowledged writes"):
             in_parallel(self.running, self.writes, check)
         self.one_group()
+        self.new_address()
         self.destroy()
 
 

@@ -57,6 +57,7 @@ inline seen_replica read_replica(json::value const& v, node_id host) {
                    .text = text_in(v, "text")};
     for (auto const& m : array_in(v, "members")) {
         r.members.push_back({number_in(m, "id").value_or(0)});
+        r.addresses[r.members.back()] = text_in(m, "address");
         if (!flag_in(m, "votes")) r.learners.push_back(r.members.back());
         if (auto const priority = number_in(m, "priority").value_or(0))
             r.priorities[r.members.back()] = priority;
@@ -90,6 +91,7 @@ inline char const* path_of(step_kind kind) {
            : kind == step_kind::destroy ? "/v1/destroy"
            : kind == step_kind::drop    ? "/v1/drop"
            : kind == step_kind::move    ? "/v1/members/move"
+           : kind == step_kind::address ? "/v1/members/address"
                                         : "/v1/members/upgrade";
 }
 
@@ -107,6 +109,8 @@ inline std::string body_of(step const& s, survey const& seen, bool is_dry_run) {
     } else if (s.kind == step_kind::move) {
         out.field("id", s.from.value).field("to", s.to.front().value);
         out.field("address", seen.hosts.at(s.to.front()).address);
+    } else if (s.kind == step_kind::address) {
+        out.field("id", s.to.front().value).field("address", seen.hosts.at(s.to.front()).address);
     }
     if (s.force) out.field("force", true);
     if (is_dry_run) out.field("plan", true);

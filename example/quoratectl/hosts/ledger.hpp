@@ -114,7 +114,9 @@ private:
                                          !std::ranges::all_of(e.last.at, [&](node_id id) {
                                              return seen.hosts.contains(id);
                                          });
-        if (is_hidden) {
+        // A destruction may have been redirected, and have left the only replica on any host.
+        bool const may_live = e.last.kind == step_kind::destroy && !seen.missing.empty();
+        if (is_hidden || may_live) {
             if (e.at == stage::open) e.why = "its host does not answer";
             return;
         }

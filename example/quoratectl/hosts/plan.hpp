@@ -20,7 +20,7 @@
 /// Decides what is left to do for a request, from what the hosts report. Pure.
 namespace quoratectl {
 
-enum class step_kind : std::uint8_t { create, destroy, drop, add, move, upgrade, backup };
+enum class step_kind : std::uint8_t { create, destroy, drop, add, move, upgrade, backup, address };
 
 /// What is done to one group. Every step may be repeated.
 struct step {
@@ -29,10 +29,12 @@ struct step {
     /// The hosts to ask: each of them for `drop`, one after the other for `backup`, otherwise one.
     std::vector<node_id> at{};
     node_id from{};             ///< for `move`
-    std::vector<node_id> to{};  ///< the hosts that get a replica
+    std::vector<node_id> to{};  ///< the hosts that get a replica, or a new address
     bool force = false;
     std::vector<service::cluster_request> edits{};  ///< for `add`, in order
     std::string hint{};                             ///< is appended to the reason if the step fails
+    /// For `drop`: the hosts whose replicas are outdated, with their commit indexes.
+    std::map<node_id, std::uint64_t> outdated{};
     friend bool operator==(step const&, step const&) = default;
 };
 
@@ -141,7 +143,7 @@ private:
         if ((is(host_verb::create) || is(host_verb::backup)) && !seen_.missing.empty())
             return {
                 {},
-                "cannot tell which groups exist: " + missing_text(seen_) +
+                "cannot tell which groups exist: " + missing_text(seen_) + outdated_hint() +
                     (is(host_verb::backup) ? "; the backup would lack any group that exists only "
                                              "there: start what is missing, or append 'force'"
                                            : "; start what is missing, or append 'force' if no "
@@ -155,6 +157,15 @@ private:
                 "this can delete the data of " + count_text(selected_) +
                     " for ever, so nothing was done; check it with 'plan', then append 'force'",
                 true};
+    }
+    /// A host with outdated replicas keeps dialing their former members, which then seem missing.
+    std::string outdated_hint() const {
+        for (auto const& [g, group] : seen_.groups)
+            for (auto const& r : group.replicas)
+                if (group.is_outdated(r))
+                    return "; " + host_name(r.host) +
+                           " has outdated replicas, which may name retired hosts: 'drop' them";
+        return "";
     }
     /// A range selects the groups that exist. A single number must exist.
     void report_unknown_groups() {
@@ -256,6 +267,7 @@ private:
         if (!guide.leads) return wait(g, "it exists already, but " + why_leaderless(group));
         if (!request_.hosts.empty() && !std::ranges::is_permutation(request_.hosts, guide.members))
             return refuse(g, "it exists already, on " + hosts_name(guide.members));
+        if (guide.commit == 0) return wait(g, "its first entry is not committed yet");
         ++plan_.unchanged;
     }
     static std::string why_leaderless(seen_group const& group) {
@@ -291,16 +303,23 @@ private:
             return check_moved(g, guide);
         }
         if (group.rival()) return refuse(g, rivalry_text(group));
-        if (is(host_verb::destroy) && has_only_orphans(group))
+        if (is(host_verb::destroy) && has_only_orphans(group)) {
+            if (!seen_.missing.empty())
+                return wait(g, "only orphans were found, but a missing host may still run it");
             return refuse(g, "only orphans remain: delete them with 'drop " +
-                                 request_.groups.text() +
-                                 (request_.groups.count() == 1 ? "'" : " force'"));
+                                 request_.groups.text() + " force'");
+        }
+        if (is(host_verb::address) && !guide.members.empty() && !has_old_address(guide)) {
+            plan_.unchanged += guide.has_member(request_.hosts.front()) ? 1U : 0U;
+            return;
+        }
         if (!guide.runs() || guide.is_abandoned()) return wait(g, why_leaderless(group));
         // A replica that knows no leader is asked too, because that may start an election.
         if (moves) return move(g, group);
         if (is(host_verb::add)) return add(g, guide);
         if (is(host_verb::upgrade)) return upgrade(g, group);
         if (is(host_verb::backup)) return back_up(g, group);
+        if (is(host_verb::address)) return update_address(g, guide);
         plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
     }
 
@@ -311,16 +330,54 @@ private:
         for (auto const& r : group.replicas) {
             if (!request_.hosts.empty() && std::ranges::count(request_.hosts, r.host) == 0)
                 continue;
-            if (drops_any || r.is_abandoned() || r.is_empty()) s.at.push_back(r.host);
+            if (!drops_any && group.is_outdated(r)) s.outdated[r.host] = r.commit;
+            if (drops_any || group.is_outdated(r) || r.is_abandoned() || r.is_empty())
+                s.at.push_back(r.host);
             else keeps_one = true;
+        }
+        if (deletes_all_copies(s, group)) {
+            if (!request_.force)
+                return refuse(g,
+                              "this would delete all copies of its data that were found; append "
+                              "'force' only if the group was destroyed or is given up");
+            // A host wants `force` for a stopped last copy. With it, it would also drop a replica
+            // that only looks like an orphan during an election.
+            s.force = s.force || std::ranges::all_of(s.at, [&](node_id id) {
+                          return group.on(id)->trouble == "stopped" || group.on(id)->is_empty();
+                      });
         }
         if (!s.at.empty()) return plan_.steps.push_back(std::move(s));
         if (keeps_one && request_.groups.count() == 1)
             return refuse(g,
-                          "no replica is an orphan, stopped or empty: use 'destroy' or 'move'; "
+                          "no replica is an orphan, outdated, stopped or empty: "
+                          "use 'destroy' or 'move'; "
                           "if the group has lost its quorum for good and was recovered elsewhere "
                           "or given up, use 'drop ID on HOST force'");
         ++plan_.unchanged;
+    }
+
+    /// Whether the step deletes a replica that may have data, and leaves no other such replica.
+    static bool deletes_all_copies(step const& s, seen_group const& group) {
+        bool deletes_one = false;
+        for (auto const& r : group.replicas) {
+            if (r.is_empty() || (r.runs() && r.members.empty())) continue;
+            if (std::ranges::count(s.at, r.host) == 0) return false;
+            deletes_one = true;
+        }
+        return deletes_one;
+    }
+
+    bool has_old_address(seen_replica const& guide) const {
+        auto const at = guide.addresses.find(request_.hosts.front());
+        return at != guide.addresses.end() && at->second != seen_.hosts.at(at->first).address;
+    }
+    void update_address(group_id g, seen_replica const& guide) {
+        auto const id = request_.hosts.front();
+        if (!service::is_dialable(seen_.hosts.at(id).address))
+            return refuse(g,
+                          host_name(id) + " has no address to dial: set its transport.advertise");
+        if (guide.members.empty()) return wait(g, "its members are unknown");
+        plan_.steps.push_back({step_kind::address, g, {guide.host}, {}, {id}, request_.force});
     }
 
     void add(group_id g, seen_replica const& guide) {
@@ -381,11 +438,11 @@ private:
             return refuse(g, host_name(old.host) + " has another group of this number: drop it");
         if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
             return plan_.steps.push_back({step_kind::drop, g, {old.host}});
-        // Only `force` drops this one, and that could hit a host that was added again meanwhile.
-        if (!guide.is_changing && old.runs() && old.members.empty())
-            return wait(g, host_name(old.host) + " has a replica without entries: use 'drop " +
-                               std::to_string(g.value) + " on " + std::to_string(old.host.value) +
-                               " force'");
+        if (group.is_outdated(old))
+            return plan_.steps.push_back({.kind = step_kind::drop,
+                                          .group = g,
+                                          .at = {old.host},
+                                          .outdated = {{old.host, old.commit}}});
         wait(g, host_name(old.host) + " has not yet deleted its replica");
     }
 
@@ -438,6 +495,7 @@ inline std::string action_text(step const& s) {
         case step_kind::add: return "add " + hosts_name(s.to);
         case step_kind::move: return "move from " + host_name(s.from) + " to " + hosts_name(s.to);
         case step_kind::upgrade: return "upgrade";
+        case step_kind::address: return "update the address of " + hosts_name(s.to);
         case step_kind::backup: break;
     }
     return "back up";

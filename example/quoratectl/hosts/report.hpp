@@ -99,9 +99,9 @@ inline void add_warnings(groups_by_text& all, std::string_view text, group_id gr
 /// Follows the number of groups that were left as they were.
 inline std::string unchanged_text(host_request const& r) {
     if (r.verb != host_verb::drop) return " needed no change";
-    if (r.hosts.empty()) return " had no orphan, stopped or empty replica";
+    if (r.hosts.empty()) return " had no orphan, outdated, stopped or empty replica";
     if (drops_working_replicas(r)) return " had no replica on " + hosts_name(r.hosts);
-    return " had no orphan, stopped or empty replica on " + hosts_name(r.hosts) +
+    return " had no orphan, outdated, stopped or empty replica on " + hosts_name(r.hosts) +
            "; only 'drop ID on HOST force', for a single group, deletes any other replica";
 }
 
@@ -156,9 +156,11 @@ inline ending report_of(host_request const& r, run_result const& run) {
                  missing_lines(run.missing, r.verb == host_verb::replace ? r.from : node_id{});
     std::vector<std::string> errors;
     if (!run.refusal.empty()) errors.push_back(service::terminal_text(run.refusal));
-    else if (r.verb == host_verb::destroy && !r.force && run.groups.entries().empty() &&
-             !run.missing.empty())
-        errors.emplace_back("no group was found, but a missing host may have one");
+    else if (r.verb == host_verb::destroy && !run.missing.empty() &&
+             run.groups.entries().size() < r.groups.count())
+        errors.push_back("a missing host may have " +
+                         count_text(r.groups.count() - run.groups.entries().size()) +
+                         " that no other host has; start it, and repeat the command");
     if (!failed.empty()) errors.push_back("these groups failed:" + failed.lines());
     if (!unknown.empty())
         errors.push_back("the outcome is unknown for these groups; you can repeat the command:" +

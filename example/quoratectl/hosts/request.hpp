@@ -32,6 +32,7 @@ enum class host_verb : std::uint8_t {
     replace,
     upgrade,
     backup,
+    address,
 };
 
 struct host_request {
@@ -42,7 +43,7 @@ struct host_request {
     group_set groups = group_set::all();
     group_set except{};            ///< for `backup`
     node_id from{};                ///< the host that loses its replicas
-    std::vector<node_id> hosts{};  ///< those that get replicas, or drop them; ascending
+    std::vector<node_id> hosts{};  ///< those that get or drop replicas, or have moved; ascending
     std::string directory{};       ///< for `backup`
 };
 
@@ -65,6 +66,7 @@ inline constexpr host_syntax host_words[] = {
     {"replace", " LOST NEW [force]", "moved"},
     {"upgrade", " [GROUPS] [force]", "upgraded"},
     {"backup", " DIRECTORY [except GROUPS] [force]", "backed up"},
+    {"address", " HOST [force]", "updated"},
 };
 inline host_syntax const& syntax_of(host_verb verb) {
     return host_words[static_cast<std::size_t>(verb)];
@@ -114,7 +116,7 @@ public:
         if (is_known_) request_.verb = static_cast<host_verb>(found - std::begin(host_words));
     }
 
-    /// Nodes also have `add`, `replace`, `upgrade` and `backup`.
+    /// Nodes also have `add`, `replace`, `upgrade`, `backup` and `address`.
     /// Precondition: `parse` was not called.
     addressee meant_for() const {
         using enum addressee;
@@ -131,6 +133,11 @@ public:
         }
         if (request_.verb == host_verb::replace) return is_number(at_ + 1) ? host : node;
         if (request_.verb == host_verb::upgrade) return is_number(at_) ? host : either;
+        if (request_.verb == host_verb::address) {
+            auto const rest = words_.size() - at_;
+            bool const is_forced = rest == 2 && service::same_word(words_.back(), "force");
+            return rest == 1 || is_forced ? either : node;
+        }
         return request_.verb == host_verb::backup ? either : host;
     }
 
@@ -162,6 +169,7 @@ private:
             fail("create at most " + count_text(created_max) + " at a time");
         if (is(move, drain, replace)) r.from = read_host(word("a host"));
         if (is(move, replace)) r.hosts = {read_host(word("the new host"))};
+        if (is(address)) r.hosts = {read_host(word("a host"))};
         if (is(add) || (is(create, drop) && take("on")) || (is(drain) && take("to")))
             r.hosts = read_hosts();
         if (is(groups)) r.only_trouble = take("trouble");

@@ -66,13 +66,31 @@ public:
         auto const body = body_of(s, round_.seen, is_dry_run);
         answer worst{answer::kind::done};
         for (auto host : s.at) {
-            auto a = send_to(host, s.group, path_of(s.kind), body, is_dry_run);
+            auto a = s.outdated.contains(host)
+                         ? drop_outdated(host, s, is_dry_run)
+                         : send_to(host, s.group, path_of(s.kind), body, is_dry_run);
             if (worst.what <= a.what) worst = std::move(a);
         }
         return worst;
     }
 
 private:
+    /// Only `force` drops such a replica. It may have been added again since the survey, so it is
+    /// checked first (rule: drop-spares-members).
+    answer drop_outdated(node_id host, step s, bool is_dry_run) {
+        if (is_dry_run) return {answer::kind::done};
+        if (auto why = round_.why_silent(host); !why.empty())
+            return {answer::kind::try_again, std::move(why)};
+        auto& client = client_for(host, s.group);
+        auto const a = client.get("/v1/status");
+        if (a.status == 0) round_.note_silence(host, client.complaint(a));
+        if (a.status != 200) return {answer::kind::try_again, client.reason(a)};
+        if (number_in(a.value, "leader") ||
+            number_in(a.value, "commit").value_or(0) != s.outdated.at(host))
+            return {answer::kind::try_again, host_name(host) + " has heard from a leader again"};
+        s.force = true;
+        return send_to(host, s.group, path_of(s.kind), body_of(s, round_.seen, false), false);
+    }
     /// Stops at the first edit that fails. A dry run checks each edit against the present members,
     /// so the hosts' texts would mislead, and are left out.
     answer send_edits(step const& s, bool is_dry_run) {

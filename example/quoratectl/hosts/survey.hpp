@@ -60,6 +60,7 @@ struct seen_replica {
     std::map<node_id, std::uint64_t> priorities{};  ///< those that are not 0
     std::string trouble{};                          ///< the name of a `quorate::trouble`, or empty
     std::string text{};                             ///< about the trouble
+    std::map<node_id, std::string> addresses{};     ///< of the members
 
     bool runs() const { return state == "running"; }
     /// It waits for its group to be created, or to admit it.
@@ -108,6 +109,13 @@ struct seen_group {
             return cluster && r.cluster && r.cluster != cluster && r.trouble != "orphan";
         });
         return at == replicas.end() ? nullptr : &*at;
+    }
+    /// Whether the leader's committed configuration lacks this replica, which follows nobody. Only
+    /// its former partners could tell it so, and they may be gone.
+    bool is_outdated(seen_replica const& r) const {
+        auto const& leader = guide();
+        return leader.leads && !leader.is_changing && !leader.has_member(r.host) && r.runs() &&
+               !r.leader && r.cluster == leader.cluster && r.commit <= leader.commit;
     }
     /// Whether replicas of different clusters lead.
     bool has_two_leaders() const {

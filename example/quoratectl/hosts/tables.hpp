@@ -65,6 +65,9 @@ inline ending hosts_table(survey const& seen) {
 inline std::string trouble_of(seen_group const& group, survey const& seen) {
     auto const& guide = group.guide();
     if (group.rival()) return rivalry_text(group);
+    for (auto const& r : group.replicas)
+        if (group.is_outdated(r) && r.severity() >= group.worst().severity())
+            return host_name(r.host) + " is no longer a member: delete its replica with 'drop'";
     if (auto const& r = group.worst(); !r.trouble.empty()) return trouble_text(r);
     for (auto const id : guide.members)
         if (!seen.hosts.contains(id)) return host_name(id) + " is missing";

@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -46,6 +47,7 @@ struct four_hosts {
         for (auto const host : members) {
             auto& r = add_replica(group, host, "running");
             r.cluster = {group, 1};
+            r.commit = 2;
             r.leader = {members.front()};
             r.leads = r.leader == r.host;
             for (auto const id : members) r.members.push_back({id});
@@ -111,10 +113,11 @@ BOOST_AUTO_TEST_CASE(commands_of_nodes_keep_their_meaning) {
         auto const words = split(line);
         return ctl::host_parser{words}.meant_for();
     };
-    for (auto const* const line :
-         {"members", "plan", "replace 3 h:1", "replace 3", "plan add 4", "add 4 h:1"})
+    for (auto const* const line : {"members", "plan", "replace 3 h:1", "replace 3", "plan add 4",
+                                   "add 4 h:1", "address 4 h:1"})
         BOOST_TEST((whom(line) == node), line);
-    for (auto const* const line : {"upgrade", "plan upgrade force", "backup x", "add 4 5"})
+    for (auto const* const line :
+         {"upgrade", "plan upgrade force", "backup x", "add 4 5", "address 4 force"})
         BOOST_TEST((whom(line) == either), line);
     for (auto const* const line :
          {"replace 3 4", "upgrade 1-9", "plan drain", "HOSTS", "add 1-9", "add 1 2,3"})
@@ -218,9 +221,10 @@ BOOST_FIXTURE_TEST_CASE(moves_continue_from_what_the_hosts_report, four_hosts) {
 BOOST_FIXTURE_TEST_CASE(a_drain_lasts_until_the_replicas_are_gone, four_hosts) {
     add(1, {2, 3, 4});
     auto& old = add_replica(1, 1, "running");
+    old.cluster = replica(1, 0).cluster;
+    old.leader = {2};
     BOOST_TEST(plan("drain 1") == "1 waits");
     auto const why = [&] { return ctl::plan_of(request("drain 1"), seen).obstacles.at(0).why; };
-    BOOST_TEST(has(why(), "without entries: use 'drop 1 on 1 force'"));
     BOOST_TEST(plan("drop 1 on 1 force") == "1 drop from host 1 by force");
     old.members = {{1}, {2}};
     BOOST_TEST(has(why(), "has not yet deleted its replica"));
@@ -317,9 +321,10 @@ BOOST_FIXTURE_TEST_CASE(a_group_that_recovers_by_itself_counts_as_unchanged, fou
         replica(1, 0).trouble = "";
         begin(run.groups, line);
         auto const e = ctl::report_of(request(line), run);
-        BOOST_TEST(e.text == (line == "create 1"
-                                  ? "created 0 groups; 1 needed no change"
-                                  : "dropped 0 groups; 1 had no orphan, stopped or empty replica"));
+        BOOST_TEST(e.text ==
+                   (line == "create 1"
+                        ? "created 0 groups; 1 needed no change"
+                        : "dropped 0 groups; 1 had no orphan, outdated, stopped or empty replica"));
     }
 }
 
@@ -335,9 +340,75 @@ BOOST_FIXTURE_TEST_CASE(only_a_missing_host_without_groups_is_waited_for, four_h
 BOOST_FIXTURE_TEST_CASE(a_group_on_a_missing_host_is_not_destroyed, four_hosts) {
     add(1, {1});
     lose(1);
-    ctl::run_result run{ctl::ledger{true}, "", seen.missing};
+    add(2, {2});
+    auto const code = [&](std::string const& line) {
+        ctl::run_result run{ctl::ledger{true}, "", seen.missing};
+        if (begin(run.groups, line) != 0) run.groups.record({2}, {kind::done}, false);
+        return ctl::report_of(request(line), run).code;
+    };
+    for (auto const* const line : {"destroy 1", "destroy 1 force", "destroy 1-2 force"})
+        BOOST_TEST((code(line) == ctl::exit_code::refused), line);
+    BOOST_TEST((code("destroy 2") == ctl::exit_code::done));
+}
+
+// Host 2 has become the leader, has removed host 1, and has crashed.
+BOOST_FIXTURE_TEST_CASE(a_redirected_destruction_stays_unknown_while_a_host_is_missing,
+                        four_hosts) {
+    add(1, {1, 2});
+    ctl::run_result run{ctl::ledger{true}};
     begin(run.groups, "destroy 1");
-    BOOST_TEST((ctl::report_of(request("destroy 1"), run).code == ctl::exit_code::refused));
+    run.groups.record({1}, {kind::unknown, "silence"}, false);
+    lose(2);
+    seen.groups.clear();
+    begin(run.groups, "destroy 1");
+    BOOST_TEST((ctl::report_of(request("destroy 1"), run).code == ctl::exit_code::unknown));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_group_is_not_created_before_its_first_commit, four_hosts) {
+    add(1, {1, 2, 3});
+    replica(1, 0).commit = 0;
+    BOOST_TEST(plan("create 1") == "1 waits");
+}
+
+BOOST_FIXTURE_TEST_CASE(the_last_copies_of_a_group_are_dropped_only_by_force, four_hosts) {
+    for (std::uint64_t host = 1; host <= 3; ++host)
+        add_replica(1, host, "stopped").trouble = "stopped";
+    add_replica(1, 4, "waiting");
+    add_replica(2, 4, "waiting");
+    for (auto const* const line : {"drop 1", "plan drop 1", "drop 1 on 1,2,3"})
+        BOOST_TEST(plan(line) == "1 fails", line);
+    BOOST_TEST(plan("drop 1 on 1") == "1 drop from host 1");
+    BOOST_TEST(plan("drop 1 force") == "1 drop from hosts 1,2,3,4 by force");
+    BOOST_TEST(plan("drop 2") == "2 drop from host 4");
+}
+
+BOOST_FIXTURE_TEST_CASE(outdated_replicas_are_dropped_in_bulk, four_hosts) {
+    for (std::uint64_t g = 1; g <= 4; ++g) {
+        add(g, {2, 3, 4});
+        auto& old = add_replica(g, 1, "running");
+        old.cluster = {g, 1};
+        old.members = {{1}, {8}, {9}};
+        old.trouble = "leaderless";
+    }
+    replica(2, 0).is_changing = true;
+    replica(3, 0).leads = false;
+    replica(4, 3).commit = 3;  // it was added again after its leader was surveyed
+    BOOST_TEST(plan("drop 1-4 on 1 force") == "1 drop from host 1; 3 unchanged");
+    BOOST_TEST(plan("drain 1") == "1 drop from host 1; 2 waits; 3 waits; 4 waits");
+    BOOST_TEST(has(ctl::groups_table(seen, true).text, "host 1 is no longer a member"));
+    seen.missing.push_back({{8}, "down"});
+    BOOST_TEST(has(plan("backup d"), "host 1 has outdated replicas"));
+}
+
+BOOST_FIXTURE_TEST_CASE(the_new_address_of_a_host_goes_to_all_its_groups, four_hosts) {
+    add(1, {2, 1});
+    add(2, {2, 1});
+    add(3, {2, 3});
+    replica(1, 0).addresses = {{{1}, "old:1"}};
+    replica(2, 0).addresses = {{{1}, "h:1"}};
+    BOOST_TEST(plan("address 1") == "1 update the address of host 1; 1 unchanged");
+    seen.hosts[{1}].address = "0.0.0.0:1";
+    BOOST_TEST(plan("address 1") == "1 fails; 2 fails");
 }
 
 BOOST_FIXTURE_TEST_CASE(a_drain_believes_only_surveys_and_does_not_run_for_ever, four_hosts) {
@@ -377,8 +448,8 @@ BOOST_FIXTURE_TEST_CASE(the_list_of_troubles_has_groups_with_a_missing_host, fou
     lose(3);
     BOOST_TEST(ctl::groups_table(seen, true).text ==
                "group  leader  members  term  commit  state\n"
-               "    2       1  1,3         0       0  host 3 is missing\n"
-               "    3       1  1,2         0       0  stalled on host 2: disk\n"
+               "    2       1  1,3         0       2  host 3 is missing\n"
+               "    3       1  1,2         0       2  stalled on host 2: disk\n"
                "2 groups in trouble\nwarning: replicas were not seen: host 3: down");
 }
 
@@ -465,7 +536,10 @@ BOOST_FIXTURE_TEST_CASE(failures_name_what_to_do, four_hosts) {
     replica(1, 0).trouble = replica(1, 1).trouble = "orphan";  // they may yet elect a leader
     BOOST_TEST(plan("destroy 1") == "1 waits");
     lose(2);
+    BOOST_TEST(has(report("destroy 1 force"), "a missing host may still run it"));
+    auto const missing = std::exchange(seen.missing, {});
     BOOST_TEST(has(report("destroy 1-5 force"), "'drop 1-5 force'"));
+    seen.missing = missing;
     replica(1, 0).trouble = "leaderless";
     for (auto const* const line : {"replace 3 4", "backup d force"})
         BOOST_TEST(has(report(line), "doc/groups.md"), line);

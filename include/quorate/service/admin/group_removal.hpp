@@ -74,6 +74,14 @@ inline bool may_have_majority(hosting::replica_status const& replica) {
     return std::cmp_less(2 * lacking, members.size());
 }
 
+/// Whether the replica has a log, and no other member may have one.
+inline bool is_last_copy(hosting::replica_status const& replica) {
+    if (!replica.node || replica.node->members.empty()) return false;
+    return std::ranges::all_of(replica.node->members, [&](auto const& m) {
+        return m.who.id == replica.node->id || std::ranges::count(replica.absent, m.who.id) != 0;
+    });
+}
+
 /// The answer to a request to drop a replica, or nothing if the host is to do it. A member's
 /// replica holds votes and writes that its group counts on (rule: drop-spares-members).
 inline std::optional<cluster_answer> decide_drop(removal_request r,
@@ -82,8 +90,12 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
     auto const name = "the replica of " + group_name(replica.group);
     auto const found = hosting::trouble_of(replica, links);
     bool const seems_orphan = found && found->what == trouble::orphan;
-    bool const is_unused = (found && found->what == trouble::stopped) ||
-                           (seems_orphan && !may_have_majority(replica)) ||
+    bool const is_stopped = found && found->what == trouble::stopped;
+    if (is_stopped && !r.force && is_last_copy(replica))
+        return cluster_answer{
+            answer_kind::refused, errc::configuration_invalid,
+            name + " has stopped, but is the group's last copy; restart it, or use force"};
+    bool const is_unused = is_stopped || (seems_orphan && !may_have_majority(replica)) ||
                            (replica.node && replica.node->state == run_state::waiting);
     if (!is_unused && !r.force && !replica.node)
         return cluster_answer{answer_kind::try_again, errc::not_running, name + " is starting"};
@@ -98,9 +110,10 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
         return cluster_answer{answer_kind::refused, errc::configuration_invalid,
                               risk + "; move it, destroy the group, or use force"};
     if (!r.plan) return std::nullopt;
-    return cluster_answer{
-        answer_kind::planned, errc::ok,
-        "delete " + name + " from this host\n" + (is_unused ? "" : "WARNING: " + risk + "\n")};
+    auto text = "delete " + name + " from this host\n";
+    if (!is_unused) text += "WARNING: " + risk + "\n";
+    else if (is_last_copy(replica)) text += "WARNING: this may be the group's last copy\n";
+    return cluster_answer{answer_kind::planned, errc::ok, std::move(text)};
 }
 
 /// The answer for a result of `host::async_drop`.

@@ -34,11 +34,24 @@ BOOST_AUTO_TEST_CASE(only_an_unused_replica_is_dropped_without_force) {
     BOOST_TEST(is_dropped());
     links.push_back({{3}, "h:3", false, {}});
     BOOST_TEST(!is_dropped());
+    replica.absent.clear();
     for (auto const state : {run_state::waiting, run_state::stopped}) {
         replica.node->state = state;
         BOOST_TEST(is_dropped());
     }
     BOOST_TEST((decide_drop({.plan = true}, replica, links).value().kind == answer_kind::planned));
+}
+
+BOOST_AUTO_TEST_CASE(a_stopped_last_copy_is_dropped_only_by_force) {
+    quorate::hosting::replica_status replica{{7}, sample_members::status()};
+    replica.node->state = run_state::stopped;
+    replica.node->members = {{{replica.node->id, {1, 1}}, "h:1"}, {{{9}, {9, 9}}, "h:9"}};
+    BOOST_TEST(!decide_drop({}, replica, {}));
+    replica.absent = {{9}};
+    BOOST_TEST((decide_drop({}, replica, {}).value().kind == answer_kind::refused));
+    BOOST_TEST(!decide_drop({.force = true}, replica, {}));
+    auto const plan = decide_drop({.plan = true, .force = true}, replica, {}).value();
+    BOOST_TEST(plan.text.find("WARNING") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(only_the_leader_destroys_and_a_plan_never_does) {
