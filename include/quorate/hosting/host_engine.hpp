@@ -228,7 +228,12 @@ private:
                         notice(own.warning);
                     },
                 .limits = [this] { return check_limits(); },
-                .disk = [this] { return check_disk(); }};
+                .disk = [this] { return check_disk(); },
+                .screen =
+                    [this](group_id group, node_id from, introduction const& i,
+                           local_identity const& own) {
+                        return replicas_->screen(group, from, i, own);
+                    }};
     }
     disk_health check_disk() {
         auto const health = log_->check_disk();
