@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/time.hpp>
+#include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -30,7 +31,10 @@ public:
     explicit disk_watch(duration election_timeout)
         : timeout_{std::min(election_timeout, clocks::timeout_max / hung_disk_timeouts)} {}
 
-    void begin_call(instant now) { began_ = now; }
+    void begin_call(instant now) {
+        began_ = checked_at_ = now;
+        watched_ = {};
+    }
     void end_call(instant now) {
         note_duration(now);
         began_.reset();
@@ -43,11 +47,15 @@ public:
     /// after its end. A hung disk recovers when it has also synced what was staged meanwhile. Each
     /// hang doubles the limit until the disk is good again. Otherwise hosts whose syncs all exceed
     /// the limit would never keep their links up for long enough to commit.
+    ///
+    /// A gap between two checks counts as at most one timeout toward a hang. The process was paused
+    /// or busy then, and may not have seen the end of the call yet.
     disk_health check(instant now) {
         note_duration(now);
+        watched_ += std::min(now - std::exchange(checked_at_, now), timeout_);
         if (!began_) {
             calls_to_recover_ = 0;
-        } else if (calls_to_recover_ == 0 && hung_after_ <= now - *began_) {
+        } else if (calls_to_recover_ == 0 && hung_after_ <= watched_) {
             calls_to_recover_ = 2;
             hung_after_ = clocks::capped(2 * hung_after_);
         }
@@ -66,6 +74,8 @@ private:
     duration timeout_;
     duration hung_after_ = hung_disk_timeouts * timeout_;
     std::optional<instant> began_;  ///< of the call in flight
+    instant checked_at_{};
+    duration watched_{};  ///< the time of that call that counts toward a hang
     instant slow_until_ = instant::min();
     int calls_to_recover_ = 0;
 };

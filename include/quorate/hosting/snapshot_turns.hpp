@@ -96,8 +96,11 @@ public:
         return true;
     }
 
-    /// The link to that host has gone down or come up, so its queue is empty.
+    /// The link to that host has gone down or come up, so its queue is empty. Its waiting requests
+    /// are dropped, because each would hold a turn for `patience` without getting a reply.
     void on_link_changed(node_id to) {
+        order_.erase(to);
+        std::erase_if(waiting_, [to](auto const& each) { return each.first.second == to; });
         std::erase_if(running_, [to](transfer const& t) { return t.second == to; });
         std::erase_if(progress_, [to](auto const& each) { return each.first.second == to; });
     }

@@ -11,6 +11,16 @@ using namespace std::chrono_literals;
 using hosting::disk_health;
 using hosting::disk_watch;
 
+namespace {
+
+/// Returns the result of the last check.
+disk_health check_each_second(disk_watch& w, duration first, duration last) {
+    for (auto at = first; at < last; at += 1s) w.check(instant{at});
+    return w.check(instant{last});
+}
+
+}  // namespace
+
 BOOST_AUTO_TEST_CASE(a_long_call_makes_the_disk_slow_for_a_while) {
     disk_watch w{1s};
     w.begin_call(instant{});
@@ -24,20 +34,27 @@ BOOST_AUTO_TEST_CASE(
     a_hung_disk_recovers_with_the_next_call_and_doubles_the_limit_until_it_is_good) {
     disk_watch w{1s};
     w.begin_call(instant{});
-    BOOST_TEST((w.check(instant{9s}) == disk_health::slow));
+    BOOST_TEST((check_each_second(w, 1s, 9s) == disk_health::slow));
     BOOST_TEST((w.check(instant{10s}) == disk_health::hung));
     w.end_call(instant{50s});
     w.begin_call(instant{50s});
     BOOST_TEST((w.check(instant{50s}) == disk_health::hung));
     w.end_call(instant{51s});
     w.begin_call(instant{51s});
-    BOOST_TEST((w.check(instant{70s}) == disk_health::slow));
+    BOOST_TEST((check_each_second(w, 52s, 70s) == disk_health::slow));
     BOOST_TEST((w.check(instant{71s}) == disk_health::hung));
     w.end_call(instant{72s});
     BOOST_TEST((w.check(instant{72s}) == disk_health::slow));
     BOOST_TEST((w.check(instant{75s}) == disk_health::good));
     w.begin_call(instant{80s});
-    BOOST_TEST((w.check(instant{90s}) == disk_health::hung));
+    BOOST_TEST((check_each_second(w, 81s, 90s) == disk_health::hung));
+}
+
+BOOST_AUTO_TEST_CASE(a_pause_of_the_process_is_not_a_hang) {
+    disk_watch w{1s};
+    w.begin_call(instant{});
+    BOOST_TEST((check_each_second(w, 60s, 68s) == disk_health::slow));
+    BOOST_TEST((w.check(instant{69s}) == disk_health::hung));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -90,6 +90,14 @@ BOOST_AUTO_TEST_CASE(one_receiver_cannot_keep_the_turns_from_another) {
     BOOST_TEST(released(t) == numbers{6});
 }
 
+BOOST_AUTO_TEST_CASE(a_lost_receiver_gives_up_its_turns_and_its_places_in_the_queue) {
+    snapshot_turns t{1, 1s};
+    BOOST_TEST((admit(t, 1) && !admit(t, 2) && !admit(t, 3, {}, 0, 3)));
+    t.on_link_changed({2});
+    BOOST_TEST(!t.is_queued(2, {2}, {}));
+    BOOST_TEST(released(t) == numbers{3});
+}
+
 BOOST_AUTO_TEST_CASE(only_the_newest_requests_of_a_transfer_are_kept) {
     snapshot_turns t{1, 1s};
     admit(t, 1);
