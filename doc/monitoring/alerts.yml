@@ -120,6 +120,11 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} groups that a member's host lacks"
+      - alert: QuorateHostDiskHung
+        expr: quorate_host_disk_hung == 1
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot sync its log, so it keeps its links down"
       - alert: QuorateHostFull
         expr: quorate_host_full == 1
         labels: {severity: page}

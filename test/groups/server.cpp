@@ -369,7 +369,7 @@ private:
     }
 
     asio::io_context context_{1};
-    asio::thread_pool disk_{2};
+    asio::thread_pool disk_{4};
     std::vector<quorate::first_member> members_;
     host host_;
     std::ofstream outcomes_;

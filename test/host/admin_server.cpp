@@ -140,6 +140,8 @@ BOOST_FIXTURE_TEST_CASE(it_answers_before_the_host_opens_and_closes_when_it_stop
     for (auto const* line : {"\nquorate_host_groups 1\n", "\nquorate_host_full 0\n",
                              "\nquorate_notices_total 7\n", "\nown 1\n"})
         BOOST_TEST(scrape.has(line), line);
+    BOOST_TEST(scrape.has("\nquorate_host_disk_hung 0\n"));
+    BOOST_TEST(is(get(1, "/v1/status"), 200, R"("disk_hung":false)"));
     BOOST_TEST(!stop(1));
     BOOST_TEST(eventually([&] { return !http_test::caller{port(1)}.is_connected(); }));
     ports.clear();

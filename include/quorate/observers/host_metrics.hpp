@@ -20,6 +20,7 @@ inline void put_host(exposition& out, host_status const& now) {
     out.gauge("quorate_host_running", "1 if the host is open.", now.state == run_state::running);
     out.gauge("quorate_host_failed", "1 if the host has stopped by itself.", bool{now.failure});
     out.gauge("quorate_host_full", "1 if the host has reached live_bytes_max.", now.is_full);
+    out.gauge("quorate_host_disk_hung", "1 if a sync of the shared log hangs.", now.is_disk_hung);
     put_certificate(out, now.certificate);
     out.gauge("quorate_host_groups", "Replicas on this host.", now.groups);
     out.gauge("quorate_host_groups_leading", "Replicas that lead.", now.leading);

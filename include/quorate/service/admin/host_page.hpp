@@ -34,6 +34,9 @@ inline page_verdict verdict_of(host_status const& s) {
                 "It reads its log and starts replicas."};
     if (run_state::running < s.state)
         return {severity::neutral, "This host is shutting down", "It serves no requests."};
+    if (s.is_disk_hung)
+        return {severity::bad, "The disk of this host hangs",
+                "Its links are down until the log is synced. Check the disk, or replace the host."};
     if (s.is_full)
         return {severity::bad, "This host is full",
                 "Its groups reject writes. Move or destroy some, or raise live_bytes_max."};
