@@ -380,6 +380,37 @@ BOOST_AUTO_TEST_CASE(a_claim_outlives_a_crash_and_the_silence_of_its_creator) {
     BOOST_TEST(f.copies_of(g) == 1U);
 }
 
+// Host 1 has written the first configuration, of which host 2 has not heard.
+BOOST_AUTO_TEST_CASE(a_claim_outlives_the_stop_of_its_creator) {
+    open_fleet f{hosts(4)};
+    auto& g = f.add_group();
+    f.create_at(1, g);
+    BOOST_REQUIRE(f.run_while(seconds{1}, [&] { return !!g.oracle().at(1).staged().cluster; }));
+    f.isolate(1);
+    f.run_for(f.timeouts(5));
+    f.at(1).node->find(g.id())->async_stop([](error_code) {});
+    f.run_for(f.timeouts(1));
+    f.calm();
+    auto const other = f.create_at(4, g, sim::majority_among({{2}, {4}}));
+    f.run_for(f.timeouts(20));
+    BOOST_TEST(!other->has_value());
+    BOOST_TEST(!f.refresh(g).status(4).cluster);
+}
+
+BOOST_AUTO_TEST_CASE(a_dropped_creator_frees_its_replicas) {
+    open_fleet f{hosts(4)};
+    auto& g = f.add_group();
+    f.crash_now(3, sim::crash::process);
+    f.create_at(1, g);
+    f.run_for(f.timeouts(2));
+    BOOST_REQUIRE(f.has(2, g));
+    f.at(1).node->async_drop(g.id(), [](error_code) {});
+    auto const told = f.create_at(4, g, sim::majority_among({{2}, {4}}));
+    f.await([&] { return told->has_value(); });
+    BOOST_TEST(!**told);
+    BOOST_TEST(!f.has(1, g));
+}
+
 BOOST_AUTO_TEST_CASE(an_abandoned_creation_frees_its_replicas) {
     for (std::size_t const creator : {2U, 4U}) {
         open_fleet f{hosts(4)};

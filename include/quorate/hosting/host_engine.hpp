@@ -227,7 +227,8 @@ private:
                     [this](group_id group, node_id from, introduction const& i,
                            local_identity const& own) {
                         return replicas_->screen(group, from, i, own);
-                    }};
+                    },
+                .lacks = [this](group_id group) { return replicas_->lacks(group); }};
     }
     reached_limits check_limits() {
         auto const reached = replicas_->limits();

@@ -40,6 +40,8 @@ inline bool is_creator(local_identity const& who) {
 }
 /// Whether the sender is a leader that is about to make the receiver a member.
 inline bool is_from_admitter(transports::hello const& h) { return h.only_asks && h.sender.cluster; }
+/// Whether an empty replica asks if the receiver still creates the group.
+inline bool is_probe(transports::hello const& h) { return h.only_asks && !h.sender.cluster; }
 
 /// Whether a host that lacks the group may create a replica for this hello. A member's ordinary
 /// hello would revive a group that was destroyed (rule: only-invitations-create).

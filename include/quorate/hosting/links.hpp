@@ -59,6 +59,8 @@ struct link_listener {
     /// An introduction has arrived for a group with a node. The result counts only for a hello.
     std::function<screening(group_id, node_id from, introduction const&, local_identity const& own)>
         screen{};
+    /// Whether this host surely has no replica of the group, not even a stopped one.
+    std::function<bool(group_id)> lacks{};
 };
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
@@ -386,6 +388,12 @@ private:
             return refresh(*p);
         }
         if (!hello) return;
+        if (is_probe(*hello)) {
+            // A replica without a node may have created the group. The prober will ask again.
+            if (!listener_.lacks || !listener_.lacks(i.group)) return;
+            transports::hello_reply const none{{errc::wrong_group, "it has no replica"}, {}};
+            return say(from, {i.group, introduction::answer{none}});
+        }
         auto const& ask = listener_.on_unknown_group;
         if (ask && ask(i.group, is_invitation(*hello)))
             kept_.keep(i.group, std::move(*hello), table_);

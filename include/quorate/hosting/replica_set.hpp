@@ -177,12 +177,14 @@ public:
         if (hello && !hello->only_asks) return screen_hello(group, *r, hello->sender);
         if (auto const* const reply = std::get_if<transports::hello_reply>(&i.what))
             on_reply_to_creator(group, *r, *reply);
-        if (std::holds_alternative<introduction::absent>(i.what)) on_claimant(group, *r, from, {});
-        if (auto const* const a = std::get_if<introduction::answer>(&i.what);
-            a && !a->reply.refusal)
-            on_claimant(group, *r, from, a->reply.identity.sender);
+        // `absent` ends no claim: a creator also says it when its node stops.
+        if (auto const* const a = std::get_if<introduction::answer>(&i.what)) {
+            if (!a->reply.refusal) on_claimant(group, *r, from, a->reply.identity.sender);
+            else if (a->reply.refusal.code == errc::wrong_group) on_claimant(group, *r, from, {});
+        }
         return {};
     }
+    bool lacks(group_id group) const { return !is_closing_ && !replicas_.contains(group); }
 
     // ---- the end of the host
 
@@ -373,7 +375,7 @@ private:
         if (!image || image->log.last()) return {};
         return claim(group, r, r.plan->text(), {host_.options.id});
     }
-    /// The node answers a creator only when the claim for its list is durable.
+    /// The node answers a creator only when its claim is durable.
     screening screen_hello(group_id group, replica& r, local_identity const& who) {
         // A session that a joiner begins would let this creator count on it without a claim.
         if (!is_creator(who)) return {.is_postponed = !who.cluster && r.intent.is_creator};
@@ -381,7 +383,7 @@ private:
         auto const before = host_.log->pending(group);
         if (auto bad = claim(group, r, who.first_members, {who.self.id, who.address}))
             return {.refusal = std::move(bad)};
-        if (!before.hosts.empty() && before.list == checksum_of_list(who.first_members)) return {};
+        if (before == host_.log->pending(group)) return {};
         r.is_claim_staged = true;
         host_.log->when_durable([self = this->shared_from_this(), group](failure const& bad) {
             auto* const claimed = self->find(group);
@@ -391,7 +393,7 @@ private:
         });
         return {.is_postponed = true};
     }
-    /// That host has said what its replica does; `now` is empty if it runs none.
+    /// That host has said what its replica does; `now` is empty if it has none.
     void on_claimant(group_id group, replica& r, node_id id, local_identity const& now) {
         auto held = host_.log->pending(group);
         if (!held.has(id)) return;
