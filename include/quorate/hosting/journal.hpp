@@ -55,7 +55,8 @@ public:
         if (!log.last) add_entry(entry_kind::configuration, label_.view());
         if (!log.identity.cluster) unbound_name_ = name;
         write({}, records::start{});
-        for (auto const& [group, pending] : pending_) write(group, pending);
+        // In the same entry as `start`, which ends them: a crash may keep only some entries.
+        for (auto const& [group, pending] : pending_) records::encode(records_, group, pending);
         return {};
     }
 
