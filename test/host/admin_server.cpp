@@ -192,7 +192,7 @@ BOOST_FIXTURE_TEST_CASE(a_creation_that_waits_for_a_full_host_is_not_rejected, o
     BOOST_TEST(eventually([&] { return leader({7}) != 0; }));
 }
 
-BOOST_FIXTURE_TEST_CASE(an_orphan_is_dropped_without_force, operated) {
+BOOST_FIXTURE_TEST_CASE(the_last_orphan_is_dropped_only_by_force, operated) {
     configure = [](auto& o) { o.node.forward_timeout = 1s; };
     start_all(3);
     create_group(7);
@@ -202,7 +202,8 @@ BOOST_FIXTURE_TEST_CASE(an_orphan_is_dropped_without_force, operated) {
     BOOST_REQUIRE(leader_answers(7, "destroy", ""));
     completed([&](auto h) { at(2).async_drop({7}, std::move(h)); });  // in case it was too slow
     make_with_port(3), start(3);
-    BOOST_TEST(eventually([&] { return post(3, at_group(7, "drop")).status == 200; }));
+    BOOST_TEST(eventually([&] { return post(3, at_group(7, "drop")).has("last copy"); }));
+    BOOST_TEST(is(post(3, at_group(7, "drop"), R"({"force":true})"), 200, "applied"));
     BOOST_TEST(at(3).groups().empty());
 }
 

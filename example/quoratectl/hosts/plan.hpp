@@ -335,17 +335,19 @@ private:
                 s.at.push_back(r.host);
             else keeps_one = true;
         }
-        if (deletes_all_copies(s, group)) {
-            if (!request_.force)
-                return refuse(g,
-                              "this would delete all copies of its data that were found; append "
-                              "'force' only if the group was destroyed or is given up");
-            // A host wants `force` for a stopped last copy. With it, it would also drop a replica
-            // that only looks like an orphan during an election.
-            s.force = s.force || std::ranges::all_of(s.at, [&](node_id id) {
-                          return group.on(id)->trouble == "stopped" || group.on(id)->is_empty();
-                      });
-        }
+        bool const deletes_all = deletes_all_copies(s, group);
+        if (deletes_all && !request_.force)
+            return refuse(g,
+                          "this would delete all copies of its data that were found; append "
+                          "'force' only if the group was destroyed or is given up");
+        // A host wants `force` for what may be a last copy. With it, it would also drop a replica
+        // that only looks like an orphan during an election.
+        auto const is_idle = [&](node_id id) {
+            auto const& r = *group.on(id);
+            return is_stranded(r, group) ||
+                   (deletes_all && (r.trouble == "stopped" || r.is_empty()));
+        };
+        s.force = drops_any || (request_.force && std::ranges::all_of(s.at, is_idle));
         if (!s.at.empty()) return plan_.steps.push_back(std::move(s));
         if (keeps_one && request_.groups.count() == 1)
             return refuse(g,
@@ -356,15 +358,28 @@ private:
         ++plan_.unchanged;
     }
 
-    /// Whether the step deletes a replica that may have data, and leaves no other such replica.
+    /// Whether the step deletes a replica that may have data, and leaves no other such replica of
+    /// its cluster. A group of the same number that was created later is no copy.
     static bool deletes_all_copies(step const& s, seen_group const& group) {
-        bool deletes_one = false;
-        for (auto const& r : group.replicas) {
-            if (r.is_empty() || (r.runs() && r.members.empty())) continue;
-            if (std::ranges::count(s.at, r.host) == 0) return false;
-            deletes_one = true;
-        }
-        return deletes_one;
+        auto const has_data = [](seen_replica const& r) {
+            return !r.is_empty() && !(r.runs() && r.members.empty());
+        };
+        return std::ranges::any_of(s.at, [&](node_id id) {
+            auto const& deleted = *group.on(id);
+            return has_data(deleted) && std::ranges::none_of(group.replicas, [&](auto const& r) {
+                       return has_data(r) && std::ranges::count(s.at, r.host) == 0 &&
+                              (!r.cluster || !deleted.cluster || r.cluster == deleted.cluster);
+                   });
+        });
+    }
+    /// Whether it is an orphan or has stopped, and at most half of its members may run its group.
+    bool is_stranded(seen_replica const& r, seen_group const& group) const {
+        auto const running = std::ranges::count_if(r.members, [&](node_id id) {
+            auto const* const other = group.on(id);
+            return other ? other->runs() && other->cluster == r.cluster : !seen_.hosts.contains(id);
+        });
+        return r.is_abandoned() && !r.members.empty() &&
+               std::cmp_less_equal(2 * running, r.members.size());
     }
 
     bool has_old_address(seen_replica const& guide) const {
@@ -436,13 +451,17 @@ private:
         if (!guide.leads) return wait(g, why_leaderless(group));
         if (!guide.is_changing && old.cluster != guide.cluster && old.cluster)
             return refuse(g, host_name(old.host) + " has another group of this number: drop it");
-        if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
-            return plan_.steps.push_back({step_kind::drop, g, {old.host}});
         if (group.is_outdated(old))
             return plan_.steps.push_back({.kind = step_kind::drop,
                                           .group = g,
                                           .at = {old.host},
                                           .outdated = {{old.host, old.commit}}});
+        // If its former partners have left too, its host takes it for the last copy.
+        if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
+            return plan_.steps.push_back({.kind = step_kind::drop,
+                                          .group = g,
+                                          .at = {old.host},
+                                          .force = !old.runs() && is_stranded(old, group)});
         wait(g, host_name(old.host) + " has not yet deleted its replica");
     }
 

@@ -382,6 +382,21 @@ BOOST_FIXTURE_TEST_CASE(the_last_copies_of_a_group_are_dropped_only_by_force, fo
     BOOST_TEST(plan("drop 2") == "2 drop from host 4");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_host_gets_force_only_for_a_replica_without_a_quorum, four_hosts) {
+    for (std::uint64_t g = 1; g <= 2; ++g) {
+        add(g, {2, 3});
+        auto& old = add_replica(g, 1, g == 1 ? "running" : "stopped");
+        old.cluster = {g, g == 1 ? 9U : 1U};  // the number 1 was used again
+        old.members = {{1}, {4}};
+        old.trouble = g == 1 ? "orphan" : "stopped";
+    }
+    BOOST_TEST(plan("drop 1") == "1 fails");
+    BOOST_TEST(plan("drop 1 force") == "1 drop from host 1 by force");
+    BOOST_TEST(has(plan("drain 1"), "2 drop from host 1 by force"));
+    lose(4);  // it may be electing a leader with host 1
+    BOOST_TEST(plan("drop 1 force") == "1 drop from host 1");
+}
+
 BOOST_FIXTURE_TEST_CASE(outdated_replicas_are_dropped_in_bulk, four_hosts) {
     for (std::uint64_t g = 1; g <= 4; ++g) {
         add(g, {2, 3, 4});

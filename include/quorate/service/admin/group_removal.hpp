@@ -91,10 +91,11 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
     auto const found = hosting::trouble_of(replica, links);
     bool const seems_orphan = found && found->what == trouble::orphan;
     bool const is_stopped = found && found->what == trouble::stopped;
-    if (is_stopped && !r.force && is_last_copy(replica))
-        return cluster_answer{
-            answer_kind::refused, errc::configuration_invalid,
-            name + " has stopped, but is the group's last copy; restart it, or use force"};
+    if ((is_stopped || seems_orphan) && !r.force && is_last_copy(replica))
+        return cluster_answer{answer_kind::refused, errc::configuration_invalid,
+                              name +
+                                  " may be the group's last copy; use force only if the group was "
+                                  "destroyed, has moved or is given up"};
     bool const is_unused = is_stopped || (seems_orphan && !may_have_majority(replica)) ||
                            (replica.node && replica.node->state == run_state::waiting);
     if (!is_unused && !r.force && !replica.node)

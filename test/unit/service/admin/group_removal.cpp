@@ -30,6 +30,7 @@ BOOST_AUTO_TEST_CASE(only_an_unused_replica_is_dropped_without_force) {
     BOOST_TEST_REQUIRE(!is_dropped());
     BOOST_TEST((decide_drop({}, replica, links).value().kind == answer_kind::try_again));
     BOOST_TEST(!decide_drop({.force = true}, replica, links));
+    replica.node->members.push_back({{{5}, {9, 5}}, "h:5"});  // it has a copy, but no majority
     replica.absent = {{2}, {3}};
     BOOST_TEST(is_dropped());
     links.push_back({{3}, "h:3", false, {}});
@@ -42,7 +43,7 @@ BOOST_AUTO_TEST_CASE(only_an_unused_replica_is_dropped_without_force) {
     BOOST_TEST((decide_drop({.plan = true}, replica, links).value().kind == answer_kind::planned));
 }
 
-BOOST_AUTO_TEST_CASE(a_stopped_last_copy_is_dropped_only_by_force) {
+BOOST_AUTO_TEST_CASE(a_last_copy_is_dropped_only_by_force) {
     quorate::hosting::replica_status replica{{7}, sample_members::status()};
     replica.node->state = run_state::stopped;
     replica.node->members = {{{replica.node->id, {1, 1}}, "h:1"}, {{{9}, {9, 9}}, "h:9"}};
@@ -52,6 +53,10 @@ BOOST_AUTO_TEST_CASE(a_stopped_last_copy_is_dropped_only_by_force) {
     BOOST_TEST(!decide_drop({.force = true}, replica, {}));
     auto const plan = decide_drop({.plan = true, .force = true}, replica, {}).value();
     BOOST_TEST(plan.text.find("WARNING") != std::string::npos);
+    replica.node->state = run_state::running;
+    replica.node->leader = {};
+    BOOST_TEST(decide_drop({}, replica, {}).has_value());  // an orphan
+    BOOST_TEST(!decide_drop({.force = true}, replica, {}));
 }
 
 BOOST_AUTO_TEST_CASE(only_the_leader_destroys_and_a_plan_never_does) {
