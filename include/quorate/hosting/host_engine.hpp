@@ -233,7 +233,8 @@ private:
                     [this](group_id group, node_id from, introduction const& i,
                            local_identity const& own) {
                         return replicas_->screen(group, from, i, own);
-                    }};
+                    },
+                .lacks = [this](group_id group) { return replicas_->lacks(group); }};
     }
     disk_health check_disk() {
         auto const health = log_->check_disk();
