@@ -190,7 +190,8 @@ BOOST_FIXTURE_TEST_CASE(the_thread_stays_for_a_deferred_call_and_then_ends, fixt
         std::move(write)([written = std::move(written)](error_code ec, std::int64_t) mutable {
             written.set_value(ec);
         });
-        BOOST_TEST((result_of(std::move(outcome)) == quorate::errc::not_running));
+        auto const ec = result_of(std::move(outcome));
+        BOOST_TEST((ec == quorate::errc::not_running));
     }
     result_of(std::move(ended));
 }

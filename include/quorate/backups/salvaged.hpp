@@ -32,8 +32,8 @@ inline std::string to_text(salvaged const& s) {
     return out +
            codecs::concat({"salvaged: ", s.state.digest.bytes, " bytes of state, as of entry ",
                            s.state.at.index.value, " of term ", s.state.at.term.value,
-                           ", the end of this log\nIt includes any uncommitted writes, and "
-                           "lacks those that only a later log has.\n"});
+                           ", the end of this log\n"}) +
+           "It includes any uncommitted writes, and lacks those that only a later log has.\n";
 }
 
 }  // namespace quorate::inline v1::backups

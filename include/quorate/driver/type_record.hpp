@@ -147,9 +147,9 @@ private:
         if (kind_.is_result)
             return {errc::wrong_policies,
                     codecs::concat({"the result type is ", own, " in this program, but ", path(),
-                                    " says that sessions store results of type ", recorded,
-                                    "; start the program version that wrote it. A result type can "
-                                    "only change by appending alternatives to a variant"})};
+                                    " says that sessions store results of type ", recorded}) +
+                        "; start the program version that wrote it. A result type can only change "
+                        "by appending alternatives to a variant"};
         return {errc::wrong_policies,
                 codecs::concat({"command type ", alternative, " is ", own, " in this program, but ",
                                 path(), " says that the log was written with ", recorded,

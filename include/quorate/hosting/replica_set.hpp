@@ -682,7 +682,7 @@ private:
     }
     /// Calls `step(replica&)` when all that is staged is durable, unless the node has stopped.
     template <class Step>
-    void continue_destruction(group_id group, replica& r, Step step) {
+    void continue_destruction(group_id group, replica& r, Step const& step) {
         host_.log->when_durable(
             [self = this->shared_from_this(), group, run = r.run, step](failure const& bad) {
                 auto* const same = self->find(group);
