@@ -45,6 +45,13 @@ public:
     static constexpr std::uint32_t level_at_first = first_level;
     void use_level(std::uint32_t level) { has_sessions_ = session_level <= level; }
 
+    static bool frees_space(timed const& c) { return adds_nothing(c); }
+    static bool frees_space(transaction const& c) { return adds_nothing(c); }
+    static bool frees_space(numbered const& c) {
+        return std::visit([](auto const& what) { return adds_nothing(what); }, c.what);
+    }
+    static bool frees_space(begin_session const&) { return true; }
+
     result apply(command c, quorate::entry_place const& at = {}) {
         if (auto const* const s = std::get_if<begin_session>(&c)) return open(*s, at.cluster);
         return std::visit([this](auto& one) { return execute(std::move(one)); }, c);

@@ -119,7 +119,7 @@ public:
     /// Completes when the command is applied, or at the deadline. Signature: void(error_code,
     /// result), or void(error_code) if the result is void. After outcome_unknown the command is
     /// executed once or never; after any other error, never. Further errors: command_refused,
-    /// command_too_large, command_not_decodable, level_too_low, host_full.
+    /// command_too_large, command_not_decodable, level_too_low, host_full, store_full.
     ///
     /// Cancellation: `cancelled` if it is certainly not executed, otherwise `outcome_unknown`.
     /// `total` does nothing once the write was sent.

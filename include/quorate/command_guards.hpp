@@ -9,8 +9,9 @@
 #include <variant>
 
 /// A *guard* is a static function of a state machine that checks a command before it is proposed:
-/// `admissible` or `needs`. It takes the whole command, or is overloaded for each alternative of a
-/// variant. If a machine has both forms, both are asked, so that neither is ignored.
+/// `admissible`, `needs` or `frees_space`. It takes the whole command, or is overloaded for the
+/// alternatives of a variant. If a machine has both forms, both are asked, so that neither is
+/// ignored.
 namespace quorate::inline v1::machines {
 
 enum class guard_fault {
@@ -52,6 +53,41 @@ struct admissible_name {
             QUORATE_WARN_IF_DECLARED(M, admissible,
                                      "state_machine: admissible is ignored; it must be public "
                                      "static bool admissible(command const&)");
+    }
+};
+
+/// The expressions in which `guard` needs the name `frees_space`.
+struct frees_space_name {
+    using answer = bool;
+    template <class M, class T>
+    static auto call(T const& c) -> decltype(M::frees_space(c)) {
+        return M::frees_space(c);
+    }
+    template <class M, class T>
+    static auto call_non_template(T const& c) -> decltype(M::frees_space({c}));
+    template <class M, class T>
+    static auto call_on_object(M& m, T& c) -> decltype(m.frees_space(c));
+    template <class M>
+    static auto address() -> decltype(&M::frees_space);
+    template <class M, class Finder>
+    static auto find() -> decltype(Finder::find(&M::frees_space));
+
+    template <class M, guard_fault Fault>
+    static constexpr void warn() {
+        if constexpr (Fault == guard_fault::skips_commands)
+            QUORATE_WARN(
+                M,
+                "state_machine: frees_space is ignored for some or all commands; it must be static "
+                "bool frees_space(command const&), or have such overloads for alternatives");
+        else if constexpr (Fault == guard_fault::takes_any_type)
+            QUORATE_WARN(
+                M,
+                "state_machine: the template frees_space gets the whole command, not its "
+                "alternative; declare it with command const&, or constrain it to the alternatives");
+        else if constexpr (Fault == guard_fault::not_callable)
+            QUORATE_WARN_IF_DECLARED(M, frees_space,
+                                     "state_machine: frees_space is ignored; it must be public "
+                                     "static bool frees_space(command const&)");
     }
 };
 
@@ -115,6 +151,17 @@ public:
         else return guard_fault::not_callable;
     }
 
+    /// Whether any command reaches the guard.
+    static constexpr bool covers_any() { return (takes<command> || ... || takes<Alternative>); }
+    /// Like `fault`, for a guard that needs no overload for some alternatives.
+    static constexpr guard_fault fault_of_partial() {
+        if constexpr (covers_any() && !loosely_takes<command>)
+            return ((takes<Alternative> == loosely_takes<Alternative>)&&...)
+                       ? guard_fault::none
+                       : guard_fault::skips_commands;
+        else return fault();
+    }
+
     /// The answer of the function for the whole command, or `otherwise` if there is none.
     static answer ask_for_command([[maybe_unused]] command const& c,
                                   [[maybe_unused]] answer otherwise) {
@@ -175,6 +222,22 @@ bool is_admissible(typename M::command const& c) {
     if constexpr (!is_wrong || admissible::covers_all())
         admissible_name::warn<M, admissible::fault()>();
     return admissible::ask_for_command(c, true) && admissible::ask_for_alternative(c, true);
+}
+
+/// Whether the machine has a usable `frees_space`. Warns of one that has a wrong form.
+template <class M>
+constexpr bool marks_freeing_commands() {
+    using marks = guard_of<frees_space_name, M>;
+    frees_space_name::warn<M, marks::fault_of_partial()>();
+    return marks::covers_any();
+}
+
+/// Whether this command is accepted while a disk or host is full (state_machine.hpp). Throws what
+/// the machine's `frees_space` throws.
+template <class M>
+bool is_freeing(typename M::command const& c) {
+    using marks = guard_of<frees_space_name, M>;
+    return marks::ask_for_command(c, false) || marks::ask_for_alternative(c, false);
 }
 
 }  // namespace quorate::inline v1::machines

@@ -51,7 +51,7 @@ enum class errc : std::uint8_t {
     store_foreign,    ///< the store belongs to another node or cluster
     store_version,    ///< the store was written by an unknown format version
     store_io,         ///< the operating system refused a file operation
-    store_full,       ///< no space left on the device
+    store_full,       ///< a disk is full, or has only its reserve left
 
     // The peers.
     address_in_use,   ///< the listening port is taken
@@ -111,7 +111,8 @@ enum class errc : std::uint8_t {
     /// The deadline of a client's call has passed. A write was certainly not executed.
     timed_out,
 
-    /// A host has reached `groups_max` or `live_bytes_max`. A write was certainly not executed.
+    /// A host has reached `groups_max` or `live_bytes_max`, or its disk is nearly full. A write was
+    /// certainly not executed.
     host_full,
 };
 

@@ -84,7 +84,8 @@ inline char const* to_string(errc e) {
         case errc::access_denied: return "the caller may not make this request";
         case errc::timed_out: return "the deadline has passed";
         case errc::host_full:
-            return "a host of this group is full: move or destroy groups, or raise live_bytes_max";
+            return "a host of this group is full: move or destroy groups, free disk space, or "
+                   "raise live_bytes_max";
         case errc::session_busy:
             return "another write of this session is under way; take one more session, or wait";
         case errc::position_unknown: return "no leader has the entry that this read waits for";

@@ -5,9 +5,11 @@
 
 #include <concepts>
 #include <cstdint>
+#include <optional>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/optional_members.hpp>
+#include <quorate/space.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
@@ -214,6 +216,22 @@ concept log_sharer = std::same_as<typename S::sharer, S> && requires(S& s, void 
     { s.when_durable(handler) } -> std::same_as<bool>;
 };
 
+/// A store may report the size of the file system that holds it, or nothing if it cannot tell. The
+/// node then rejects writes before the disk is full (`node_options::disk_reserve_bytes`). It is a
+/// blocking call, made about once a second and after many bytes were appended.
+template <class S>
+concept measuring_log = requires(S& s) {
+    { s.free_space() } -> std::same_as<std::optional<disk_space>>;
+};
+
+/// A store may limit the size of its log. The node then compacts early, and rejects writes with
+/// queue_full at the limit. The store must still accept what is appended beyond it. `quota` is
+/// called on the strand in each batch, so it must be cheap.
+template <class S>
+concept bounded_log = requires(S const& s) {
+    { s.quota() } -> std::same_as<log_quota>;
+};
+
 /// Warns of optional members that a node would not use. A store whose `submitter` or `sharer` is
 /// another type has declined that refinement.
 template <class S>
@@ -248,6 +266,14 @@ constexpr void warn_of_ignored_store_members() {
         QUORATE_WARN_IF_DECLARED(S, last_sync_path,
                                  "log_store: last_sync_path cannot be used; it must be public "
                                  "sync_path last_sync_path() const");
+    if constexpr (!measuring_log<S>)
+        QUORATE_WARN_IF_PUBLIC(S, free_space,
+                               "log_store: free_space is ignored; it must be public "
+                               "std::optional<disk_space> free_space()");
+    if constexpr (!bounded_log<S>)
+        QUORATE_WARN_IF_PUBLIC(S, quota,
+                               "log_store: quota is ignored; it must be public log_quota quota() "
+                               "const");
     if constexpr (!requires { S::mark_bytes; })
         QUORATE_WARN_IF_DECLARED(
             S, mark_bytes,

@@ -58,6 +58,11 @@ namespace quorate::inline v1 {
 /// overloaded for each alternative; if both forms exist, both must agree. It is asked where a
 /// command is proposed, and by the leader again if it was forwarded, but never for a command that
 /// is in the log. After a "no" the write ends with command_refused.
+///
+/// While a disk or a host is full, writes are rejected. A machine may exempt the commands that do
+/// not enlarge its state, such as deletions, by `static bool frees_space(command const&)`, which
+/// must depend on the command alone. It may also be overloaded for just those alternatives of a
+/// variant; one "yes" suffices. Only the leader asks it, and only while it rejects writes.
 template <class M>
 concept state_machine =
     std::movable<M> &&

@@ -144,7 +144,8 @@ namespace quorate::inline v1::transports {
 /// - `bool may_write()` is asked before the node takes its callers' writes. If it returns false,
 ///   they end with `queue_full`.
 /// - `bool has_full_member()` is asked before a leader appends commands, including forwarded ones.
-///   If it returns true, they end with `host_full`.
+///   If it returns true, they end with `host_full`, except those that free space. These are
+///   rejected too if the optional `bool has_exhausted_member()` returns true.
 template <class T>
 concept peer_watcher = requires { requires T::watches_peers; };
 

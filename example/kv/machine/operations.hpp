@@ -3,6 +3,7 @@
 #ifndef QUORATE_EXAMPLE_KV_OPERATIONS_HPP
 #define QUORATE_EXAMPLE_KV_OPERATIONS_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/machines/session_table.hpp>
@@ -162,6 +163,19 @@ inline constexpr std::uint32_t first_level = 6;
 inline transaction* transaction_of(log_command& c) {
     auto* const n = std::get_if<numbered>(&c);
     return n ? std::get_if<transaction>(&n->what) : std::get_if<transaction>(&c);
+}
+
+/// Whether a command adds no data, so that a cluster with a full disk accepts it.
+inline bool adds_nothing(operation const& o) {
+    return std::holds_alternative<delete_keys>(o) || std::holds_alternative<take_value>(o) ||
+           std::holds_alternative<delete_all>(o) || std::holds_alternative<drop_ended>(o);
+}
+inline bool adds_nothing(timed const& t) { return adds_nothing(t.what); }
+inline bool adds_nothing(transaction const& t) {
+    return std::ranges::all_of(t.steps, [](transaction_step const& step) {
+        auto const* const o = std::get_if<operation>(&step);
+        return !o || adds_nothing(*o);
+    });
 }
 
 }  // namespace kv

@@ -98,6 +98,10 @@ public:
         std::lock_guard const lock{guard_};
         status_.snapshots = s;
     }
+    void tell(disk_status const& now) {
+        std::lock_guard const lock{guard_};
+        status_.disk = now;
+    }
     void tell(stalled_work now) {
         std::lock_guard const lock{guard_};
         status_.stalled = now;

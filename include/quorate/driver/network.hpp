@@ -11,10 +11,12 @@
 #include <quorate/core/release.hpp>
 #include <quorate/driver/address_book.hpp>
 #include <quorate/driver/dial_list.hpp>
+#include <quorate/driver/waiters/full_members.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
@@ -137,7 +139,12 @@ public:
 
     // Before the node listens it sends nothing: `send` gives false.
 
-    bool send(parcel&& p) { return endpoint_ && endpoint_->send(std::move(p)); }
+    bool send(parcel&& p) {
+        report_disk(p.message, disk_level_);
+        return endpoint_ && endpoint_->send(std::move(p));
+    }
+    /// From now on, replies to heartbeats tell the leader if this level is full.
+    void set_disk_level(disk_level level) { disk_level_ = level; }
     void flush() {
         if (endpoint_) endpoint_->flush();
     }
@@ -260,6 +267,13 @@ public:
     {
         return endpoint_ && endpoint_->has_full_member();
     }
+    bool has_exhausted_member()
+        requires transports::peer_watcher<Transport>
+    {
+        if constexpr (requires { endpoint_->has_exhausted_member(); })
+            return endpoint_ && endpoint_->has_exhausted_member();
+        else return false;
+    }
 
     void close() {
         set_awake(false);
@@ -285,6 +299,7 @@ private:
     address_book addresses_;
     cluster_id cluster_;  // none as long as this node is bound to none
     core::on_demand<parcel> kept_;
+    disk_level disk_level_ = disk_level::ample;
 };
 
 }  // namespace quorate::inline v1::driver

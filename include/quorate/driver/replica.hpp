@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cassert>
 #include <cstdint>
+#include <optional>
 #include <quorate/codecs/match.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/blocking_job.hpp>
@@ -13,6 +14,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/conductor.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/disk_watch.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
@@ -28,6 +30,7 @@
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/quorums/lease.hpp>
+#include <quorate/space.hpp>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -88,7 +91,8 @@ public:
           snapshots_{pump_, network_, says_, options, machine_},
           conductor_{options,
                      link,
-                     {network_, disk_, says_, machine_, pump_, waiters_, admin_, snapshots_}} {}
+                     {network_, disk_, says_, machine_, pump_, waiters_, admin_, snapshots_}},
+          space_{options.disk_reserve_bytes} {}
 
     // ---- from any thread
 
@@ -119,6 +123,7 @@ public:
         if constexpr (store_type::blocking) send();
 
         // 3. Snapshots may cut the log, so they come before the disk.
+        keep_log_bounded();
         if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
 
         // 4. The disk. What a store in memory has made durable need not wait for the machine.
@@ -177,7 +182,7 @@ public:
         if (!is_open()) return instant::max();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         return std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
-                         snapshots_.deadline(), conductor_.deadline()});
+                         snapshots_.deadline(), conductor_.deadline(), space_deadline()});
     }
 
     // ---- what may begin a batch
@@ -236,7 +241,16 @@ private:
     using record_type = decltype(make_type_record<Policies>(std::declval<node_options<Policies>&>(),
                                                             std::declval<machine_traits const&>()));
     /// What the job of the disk lane is doing.
-    enum class disk_use : std::uint8_t { none, log, types };
+    enum class disk_use : std::uint8_t { none, log, types, space };
+    static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
+    struct measured_space {
+        explicit measured_space(std::uint64_t reserve_bytes) : watch{reserve_bytes} {}
+        disk_watch watch;
+        std::optional<disk_space> found;  ///< belongs to the job that measures
+    };
+    struct unmeasured_space {
+        explicit unmeasured_space(std::uint64_t) {}
+    };
 
     // ---- inputs
 
@@ -262,6 +276,9 @@ private:
     void on_letter(mail::delivered& d) {
         if (!conductor_.admits(d) || !pump_.works()) return;
         auto& p = d.parcel;
+        if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body))
+            waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
+        if (!p.entries.empty() && must_compact_first()) return;
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
         else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
         else pump_.on_parcel(p);
@@ -366,12 +383,14 @@ private:
         if (conductor_.is_closing() && (machine_.is_busy() || snapshots_.is_busy())) return false;
         if (disk_use_ != disk_use::none) return false;
         if (must_record_types()) disk_use_ = disk_use::types;
+        else if (begin_measuring()) disk_use_ = disk_use::space;
         else if (disk_.begin(static_cast<bool>(pump_.bad()), pump_.now()))
             disk_use_ = disk_use::log;
         return disk_use_ != disk_use::none;
     }
     /// Blocks.
     void run_disk() {
+        if (disk_use_ == disk_use::space) return measure();
         if (disk_use_ == disk_use::types) {
             types_failure_ = guarded("the file policy", [&] { return types_.write(); });
             return;
@@ -380,7 +399,9 @@ private:
         if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
     }
     void end_disk() {
-        if (std::exchange(disk_use_, disk_use::none) == disk_use::types) return end_types();
+        auto const done = std::exchange(disk_use_, disk_use::none);
+        if (done == disk_use::types) return end_types();
+        if (done == disk_use::space) return end_measuring();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {
             if (!was_short)
@@ -442,6 +463,62 @@ private:
         else types_pause_ = {};
     }
 
+    // ---- space
+
+    void keep_log_bounded() {
+        if (!is_open() || !pump_.works()) return;
+        auto& store = disk_.store();
+        if constexpr (log_stores::bounded_log<store_type>) snapshots_.bound_log(store.quota());
+        if constexpr (requires { store.expect_snapshot(std::uint64_t{}); })
+            store.expect_snapshot(snapshots_.bytes_needed());
+    }
+    /// Whether this follower drops new entries, which its leader will send again. It does so only
+    /// while it has committed entries to compact: otherwise it might need the new ones to commit
+    /// the old ones (rule: limits-reject-before-the-append).
+    bool must_compact_first() {
+        if constexpr (log_stores::bounded_log<store_type>)
+            return disk_.store().quota().is_far_exceeded() &&
+                   pump_.raft()->base().index < pump_.raft()->commit();
+        else return false;
+    }
+    bool begin_measuring() {
+        if constexpr (measures_disk) {
+            if (!is_open() || !pump_.works() || disk_.call() != disk_call::none ||
+                !space_.watch.is_due(pump_.now(), disk_.appended_bytes()))
+                return false;
+            space_.watch.begin(pump_.now(), disk_.appended_bytes(), snapshots_.bytes_needed());
+        }
+        return measures_disk;
+    }
+    /// Blocks. If the store throws, the space is unknown.
+    void measure() {
+        if constexpr (measures_disk) {
+            space_.found.reset();
+            static_cast<void>(guarded("the log store", [&] {
+                space_.found = disk_.store().free_space();
+                return failure{};
+            }));
+        }
+    }
+    void end_measuring() {
+        if constexpr (measures_disk) {
+            if (!is_open()) return;
+            auto& watch = space_.watch;
+            auto news = watch.end(space_.found, snapshots_.bytes_needed());
+            if (!news.empty()) says_.notice(std::move(news));
+            says_.board().tell(watch.status());
+            network_.set_disk_level(watch.status().level);
+            waiters_.set_disk_level(watch.status().level);
+            bool const fits = says_.board().now().snapshots.bytes < watch.room();
+            snapshots_.compact_early(fits ? watch.need() : compaction_need::trim);
+        }
+    }
+    /// A node that does not rest has a batch at each heartbeat.
+    instant space_deadline() const {
+        if constexpr (measures_disk && pump_type::rests) return space_.watch.deadline(pump_.now());
+        else return instant::max();
+    }
+
     // Each part uses only those before it. The waiters get the pump as an argument. The state
     // machine is destroyed before the store, whose lock guards the node's files.
     node_options<Policies>& options_;
@@ -455,6 +532,7 @@ private:
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
+    std::conditional_t<measures_disk, measured_space, unmeasured_space> space_;
     status_waiters status_waiters_;
     failure types_failure_;       ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure

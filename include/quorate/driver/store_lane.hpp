@@ -114,6 +114,7 @@ public:
     }
     void append(entry_run r) {
         staged_.add(r);
+        appended_bytes_ += r.bytes.size();
         store_.append(std::move(r));
     }
     void bind_cluster(cluster_id c) {
@@ -125,6 +126,8 @@ public:
     /// behind what was synced last. Without that mark, damage of the last batch would be taken for
     /// a torn tail and cut (rule: damage-is-no-torn-tail; Z12).
     void want_mark() { mark_wanted_ = unmarked_ && !log_stores::log_sharer<Store>; }
+    /// Of all entries since the start.
+    std::uint64_t appended_bytes() const { return appended_bytes_; }
     /// When the last sync ended.
     instant synced_at() const { return synced_at_; }
     /// The size of the state machine's turns that suits this disk.
@@ -351,6 +354,7 @@ private:
     };
 
     Store store_;
+    std::uint64_t appended_bytes_ = 0;
     handed staged_;         ///< since the last sync began
     handed syncing_;        ///< what the sync under way took
     duration last_sync_{};  ///< how long it took

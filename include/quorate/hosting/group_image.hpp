@@ -79,6 +79,11 @@ public:
     bool empty() const { return by_age_.empty(); }
     /// Precondition: !empty().
     group_image& oldest() const { return *by_age_.front(); }
+    /// Calls `f(group_image const&)` for each.
+    template <class F>
+    void for_each(F f) const {
+        for (auto const& image : by_age_) f(*image);
+    }
     std::uint64_t weight() const {
         std::uint64_t sum = 0;
         for (auto const& image : by_age_) sum += image->weight();

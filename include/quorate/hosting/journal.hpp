@@ -140,6 +140,14 @@ public:
     /// Counts bytes that the store has written besides the entries, such as a durable mark.
     void count_overhead(std::uint64_t bytes) { written_ += bytes; }
 
+    /// Replaces `limits::slack_bytes`. Cleaning begins if the log is too long for it.
+    void set_slack(std::uint64_t bytes) {
+        if (std::exchange(limits_.slack_bytes, bytes) != bytes && is_longer_than(bytes))
+            is_cleaning_ = true;
+    }
+    /// The bytes of all entries in this run, which a cut does not lower.
+    std::uint64_t written() const { return written_; }
+
     /// `syncs` is left zero.
     log_figures figures() const { return {here().offset - first_.entry_offset, live_, moved_}; }
 

@@ -64,9 +64,11 @@ struct host_options {
     /// least 1.
     std::uint32_t groups_max = 100'000;
     /// Bounds the memory for the logs and small states of all groups (`log_figures::live_bytes`).
-    /// While it is reached, the host takes no replica, and writes to its groups fail with host_full
-    /// at all hosts; reads, moves and destruction go on. It is checked each heartbeat interval, so
-    /// the writes of about two intervals can exceed it. State machines are not counted. At least 1.
+    /// At three quarters of it, the host compacts the longest logs. While it is reached, the host
+    /// takes no replica, and writes to its groups fail with host_full at all hosts, except those
+    /// that free space; reads, backups, moves and destruction go on. It is checked each heartbeat
+    /// interval, so the writes of about two intervals can exceed it. State machines are not
+    /// counted. At least 1.
     std::uint64_t live_bytes_max = std::uint64_t{4} << 30U;
     /// While this many groups are awake, a write or read that would wake another one is rejected
     /// with queue_full. A host whose timer is a heartbeat interval late admits a sixteenth of it.
@@ -85,7 +87,9 @@ struct host_options {
     std::uint32_t snapshot_transfers_max = 8;
     /// The shared log is cleaned while it exceeds three times its live bytes by this many bytes.
     std::uint64_t log_slack_bytes = 64U << 20U;
-    /// A group whose log exceeds this many bytes stops with store_full. The others keep running.
+    /// Bounds the log of one group. A snapshot is taken at least after each quarter of it, whatever
+    /// the size of the state. While it is reached, writes to the group fail with queue_full. Raise
+    /// it for large states, to save them less often. At least `node.entry_bytes_max`.
     std::uint64_t group_log_bytes_max = 256U << 20U;
     /// A state of up to this many bytes stays in memory, and goes to the shared log when its
     /// group's log is cut. After a restart, newer small snapshots are gone, also those of
@@ -93,6 +97,11 @@ struct host_options {
     /// all later states of that replica, and all states of a durable machine. 0: always files.
     /// At most 1 MiB.
     std::uint64_t small_state_bytes_max = 64U << 10U;
+    /// Bytes that stay free on the disk, besides room for the four largest snapshots; at most a
+    /// quarter of the disk. With less, the host is full, as at `live_bytes_max`. Make it larger
+    /// than the writes of half a second. 0: the disk is not measured, and the host stops when it is
+    /// full.
+    std::uint64_t disk_reserve_bytes = 256U << 20U;
 };
 
 }  // namespace quorate::inline v1

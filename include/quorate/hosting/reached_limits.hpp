@@ -16,22 +16,33 @@ namespace quorate::inline v1::hosting {
 struct reached_limits {
     bool live_bytes = false;  ///< `host_options::live_bytes_max`
     bool groups = false;      ///< `host_options::groups_max`
+    bool disk = false;        ///< `host_options::disk_reserve_bytes`
+    bool exhausted = false;   ///< the disk has no room even for writes that free space
 
-    bool takes_writes() const { return !live_bytes; }
-    bool takes_replicas() const { return !live_bytes && !groups; }
+    bool takes_writes() const { return !live_bytes && !disk; }
+    bool takes_replicas() const { return takes_writes() && !groups; }
     friend bool operator==(reached_limits, reached_limits) = default;
 };
 
+/// A full disk also sets the first bit, so that hosts of earlier releases reject writes too.
 inline messages::heartbeat to_pulse(reached_limits reached) {
-    return {{}, (reached.live_bytes ? 1U : 0U) | (reached.groups ? 2U : 0U), {}};
+    return {{},
+            (reached.takes_writes() ? 0U : 1U) | (reached.groups ? 2U : 0U) |
+                (reached.disk ? 4U : 0U) | (reached.exhausted ? 8U : 0U),
+            {}};
 }
 inline reached_limits from_pulse(messages::heartbeat const& pulse) {
-    return {(pulse.round & 1U) != 0, (pulse.round & 2U) != 0};
+    auto const has = [&](unsigned bit) { return (pulse.round & bit) != 0; };
+    return {has(1) && !has(4), has(2), has(4), has(8)};
 }
 
 /// Why that host takes no further replica; none if it does.
 inline failure refuse_replica(node_id host, reached_limits reached) {
     if (reached.takes_replicas()) return {};
+    if (reached.disk)
+        return {errc::host_full,
+                codecs::concat({"the disk of host ", host.value,
+                                " is nearly full: free space, or move or destroy some groups"})};
     return {errc::host_full,
             codecs::concat({"host ", host.value, " has reached its ",
                             reached.live_bytes ? "live_bytes_max" : "groups_max",

@@ -78,6 +78,7 @@ public:
         return false;
     }
     sync_path last_sync_path() const { return last_sync_; }
+    Files& files() { return directory_.files(); }
     failure read(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max, entry_runs& out);
     /// Segments that were set aside for a repair go when it is over. Those left over from a longer
     /// log go only while nobody writes, since writes reuse them one by one.

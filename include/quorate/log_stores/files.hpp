@@ -6,9 +6,11 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/space.hpp>
 #include <span>
 #include <string>
 #include <vector>
@@ -126,6 +128,13 @@ concept resolving_files = std::same_as<typename F::resolver, F> &&
                               { F::has_moved(file) } -> std::same_as<bool>;
                           };
 
+/// A file policy may also report the size of the file system that holds a directory, or nothing if
+/// it cannot tell. Nodes and hosts then reject writes before the disk is full.
+template <class F>
+concept measuring_files = requires(F& f, std::string const& directory) {
+    { f.free_space(directory) } -> std::same_as<std::optional<disk_space>>;
+};
+
 /// The path under which a store uses the directory that it was given.
 template <class F>
 std::string resolved(std::string path) {
@@ -189,6 +198,10 @@ constexpr void warn_of_ignored_file_members() {
                                  "files: resolve and has_moved are ignored; they need the policy's "
                                  "own type as resolver, and public static std::string "
                                  "resolve(path) and static bool has_moved(file const&)");
+    if constexpr (!measuring_files<F>)
+        QUORATE_WARN_IF_PUBLIC(F, free_space,
+                               "files: free_space is ignored; it must be public "
+                               "std::optional<disk_space> free_space(std::string const&)");
     if constexpr (requires { sizeof(typename F::direct_writer); })
         warn_of_ignored_writer_members<F>();
 }

@@ -9,6 +9,7 @@
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/log_image.hpp>
 #include <quorate/log_stores/memory_tail.hpp>
+#include <quorate/space.hpp>
 #include <string>
 #include <utility>
 
@@ -26,7 +27,8 @@ public:
 
     struct options {
         /// When the entries take more bytes than this, `sync` fails with store_full, and every call
-        /// that can fail does so from then on.
+        /// that can fail does so from then on. To prevent that, a node compacts its log early, and
+        /// rejects writes at half of it. Keep `entry_bytes_max` far below it.
         std::uint64_t bytes_max = std::numeric_limits<std::uint64_t>::max();
     };
 
@@ -131,6 +133,7 @@ public:
     log_id id_at(log_index i) const { return outline_.id_at(i, base_); }
     /// The bytes of the entries in memory, which `bytes_max` bounds.
     std::uint64_t bytes() const { return entries_.bytes(); }
+    log_quota quota() const { return {entries_.bytes(), options_.bytes_max / 2}; }
 
 private:
     void note(entry_run const& run) {

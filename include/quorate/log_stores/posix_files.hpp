@@ -9,6 +9,7 @@
 #include <signal.h>
 #include <sys/file.h>
 #include <sys/stat.h>
+#include <sys/statvfs.h>
 #include <sys/uio.h>
 #include <unistd.h>
 #include <algorithm>
@@ -20,12 +21,14 @@
 #include <cstdlib>
 #include <cstring>
 #include <memory>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/linux_uring.hpp>
 #include <quorate/log_stores/posix_calls.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/space.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -97,6 +100,8 @@ public:
     failure remove(std::string const& path);
     /// Removes an empty directory.
     failure remove_directory(std::string const& path);
+    /// The size of the file system that holds the directory; nothing if the system does not tell.
+    static std::optional<disk_space> free_space(std::string const& directory);
     failure lock(std::string const& path, file& out);
     failure open(std::string const& path, file_mode mode, file& out);
     failure write(file& f, std::uint64_t offset, std::span<bytes_view const> parts);
@@ -321,6 +326,14 @@ inline failure posix_files::remove(std::string const& path) {
 
 inline failure posix_files::remove_directory(std::string const& path) {
     return ::rmdir(path.c_str()) == 0 ? failure{} : refused(path, "remove the directory", errno);
+}
+
+inline std::optional<disk_space> posix_files::free_space(std::string const& directory) {
+    struct ::statvfs found {};
+    if (retried([&] { return ::statvfs(directory.c_str(), &found); }) != 0 || found.f_blocks == 0)
+        return std::nullopt;
+    std::uint64_t const block_bytes = found.f_frsize;
+    return disk_space{block_bytes * found.f_bavail, block_bytes * found.f_blocks};
 }
 
 /// Opens a regular file, and refuses at once whatever else has its name. To open a pipe could wait

@@ -14,11 +14,13 @@
 #include <exception>
 #include <initializer_list>
 #include <memory>
+#include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/memory_tail.hpp>
 #include <quorate/log_stores/posix_files.hpp>
+#include <quorate/space.hpp>
 #include <span>
 #include <string>
 #include <utility>
@@ -99,6 +101,10 @@ public:
         save_base(base);
     }
     void bind_cluster(cluster_id c) { put(staged_, "cluster", c); }
+
+    std::optional<disk_space> free_space() const {
+        return posix_files::free_space(options_.directory);
+    }
 
     bool staged() const { return staged_.Count() != 0; }
     void begin_sync() {

@@ -12,6 +12,7 @@
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
+#include <quorate/space.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 
@@ -78,12 +79,6 @@ public:
         begin_repair();
         is_staged_ = false;
         taken_ = image_->newest;
-        if (!failed_ && log_->group_bytes_max() < image_->log.bytes())
-            failed_ = {
-                errc::store_full,
-                codecs::concat({"the log of group ", image_->group.value,
-                                " has outgrown group_log_bytes_max (", log_->group_bytes_max(),
-                                " bytes): raise that, or lower snapshot_log_bytes"})};
     }
     template <class Handler>
     bool when_durable(Handler handler) {
@@ -104,6 +99,14 @@ public:
         return failed_;
     }
     void release(log_index) {}  // does nothing: the shared log is not read again
+
+    log_quota quota() const { return {image_->log.bytes(), log_->group_bytes_max()}; }
+    /// The host keeps room on its disk for the next snapshot, which takes about so many bytes.
+    void expect_snapshot(std::uint64_t bytes) {
+        auto const mebibytes = static_cast<std::uint32_t>(bytes >> 20U);
+        if (std::exchange(expected_mebibytes_, mebibytes) != mebibytes)
+            log_->space_.expect_snapshot(image_->group, bytes);
+    }
 
     /// It does not change the image, which cleaning may be reading on the strand. So a log that
     /// begins anew is only reported here, and staged before everything else. If a crash comes
@@ -182,6 +185,7 @@ private:
     boost::intrusive_ptr<Log> log_;
     image_pointer image_;
     log_index taken_;  ///< the entry of the shared log for which the sync waits
+    std::uint32_t expected_mebibytes_ = 0;
     bool is_staged_ = false;
     std::unique_ptr<repair> anew_;  ///< reported by `open`, and not staged yet
     failure failed_;

@@ -44,6 +44,7 @@ public:
     /// Was there a spare when the directory was entered?
     bool has_spare() const { return std::ranges::find(names_, spare_name) != names_.end(); }
     typename Files::file const& lock() const { return lock_; }
+    Files& files() { return files_; }
     /// Unlocks the directory.
     void leave() { lock_ = {}; }
 

@@ -5,12 +5,14 @@
 
 #include <cassert>
 #include <cstdint>
+#include <optional>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/batch_builder.hpp>
 #include <quorate/log_stores/disk_log.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/memory_tail.hpp>
 #include <quorate/log_stores/wal_options.hpp>
+#include <quorate/space.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -116,6 +118,11 @@ public:
     // Asked on the strand, but only while no blocking call runs.
     bool is_maintenance_due() const { return disk_.is_maintenance_due(); }
     failure maintain() { return disk_.maintain(); }
+    std::optional<disk_space> free_space()
+        requires measuring_files<Files>
+    {
+        return disk_.files().free_space(directory_);
+    }
 
     std::pair<recovered_log, failure> open(open_request const& request) {
         std::pair<recovered_log, failure> result;

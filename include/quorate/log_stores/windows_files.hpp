@@ -12,10 +12,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/space.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -82,6 +84,8 @@ public:
     failure remove(std::string const& path);
     /// Removes an empty directory.
     failure remove_directory(std::string const& path);
+    /// The size of the volume that holds the directory; nothing if the system does not tell.
+    static std::optional<disk_space> free_space(std::string const& directory);
     failure lock(std::string const& path, file& out);
     failure open(std::string const& path, file_mode mode, file& out);
     failure write(file& f, std::uint64_t offset, std::span<bytes_view const> parts);
@@ -383,6 +387,16 @@ inline failure windows_files::remove_directory(std::string const& path) {
     auto const name = to_system(path);
     if (!name.empty() && ::RemoveDirectoryW(name.c_str())) return {};
     return windows_error(path, "remove the directory", ::GetLastError());
+}
+
+inline std::optional<disk_space> windows_files::free_space(std::string const& directory) {
+    auto name = to_system(directory);
+    if (name.empty()) return std::nullopt;
+    if (name.back() != L'\\') name += L'\\';  // a network path needs it
+    ::ULARGE_INTEGER available{};
+    ::ULARGE_INTEGER capacity{};
+    if (!::GetDiskFreeSpaceExW(name.c_str(), &available, &capacity, nullptr)) return std::nullopt;
+    return disk_space{available.QuadPart, capacity.QuadPart};
 }
 
 /// Opens a regular file, and refuses whatever else has its name. A link could lead to a file that

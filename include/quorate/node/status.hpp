@@ -7,6 +7,7 @@
 #include <quorate/certificate_status.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -114,6 +115,8 @@ struct node_status {
     /// This leader or follower is at rest: its group is idle, and sends next to no heartbeats. Only
     /// with a transport that watches its peers. Reading the status wakes nobody.
     bool resting = false;
+    /// The free space for this node's log. A host reports it once, in its own status.
+    disk_status disk{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

@@ -123,6 +123,15 @@ private:
     stalled_work stalled_;
 };
 
+inline void put_disk(exposition& out, disk_status const& disk) {
+    out.gauge("quorate_disk_available_bytes", "Free space for the log; 0 if unknown.",
+              disk.available_bytes);
+    out.gauge("quorate_disk_low", "1 if the disk is near its reserve, or has reached it.",
+              disk_level::low <= disk.level);
+    out.gauge("quorate_disk_full", "1 if writes are rejected because of this disk.",
+              disk_level::full <= disk.level);
+}
+
 inline void put_certificate(exposition& out, certificate_status const& own) {
     out.gauge("quorate_certificate_expiry_timestamp_seconds",
               "When the node's certificate expires; 0 if it has none.",
@@ -158,6 +167,7 @@ inline void put_node(exposition& out, node_status const& now) {
     out.begin("gauge", "quorate_stalled", "1 if this work makes no progress.");
     out.sample(now.stalled.disk, {{"work", "disk"}});
     out.sample(now.stalled.machine, {{"work", "machine"}});
+    put_disk(out, now.disk);
 }
 
 /// The gauges of its log, its work and its snapshots.

@@ -80,6 +80,7 @@ public:
     }
     bool may_write() { return !port_ || links_->may_write(*port_); }
     bool has_full_member() { return port_ && links_->has_full_member(*port_); }
+    bool has_exhausted_member() { return port_ && links_->has_exhausted_member(*port_); }
 
 private:
     boost::intrusive_ptr<Links> links_;

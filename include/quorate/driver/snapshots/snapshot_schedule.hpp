@@ -23,6 +23,10 @@ public:
     /// `log_bytes`: see node_options::snapshot_log_bytes.
     explicit snapshot_schedule(std::uint64_t log_bytes) : log_bytes_{log_bytes} {}
 
+    /// The log must stay below this many bytes, whatever the size of the state. Two intervals then
+    /// take half of that, which leaves room for the writes during a save.
+    void bound_log(std::uint64_t bytes) { interval_max_ = std::max<std::uint64_t>(bytes / 4, 1); }
+
     /// The node began with these two, or none.
     void begin(snapshot_id const& newest, snapshot_id const& older) {
         newest_ = newest;
@@ -53,6 +57,7 @@ public:
     /// one is due: a member may wait for it. False if it did not count before.
     bool lose(snapshot_id const& unreadable) {
         asked_ = asked_ || newest_.at.index <= unreadable.at.index;
+        if (keeps_only_newest()) older_ = {};
         if (unreadable == newest_) newest_ = std::exchange(older_, {});
         else if (unreadable == older_) older_ = {};
         else return false;
@@ -68,6 +73,8 @@ public:
     std::uint64_t spacing() const { return std::bit_floor(std::max<std::uint64_t>(interval(), 1)); }
     /// A caller wants one, as of now.
     void ask() { asked_ = true; }
+    /// Space is short, so one is due, even before the log that was found is applied.
+    void hurry() { is_owed_ = true; }
     /// Is one due? It comes when the log has grown by an interval, and by so many quarters more:
     /// mostly one comes earlier, at a point (spacing). `applied_bytes`: all that the machine has
     /// applied since the node started, in bytes of the log.
@@ -96,7 +103,7 @@ public:
     /// A member receives this one. If it is the older one, no other begins before `until`: the disk
     /// would hold ever more of them (rule: receiving-is-progress).
     void sends(snapshot_id const& what, instant until) {
-        if (what == older_) not_before_ = std::max(not_before_, until);
+        if (what == older_ && what != newest_) not_before_ = std::max(not_before_, until);
     }
     /// It is durable. False if the node has a newer one by now.
     bool taken(snapshot_id const& id) {
@@ -116,6 +123,15 @@ public:
         is_owed_ = true;
     }
 
+    /// This one was read and found intact. If it is still the newest, the node gives up the older
+    /// one and the entries between the two.
+    void keep_only(snapshot_id const& verified) {
+        if (verified == newest_) older_ = newest_;
+    }
+    bool keeps_only_newest() const { return older_ == newest_; }
+    /// The part of `applied_bytes` that the newest one does not cover.
+    std::uint64_t new_bytes(std::uint64_t applied_bytes) const { return applied_bytes - counted_; }
+
     snapshot_id const& newest() const { return newest_; }
     snapshot_id const& older() const { return older_; }
     /// The log may be cut up to here. If the newest snapshot turns out to be damaged, the one
@@ -125,9 +141,12 @@ public:
 
 private:
     /// So many bytes of the log lie between two snapshots.
-    std::uint64_t interval() const { return std::max(log_bytes_, newest_.digest.bytes); }
+    std::uint64_t interval() const {
+        return std::min(std::max(log_bytes_, newest_.digest.bytes), interval_max_);
+    }
 
     std::uint64_t log_bytes_;
+    std::uint64_t interval_max_ = ~std::uint64_t{0};
     snapshot_id newest_;
     snapshot_id older_;
     std::uint64_t counted_ = 0;  ///< what was applied up to the newest one
@@ -136,7 +155,7 @@ private:
     log_index replays_to_;       ///< none: what was found is applied
     bool is_long_ = false;       ///< what was found, and no snapshot was begun since
     bool asked_ = false;
-    bool is_owed_ = false;  ///< the last one has failed
+    bool is_owed_ = false;  ///< the last one has failed, or space is short
     instant not_before_ = instant::min();
     duration pause_{};
 };

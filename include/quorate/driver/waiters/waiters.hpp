@@ -4,12 +4,14 @@
 #define QUORATE_DRIVER_WAITERS_WAITERS_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/waiters/full_members.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/watchers.hpp>
@@ -17,6 +19,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
@@ -129,6 +132,15 @@ public:
             writes->on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
         else writes->on_forward_reply(p, raft.start(), machine_.seen());
     }
+    /// Notes whether the sender's disk is full.
+    template <class Raft>
+    void on_heartbeat_reply(member_id from, messages::heartbeat_reply const& reply,
+                            Raft const& raft) {
+        if (auto const* c = raft.configuration(); c && c->is_member(from))
+            full_members_.on_reply(from.id, reply, now_ + options_.core.election_timeout);
+    }
+    /// Of this node's own disk.
+    void set_disk_level(disk_level level) { disk_level_ = level; }
     /// Ends what has waited too long, and asks the leader for those whose question is due. True if
     /// a watcher was among them.
     template <class Pump>
@@ -250,7 +262,7 @@ private:
         budget().note_end(errc::queue_full, read_count);
         refuse(g, errc::queue_full);
     }
-    /// As leader: appends all writes that have gathered, own ones first, or rejects all of them.
+    /// As leader: appends the writes that have gathered, own ones first, or rejects them.
     template <class Pump>
     void propose(gathered& g, Pump& pump) {
         auto const& raft = *pump.raft();
@@ -259,13 +271,46 @@ private:
         if (disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max))
             return writes->reject(g, errc::queue_full, raft.self(), network_);
         writes->keep_to_level(g, raft);
-        auto const commands = writes->commands(g);
+        auto commands = writes->commands(g);
         if (commands.empty()) return;
-        if constexpr (requires { network_.has_full_member(); })  // (rule: full-hosts-stop-writes)
-            if (network_.has_full_member())
-                return writes->reject(g, errc::host_full, raft.self(), network_);
+        if (keep_to_space(g, raft.self())) commands = writes->commands(g);
+        if (keep_to_quota(g, commands.size(), raft.self())) commands = writes->commands(g);
+        if (commands.empty()) return;
         auto const why = pump.append(commands, [&](log_index at) { writes->proposed(g, at); });
         if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
+    }
+    /// Rejects writes while a member's disk or host is full (rule: full-disks-stop-writes,
+    /// rule: full-hosts-stop-writes). False if there is room everywhere.
+    bool keep_to_space(gathered& g, member_id self) {
+        auto level = std::max(disk_level_, full_members_.worst(now_));
+        auto why = errc::store_full;
+        if constexpr (requires { network_.has_full_member(); })
+            if (level < disk_level::exhausted && network_.has_full_member()) {
+                level = network_.has_exhausted_member() ? disk_level::exhausted : disk_level::full;
+                why = errc::host_full;
+            }
+        if (level < disk_level::full) return false;
+        writes->reject_if(g, why, self, network_, [&](bytes_view command) {
+            return level == disk_level::exhausted || !machine_.traits().frees_space(command);
+        });
+        return true;
+    }
+    /// Rejects the writes that would begin beyond the limit of the log. Compaction makes room, so
+    /// they may be retried (rule: limits-reject-before-the-append). False if all `count` fit.
+    bool keep_to_quota([[maybe_unused]] gathered& g, [[maybe_unused]] std::size_t count,
+                       [[maybe_unused]] member_id self) {
+        if constexpr (log_stores::bounded_log<typename Policies::log_store>) {
+            auto log = disk_.store().quota();
+            if (log.used + budget().bytes() + count * entry_header_size < log.limit) return false;
+            writes->reject_if(g, errc::queue_full, self, network_, [&](bytes_view command) {
+                if (log.is_reached()) return true;
+                log.used += entry_header_size + command.size();
+                return false;
+            });
+            return true;
+        } else {
+            return false;
+        }
     }
     /// As any other node: sends them to the leader.
     template <class Raft>
@@ -346,6 +391,8 @@ private:
     instant now_{};           ///< of this batch
     office office_;           ///< in which the operations were taken
     instant office_since_{};  ///< when it began
+    full_members full_members_;
+    disk_level disk_level_ = disk_level::ample;
 };
 
 }  // namespace quorate::inline v1::driver

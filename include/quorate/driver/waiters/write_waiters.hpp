@@ -120,6 +120,21 @@ public:
         refuse_arrivals(self, why, endpoint);
     }
 
+    /// Refuses those for which `rejects(command)` is true. It is asked in the order of `commands`.
+    template <class Endpoint, class Predicate>
+    void reject_if(gathered& own, errc why, member_id self, Endpoint& endpoint, Predicate rejects) {
+        for (auto& w : own.writes)
+            if (w.write && rejects(command_of(own, w))) refuse(own, w, why);
+        for (auto& f : std::exchange(arrived_, {})) {
+            if (rejects(f.command.view())) {
+                budget_.give_back(f.command.size());
+                answer(self, f.origin, why, {}, endpoint);
+            } else {
+                arrived_.push_back(std::move(f));
+            }
+        }
+    }
+
     /// Refuses what followers have forwarded and nobody has appended: it is certainly not executed.
     template <class Endpoint>
     void refuse_arrivals(member_id self, errc why, Endpoint& endpoint) {

@@ -1,0 +1,81 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_HOSTING_HOST_DISK_HPP
+#define QUORATE_HOSTING_HOST_DISK_HPP
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <quorate/driver/disk_watch.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/space.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::hosting {
+
+/// Measures the free space of a host's disk, and knows how much of it the snapshots of the replicas
+/// need. `begin` and `end` are called on the strand, and `measure` between them; it may block.
+template <class Files>
+class host_disk {
+public:
+    host_disk(Files const& files, std::string directory, std::uint64_t reserve_bytes)
+        : files_{files}, directory_{std::move(directory)}, watch_{reserve_bytes} {}
+
+    driver::disk_watch const& watch() const { return watch_; }
+
+    /// The replica's next snapshot will take about so many bytes. The reserve covers small ones.
+    void expect_snapshot(group_id group, std::uint64_t bytes) {
+        if (bytes < (1U << 20U)) large_snapshots_.erase(group);
+        else large_snapshots_[group] = bytes;
+    }
+    std::uint64_t snapshot_bytes(group_id group) const {
+        auto const at = large_snapshots_.find(group);
+        return at == large_snapshots_.end() ? 0 : at->second;
+    }
+
+    /// False if no measurement is due. `written` counts all bytes that were given to the log.
+    bool begin(instant now, std::uint64_t written) {
+        if (!log_stores::measuring_files<Files> || !watch_.is_due(now, written)) return false;
+        watch_.begin(now, written, largest_snapshots());
+        return true;
+    }
+    void measure() {
+        found_.reset();
+        if constexpr (log_stores::measuring_files<Files>) found_ = files_.free_space(directory_);
+    }
+    /// Returns a line for the operator if there is news.
+    std::string end() { return watch_.end(found_, largest_snapshots()); }
+
+private:
+    /// Each new snapshot replaces an old one, so only those that are written at once need room.
+    std::uint64_t largest_snapshots() const {
+        std::array<std::uint64_t, 4> largest{};
+        for (auto const& each : large_snapshots_) {
+            auto& least = *std::ranges::min_element(largest);
+            least = std::max(least, each.second);
+        }
+        std::uint64_t sum = 0;
+        for (auto const bytes : largest) sum += bytes;
+        return sum;
+    }
+
+    Files files_;
+    std::string directory_;
+    std::optional<disk_space> found_;  ///< belongs to `measure` until `end`
+    driver::disk_watch watch_;
+    std::map<group_id, std::uint64_t> large_snapshots_;
+};
+
+}  // namespace quorate::inline v1::hosting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,49 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SPACE_HPP
+#define QUORATE_SPACE_HPP
+
+#include <cstdint>
+
+namespace quorate::inline v1 {
+
+/// The size of a file system, in bytes.
+struct disk_space {
+    std::uint64_t available = 0;  ///< to this process
+    std::uint64_t capacity = 0;
+};
+
+/// How little space is left on a disk, in ascending order. doc/options.md has the thresholds.
+enum class disk_level : std::uint8_t {
+    ample,      ///< also if the space is unknown
+    tight,      ///< logs are compacted early
+    low,        ///< the operator is warned
+    full,       ///< writes are rejected, except those that free space
+    exhausted,  ///< all writes are rejected
+};
+
+/// The last measurement of the disk that holds a log. All is zero if there is none.
+struct disk_status {
+    disk_level level = disk_level::ample;
+    std::uint64_t available_bytes = 0;
+    /// Writes are rejected below this: the reserve, and room for the next snapshot.
+    std::uint64_t needed_bytes = 0;
+    friend bool operator==(disk_status const&, disk_status const&) = default;
+};
+
+/// The size of a log that must not grow beyond a limit, in bytes of its entries.
+struct log_quota {
+    std::uint64_t used = 0;
+    std::uint64_t limit = ~std::uint64_t{0};
+
+    /// Whether the node compacts its log before the next regular snapshot.
+    bool is_nearly_reached() const { return limit - limit / 4 <= used; }
+    /// Whether a leader rejects writes.
+    bool is_reached() const { return limit <= used; }
+    /// Whether a follower holds much more than its leader would accept, so it is lagging.
+    bool is_far_exceeded() const { return is_reached() && limit / 2 <= used - limit; }
+};
+
+}  // namespace quorate::inline v1
+
+#endif
