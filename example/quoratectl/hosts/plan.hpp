@@ -194,7 +194,8 @@ private:
         auto const& host = seen_.hosts.at(id);
         if (host.groups_max <= load_.at(id))
             return host_name(id) + " is full: raise its groups_max";
-        if (host.is_full) return host_name(id) + " is full: raise its live_bytes_max";
+        if (host.is_full)
+            return host_name(id) + " is full: free disk space, or raise its live_bytes_max";
         if (service::is_dialable(host.address)) return "";
         return host_name(id) + " has no address to dial: set its transport.advertise";
     }

@@ -12,6 +12,7 @@
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/hosting/check_options.hpp>
+#include <quorate/hosting/compaction_planner.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/host_calls.hpp>
 #include <quorate/hosting/links.hpp>
@@ -91,8 +92,8 @@ public:
         auto log = shared_log<Policies>::make(
             executor(), home_.strand(),
             {std::move(store), options_.disk, options_.clock, options_.observer,
-             options_.log_slack_bytes, options_.group_log_bytes_max,
-             options_.small_state_bytes_max});
+             options_.log_slack_bytes, options_.group_log_bytes_max, options_.small_state_bytes_max,
+             options_.disk_reserve_bytes});
         {
             std::lock_guard const lock{log_guard_};
             log_ = std::move(log);
@@ -225,15 +226,29 @@ private:
                 .limits = [this] { return check_limits(); }};
     }
     reached_limits check_limits() {
+        auto const now = options_.clock.now();
+        log_->check_space(now);
+        compact_early(now);
         auto const reached = replicas_->limits();
-        if (is_full_ != reached.live_bytes) {
-            is_full_ = reached.live_bytes;
-            board_.update([&](host_status& s) { s.is_full = is_full_; });
-            notice(is_full_ ? refuse_replica(options_.id, reached).text +
-                                  "; until then its groups reject writes"
-                            : "this host is below live_bytes_max again");
-        }
+        board_.update([&](host_status& s) {
+            s.is_full = !reached.takes_writes();
+            s.disk = log_->space().status();
+        });
+        if (std::exchange(is_at_live_limit_, reached.live_bytes) != reached.live_bytes)
+            notice(reached.live_bytes ? refuse_replica(options_.id, {.live_bytes = true}).text +
+                                            "; until then its groups reject writes"
+                                      : "this host is below live_bytes_max again");
         return reached;
+    }
+    void compact_early(instant now) {
+        auto const& disk = log_->space();
+        auto const live = log_->figures().live_bytes;
+        auto const need =
+            std::max(disk.need(live), need_of_live_bytes({live, options_.live_bytes_max}));
+        if (!planner_.is_due(need, now)) return;
+        for (auto const& request : planner_.plan(log_->replica_sizes(), need, disk.room(), now))
+            if (auto const node = board_.find(request.first))
+                node->engine()->ask(driver::requests::snapshot{.need = request.second});
     }
     void show_links() {
         std::vector<link_status> all;
@@ -327,7 +342,8 @@ private:
     announced_addresses announced_;
     run_state state_ = run_state::idle;
     failure failure_;
-    bool is_full_ = false;  ///< as the status shows
+    compaction_planner planner_;
+    bool is_at_live_limit_ = false;  ///< as the operator was told
     bool is_closing_ = false;
     bool is_log_closing_ = false;
     bool is_abandoned_ = false;

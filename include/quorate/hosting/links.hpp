@@ -252,6 +252,9 @@ public:
     bool has_full_member(port const& p) const {
         return !reached_.takes_writes() || p.sessions.reaches_full_host(table_);
     }
+    bool has_exhausted_member(port const& p) const {
+        return reached_.exhausted || p.sessions.reaches_exhausted_host(table_);
+    }
 
 private:
     friend driver::context_watch<pointer>;

@@ -66,8 +66,10 @@ public:
     std::size_t handing_over() const { return handing_over_; }
 
     reached_limits limits() const {
+        auto const disk = host_.log->space().status().level;
         return {host_.options.live_bytes_max <= host_.log->figures().live_bytes,
-                host_.options.groups_max <= replicas_.size()};
+                host_.options.groups_max <= replicas_.size(), disk_level::full <= disk,
+                disk == disk_level::exhausted};
     }
 
     /// Starts the replicas that the log has.

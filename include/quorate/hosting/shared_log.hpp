@@ -23,8 +23,10 @@
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/compaction_planner.hpp>
 #include <quorate/hosting/group_image.hpp>
 #include <quorate/hosting/group_snapshot_store.hpp>
+#include <quorate/hosting/host_disk.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/hosting/records.hpp>
@@ -85,9 +87,10 @@ public:
         typename Policies::observer observer{};
         /// The log is cleaned when it is longer than three times the live bytes plus this.
         std::uint64_t slack_bytes = 64U << 20U;
-        /// A group whose entries take more bytes stops with store_full.
+        /// The limit in each group's `log_quota`.
         std::uint64_t group_bytes_max = 256U << 20U;
         std::uint64_t small_state_bytes_max = 64U << 10U;  ///< as in host_options
+        std::uint64_t disk_reserve_bytes = 256U << 20U;    ///< as in host_options
     };
 
     /// May be called from any thread.
@@ -139,6 +142,7 @@ public:
         auto const image = find(group);
         if (!image) return;
         journal_.drop(*image);
+        space_.expect_snapshot(group, 0);
         directories_.drop(*image, journal_.last());
         schedule();
     }
@@ -168,6 +172,22 @@ public:
                 is_durable ? 0 : settings_.small_state_bytes_max};
     }
 
+    /// Measures the disk if that is due. Call it regularly: an idle log has no rounds.
+    void check_space(instant now) {
+        if (is_open_ && !failed_ && !is_closed_ && !is_closing() &&
+            space_.begin(now, journal_.written()))
+            start_job(measuring_lane);
+    }
+    driver::disk_watch const& space() const { return space_.watch(); }
+    std::vector<compaction_planner::replica> replica_sizes() const {
+        std::vector<compaction_planner::replica> all;
+        journal_.images().for_each([&](group_image const& image) {
+            all.push_back({image.group, image.log.last(), image.log.bytes(),
+                           space_.snapshot_bytes(image.group)});
+        });
+        return all;
+    }
+
     /// Syncs what is staged, unlocks the directory, and posts `done`. It may be called at any time
     /// once all nodes have stopped. If the log is closed already, `done` is called in place.
     void async_close(std::function<void()> done) {
@@ -192,6 +212,7 @@ private:
 
     /// Snapshots are removed beside the syncs, so that they do not delay them.
     static constexpr lane removal_lane = lane::save;
+    static constexpr lane measuring_lane = lane::fetch;
     /// After so long without a sync, the `wal` writes its durable mark.
     static constexpr duration quiet_time = std::chrono::milliseconds{100};
 
@@ -200,7 +221,8 @@ private:
           link_{executor, strand},
           disk_{settings_.store},
           journal_{{.slack_bytes = settings_.slack_bytes}},
-          directories_{settings_.store.files, settings_.store.directory} {}
+          directories_{settings_.store.files, settings_.store.directory},
+          space_{settings_.store.files, settings_.store.directory, settings_.disk_reserve_bytes} {}
 
     image_pointer find(group_id group) const {
         return is_open_ ? journal_.images().find(group) : nullptr;
@@ -243,6 +265,7 @@ private:
         auto const now = settings_.clock.now();
         answer_callers();
         remove_snapshots();
+        check_space(now);
         use_disk(now);
         set_alarm();
         waiters_.resume();  // some are left if a handler has thrown
@@ -252,7 +275,7 @@ private:
                               (journal_.has_records() || (journal_.is_cleaning() && !is_closing()));
         bool const is_idle = disk_.call() == disk_call::none;
         if (has_work && is_idle) journal_.hand_over(disk_.store());
-        if (is_closing() && !directories_.is_removing()) {
+        if (is_closing() && !directories_.is_removing() && !space().is_measuring()) {
             bool const is_synced = is_idle && (failed_ || !disk_.store().staged());
             // A shortage may last, so closing does not wait for its end.
             if (is_synced || disk_.is_short()) disk_.want_close();
@@ -310,6 +333,10 @@ private:
     }
     /// Blocks.
     void run_job(lane which) {
+        if (which == measuring_lane) {
+            auto const measure = [&] { return space_.measure(), failure{}; };
+            return static_cast<void>(driver::guarded("the file policy", measure));
+        }
         if (which == removal_lane) {
             auto const remove = [&] { return directories_.remove(), failure{}; };
             return static_cast<void>(driver::guarded("the file policy", remove));
@@ -336,7 +363,16 @@ private:
     void end_job(lane which) {
         link_.unhold();
         if (which == lane::disk) return end_disk();
+        if (which == measuring_lane) return end_measuring();
         directories_.end_removal();
+        schedule();
+    }
+    /// While space is short, the log keeps few obsolete records.
+    void end_measuring() {
+        if (auto const news = space_.end(); !news.empty()) tell(events::notice{news});
+        bool const is_ample = space().status().level == disk_level::ample;
+        journal_.set_slack(is_ample ? settings_.slack_bytes
+                                    : std::min<std::uint64_t>(settings_.slack_bytes, 1U << 20U));
         schedule();
     }
     void end_disk() {
@@ -441,6 +477,7 @@ private:
     driver::store_lane<wal_type> disk_;
     journal journal_;
     snapshot_directories<files_type> directories_;
+    host_disk<files_type> space_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
     boost::intrusive_ptr<driver::job_memory> job_memory_{new driver::job_memory};

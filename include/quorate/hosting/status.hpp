@@ -12,6 +12,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/space.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>
@@ -71,7 +72,8 @@ struct host_status {
     certificate_status certificate;     ///< if its transport has one
     std::vector<link_status> links;     ///< ascending by id
     hosting::log_figures log;
-    bool is_full = false;  ///< it has reached `live_bytes_max`, so its groups reject writes
+    /// It has reached `live_bytes_max` or its disk's reserve, so its groups reject writes.
+    bool is_full = false;
 
     std::size_t groups = 0;  ///< all replicas, including those that are starting
     std::size_t leading = 0;
@@ -83,6 +85,7 @@ struct host_status {
     std::size_t leaderless = 0;
     std::size_t degraded = 0;
     std::vector<group_trouble> troubles;  ///< the worst `troubles_max` of them
+    disk_status disk{};
 };
 
 }  // namespace quorate::inline v1

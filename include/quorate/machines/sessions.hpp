@@ -363,6 +363,13 @@ public:
         auto const* const own = c.own_command();
         return !own || machines::is_admissible<M>(*own);
     }
+    /// A client can send a deletion only if it can also open a session, and fill the gaps that its
+    /// rejected writes have left.
+    static bool frees_space(command const& c) {
+        if (!machines::marks_freeing_commands<M>()) return false;
+        auto const* const own = c.own_command();
+        return !own || machines::is_freeing<M>(*own);
+    }
     void use_level(std::uint32_t level) {
         has_sessions_ = levels::covers(level, level_bit);
         form_ = levels::covers(level, second_level_bit) ? form::windowed : form::plain;

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/driver/calls/compaction_need.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>
@@ -102,6 +103,7 @@ struct report {
 struct snapshot {
     snapshot_operation op{};
     std::uint64_t id = 0;
+    compaction_need need = compaction_need::none;  ///< set by a host, which gives no `op`
 };
 struct lend {
     log_index from;  ///< of this entry or a later one

@@ -45,6 +45,22 @@ errc check_forwarded(bytes_view bytes) {
     BOOST_CATCH_END
 }
 
+/// Whether these bytes are a command that the machine marks as freeing space. A check that throws
+/// has said no.
+template <class Machine>
+bool check_freeing([[maybe_unused]] bytes_view bytes) {
+    if constexpr (machines::marks_freeing_commands<Machine>()) {
+        BOOST_TRY {
+            typename Machine::command decoded{};
+            return decode_value(bytes, decoded) && machines::is_freeing<Machine>(decoded);
+        }
+        BOOST_CATCH(...) { return false; }
+        BOOST_CATCH_END
+    } else {
+        return false;
+    }
+}
+
 /// What the driver knows of a state machine. Its type is known only where commands are applied,
 /// where callers submit them, and where results reach their callers. So a program with ten machines
 /// compiles the rest of the driver once.
@@ -61,6 +77,7 @@ struct machine_traits {
     /// ok, or why these bytes must not get into the log as a command.
     errc (*judge)(bytes_view command);
     bool (*decodes)(bytes_view command);
+    bool (*frees_space)(bytes_view command);
     /// The structure of an alternative of the command, for messages. See driver::command_text.
     std::string (*command_text)(std::uint32_t alternative);
     /// Of the bytes that the machine saves at this level.
@@ -170,6 +187,7 @@ constexpr machine_traits traits_of() {
     traits.is_durable = durable_machine<Machine>;
     traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
     traits.judge = check_forwarded<Machine>;
+    traits.frees_space = check_freeing<Machine>;
     traits.decodes = [](bytes_view bytes) {
         typename Machine::command decoded{};
         return decode_value(bytes, decoded);

@@ -50,10 +50,22 @@ public:
         saving_.bytes = 0;
         job_ = freezes_ ? job::freeze : job::save;
     }
+    /// The next job only reads this snapshot; `take_damage` has the result. Precondition: not busy.
+    void begin_verifying(snapshot_id const& id) {
+        assert(!is_busy());
+        before_ = id;
+        saving_.bytes = 0;
+        job_ = job::verify;
+    }
+    bool is_verifying() const { return job_ == job::verify; }
     /// The next job may be started now. True once for each.
     bool start_job() { return is_busy() && !std::exchange(runs_, true); }
     /// Blocks.
     void run(hosted_machine& machine) {
+        if (is_verifying()) {
+            damage_ = guarded("the snapshot store", [&] { return read_before(); });
+            return;
+        }
         failed_ = guarded("the snapshot store", [&] {
             if (job_ == job::freeze) return machine.freeze();
             return job_ == job::save ? save(machine) : finish();
@@ -87,7 +99,7 @@ public:
     std::pair<snapshot_id, failure> take_damage() { return {before_, std::exchange(damage_, {})}; }
 
 private:
-    enum class job : std::uint8_t { none, freeze, save, finish };
+    enum class job : std::uint8_t { none, freeze, save, finish, verify };
 
     failure save(hosted_machine& machine) {
         auto& to = draft_.emplace();

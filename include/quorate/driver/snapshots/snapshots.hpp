@@ -18,6 +18,7 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
@@ -32,6 +33,7 @@
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/snapshot_store.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -91,6 +93,7 @@ public:
     // ---- callers
 
     void on(requests::snapshot& r, bool runs) {
+        if (r.need != compaction_need::none) return early_.ask(r.need);
         if (!runs) return complete(r.op, as_error_code(errc::not_running), snapshot_report{});
         callers_.add({std::move(r.op), r.id});
         schedule_.ask();
@@ -124,6 +127,33 @@ public:
     /// A question for a chunk, or an answer. It waits for `settle`.
     void on_parcel(parcel&& p) { chunks_.push_back(std::move(p)); }
 
+    // ---- when space is short
+
+    void compact_early(compaction_need need) { early_.ask(need); }
+    /// Call it before `settle` if the log has a limit.
+    void bound_log(log_quota log) {
+        schedule_.bound_log(log.limit);
+        if (!is_at_work() || !log.is_nearly_reached()) return;
+        // While the machine lags, each snapshot would delay it and free next to nothing.
+        bool const lags = machine_.applied() < pump_.raft()->stable_index();
+        early_.ask(lags ? compaction_need::trim : compaction_need::forced);
+        // A member that receives a snapshot slowly must not stop the writes.
+        bool const is_sending =
+            schedule_.pause() == duration{} && !schedule_.may_begin(pump_.now());
+        if (log.is_reached() && (is_sending || pump_.raft()->base().index < cut_to()))
+            leave_slowest();
+    }
+    /// The disk space that snapshots will still take, if the state grows as fast as the log.
+    std::uint64_t bytes_needed() const {
+        if (!receiver_.is_tidy(kept())) return 0;  // an old one is being removed
+        auto const next =
+            schedule_.newest().digest.bytes + schedule_.new_bytes(machine_.applied_bytes());
+        if (!is_saving()) return next;
+        auto const covered =
+            maker_->is_verifying() ? schedule_.older().digest.bytes : maker_->bytes_saved();
+        return next - std::min(next, covered);
+    }
+
     // ---- in each batch, before the disk and the machine get their work
 
     /// True if a snapshot has replaced the state of the machine.
@@ -153,6 +183,7 @@ public:
         schedule_.applied(machine_.applied(), raft.last_index());
         if (sender_) sender_->expire(pump_.now());
         pass_missed_point();
+        take_early_step();
         machine_.stay_within_disk(!is_saving() && is_due());
         show();
         return is_replaced;
@@ -177,7 +208,7 @@ public:
         else lender_->run();
     }
     void end(lane which) {
-        if (which == lane::save) return end_snapshot();
+        if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) {
             auto const bad = receiver_.end();
             if (bad.code == errc::store_full) receiver_.make_room();
@@ -205,6 +236,8 @@ public:
             auto const retry_at = schedule_.not_before();
             if (pump_.now() < retry_at && schedule_.is_due(machine_.applied_bytes(), retry_at))
                 at = std::min(at, retry_at);
+            if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
+            at = std::min(at, early_.deadline(pump_.now()));
         }
         return at;
     }
@@ -337,8 +370,35 @@ private:
         pump_.step([&](auto& core, auto&) { core.saved(saved_); });
         if (pump_.raft()->current_role() == role::leader) compare(pump_.raft()->self().id, saved_);
         auto const report = newest_report(now - maker_->since());
+        early_.on_saved(now, report.took);
         says_.tell(events::snapshot_made{report});
         callers_.on_ended(errc::ok, report);
+    }
+    void take_early_step() {
+        if (!early_.is_asked() || is_saving() || is_due() || !schedule_.may_begin(pump_.now()))
+            return;
+        auto const& newest = schedule_.newest();
+        auto const step = early_.next({.keeps_only_newest = schedule_.keeps_only_newest(),
+                                       .is_held = pump_.raft()->base().index < newest.at.index,
+                                       .has_new_entries = newest.at.index < machine_.applied(),
+                                       .new_bytes = schedule_.new_bytes(machine_.applied_bytes()),
+                                       .state_bytes = newest.digest.bytes},
+                                      pump_.now());
+        if (step == early_compaction::step::save) schedule_.hurry();
+        if (step == early_compaction::step::verify)
+            maker_.get_or_make(shelf_, machine_.traits().freezes).begin_verifying(newest);
+    }
+    /// The log relies only on a snapshot that is intact (rule: damaged-snapshot-is-replaced).
+    void end_verifying() {
+        maker_->end_job();
+        auto const read = maker_->take_damage();
+        if (!is_at_work()) return;  // the reading may have ended early
+        if (read.second) {
+            schedule_.failed(pump_.now());
+            return lose(read);
+        }
+        schedule_.keep_only(read.first);
+        cut_log();
     }
     snapshot_report newest_report(duration took) const {
         auto const& newest = schedule_.newest();
@@ -409,6 +469,7 @@ private:
     machine_lane<Policies>& machine_;
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
+    early_compaction early_;
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;

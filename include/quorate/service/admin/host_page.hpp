@@ -34,6 +34,9 @@ inline page_verdict verdict_of(host_status const& s) {
                 "It reads its log and starts replicas."};
     if (run_state::running < s.state)
         return {severity::neutral, "This host is shutting down", "It serves no requests."};
+    if (disk_level::full <= s.disk.level)
+        return {severity::bad, "This host's disk is nearly full",
+                "Its groups reject writes. Free space, or move or destroy some groups."};
     if (s.is_full)
         return {severity::bad, "This host is full",
                 "Its groups reject writes. Move or destroy some, or raise live_bytes_max."};
@@ -44,6 +47,9 @@ inline page_verdict verdict_of(host_status const& s) {
                 counted(troubled, "group needs", "groups need") + " attention",
                 down == 0 ? "All links to other hosts are up."
                           : counted(down, "host is", "hosts are") + " unreachable from here."};
+    if (s.disk.level == disk_level::low)
+        return {severity::warning, "This host's disk is running low",
+                "Free space or move groups away, before its groups reject writes."};
     if (s.groups == 0)
         return {severity::neutral, "This host has no groups",
                 "Create groups or move replicas here with quoratectl."};

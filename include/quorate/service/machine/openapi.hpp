@@ -25,15 +25,7 @@ namespace quorate::inline v1::service {
 
 /// A status that is not a success.
 struct openapi_error {
-    enum class scope : std::uint8_t {
-        all,
-        posts,
-        credentials,
-        operations,
-        commands,
-        writes,
-        host_writes
-    };
+    enum class scope : std::uint8_t { all, posts, credentials, operations, commands, writes };
     std::string_view status;
     scope of;
     std::string_view description;
@@ -60,7 +52,7 @@ inline constexpr auto openapi_errors = [] {
         {"431", all, "Rejected: the header fields are too large."},
         {"500", operations, "Rejected: the program has thrown an exception."},
         {"503", posts, "Rejected for now: try again, here or at another server."},
-        {"507", host_writes, "Rejected: the host is full, until an operator makes room."},
+        {"507", writes, "Rejected: a disk or host is full, until an operator makes room."},
         {"520", writes,
          "Unknown: the write may have been applied, or may be applied later. Repeat it only with "
          "the same session and number."},
@@ -143,7 +135,7 @@ private:
         write_integers_field();
         out_.end_array();
         write_body(*command.input);
-        write_applied(result_schema(command.output), {commands, operations, writes, host_writes});
+        write_applied(result_schema(command.output), {commands, operations, writes});
     }
 
     void write_query(machine_operation const& query) {
@@ -178,14 +170,14 @@ private:
                    "Opens a session, in which each write is applied at most once. Needs the right "
                    "`write`.");
         write_empty_body();
-        write_applied(object({{"session", id_schema()}}), {writes, host_writes});
+        write_applied(object({{"session", id_schema()}}), {writes});
         begin_post("sessions/close", "sessions", "close_session",
                    "Closes a session. Needs the right `write`.");
         out_.key("parameters").begin_array();
         write_parameter(session_field(), true);
         out_.end_array();
         write_empty_body();
-        write_applied(std::string{null_schema}, {writes, host_writes});
+        write_applied(std::string{null_schema}, {writes});
     }
 
     void write_ready() {
@@ -224,9 +216,7 @@ private:
         out_.end_object();
     }
 
-    bool applies(openapi_error const& e) const {
-        return e.of == credentials ? needs_credentials_ : e.of != host_writes || is_host_;
-    }
+    bool applies(openapi_error const& e) const { return e.of != credentials || needs_credentials_; }
     std::string_view description_of(openapi_error const& e) const {
         return is_host_ && e.status == "404" ? "Rejected: this host has no replica of the group "
                                                "(`wrong_group`), or no such route."

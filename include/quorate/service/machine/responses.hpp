@@ -31,6 +31,7 @@ inline unsigned http_status_of(errc error) {
         case errc::command_too_large: return 413;
         case errc::command_refused: return 422;
         case errc::machine_failed: return 500;
+        case errc::store_full:
         case errc::host_full: return 507;
         // Tools and proxies repeat a request after 503 (rule: unknown-is-not-503).
         case errc::outcome_unknown: return 520;

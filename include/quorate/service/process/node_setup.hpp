@@ -38,6 +38,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     n.core.heartbeat_interval = std::chrono::milliseconds{o.heartbeat};
     n.core.fast_failover = o.fast_failover;
     n.snapshot_log_bytes = std::uint64_t{o.snapshot_log} << 20U;
+    n.disk_reserve_bytes = std::uint64_t{o.disk_reserve} << 20U;
     n.store.directory = o.directory;
     n.store.direct_writes = o.direct_writes;
     n.transport.listen = place.listen;

@@ -70,6 +70,7 @@ struct process_options {
     std::uint32_t election_wait = not_given;
     bool help = false;
     bool fast_failover = true;
+    std::uint32_t disk_reserve = 256;  ///< in MiB
 };
 
 }  // namespace quorate::inline v1::service

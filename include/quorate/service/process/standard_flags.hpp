@@ -213,6 +213,11 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
            "removed; default " +
                std::to_string(o.snapshot_log),
            number_into(o.snapshot_log)});
+    t.add({"--disk-reserve", "MIB",
+           "the cluster rejects writes while this node's disk has less free space than MIB "
+           "mebibytes plus a snapshot. With 0, the node stops when its disk is full; default " +
+               std::to_string(o.disk_reserve),
+           number_into(o.disk_reserve)});
     t.add({"--no-direct-writes", "",
            "writes the log through the page cache, and syncs it on a separate thread",
            assign_to(o.direct_writes, false)});
