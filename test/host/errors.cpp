@@ -2,8 +2,17 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
+#include <fstream>
+#include <future>
+#include <map>
+#include <numeric>
 #include <string>
+#include <vector>
 #include "fleet.hpp"
+
+#ifdef __linux__
+#include <sys/mount.h>
+#endif
 
 BOOST_FIXTURE_TEST_SUITE(host_errors, host_test::fleet<>)
 
@@ -111,21 +120,125 @@ BOOST_AUTO_TEST_CASE(a_host_with_too_many_groups_refuses_creations_and_moves_fro
     BOOST_TEST(write(2, {1}, 1));
 }
 
+template <class Host>
+error_code propose(Host& host, group_id group, std::uint64_t number) {
+    auto const node = host.find(group);
+    if (!node) return errc::wrong_group;
+    return completed([&](auto h) { node->async_propose(number, std::move(h)); });
+}
+/// Writes the numbers from 1 to `count`, all at once.
+template <class Host>
+void fill(Host& host, group_id group, std::uint64_t count) {
+    std::vector<std::uint64_t> missing(count);
+    std::iota(missing.begin(), missing.end(), 1);
+    BOOST_REQUIRE(eventually([&] {
+        auto const node = host.find(group);
+        std::map<std::uint64_t, std::future<error_code>> writes;
+        for (auto const n : missing)
+            writes[n] = started([&](auto h) { node->async_propose(n, std::move(h)); });
+        std::erase_if(missing, [&](std::uint64_t n) { return !result_of(writes[n]); });
+        return missing.empty();
+    }));
+}
+
+// (rule: limits-reject-before-the-append)
+BOOST_AUTO_TEST_CASE(a_group_above_its_log_limit_opens_and_may_have_a_larger_state) {
+    open_all(1);
+    BOOST_REQUIRE(!create(1, {1}, members({1})));
+    fill(at(1), {1}, 600);
+    BOOST_REQUIRE(!stop(1));
+    configure = [](auto& o) {
+        o.group_log_bytes_max = 4096;
+        o.node.entry_bytes_max = 100;
+    };
+    BOOST_REQUIRE(!open(1));
+    fill(at(1), {1}, 700);
+    BOOST_TEST(read(1, {1}).all.size() == 700U);
+    BOOST_TEST(eventually([&] {
+        auto const s = at(1).find({1})->status();
+        return s.last_index - s.base < 100;
+    }));
+}
+
+// (rule: compaction-comes-first)
+BOOST_AUTO_TEST_CASE(a_host_that_is_full_of_applied_entries_compacts_its_idle_groups) {
+    open_all(1);
+    for (std::uint64_t g = 1; g <= 3; ++g) {
+        BOOST_REQUIRE(!create(1, {g}, members({1})));
+        fill(at(1), {g}, 200);
+    }
+    BOOST_REQUIRE(!stop(1));
+    configure = [](auto& o) { o.live_bytes_max = 16'000; };
+    BOOST_REQUIRE(!open(1));
+    BOOST_REQUIRE(eventually([&] { return at(1).status().log.live_bytes < 16'000; }));
+    BOOST_TEST(write(1, {1}, 201));
+    BOOST_REQUIRE(!stop(1));
+    BOOST_REQUIRE(!open(1));
+    for (std::uint64_t g = 2; g <= 3; ++g) BOOST_TEST(read(1, {g}).all.size() == 200U);
+}
+
+#ifdef __linux__
+// (rule: full-disks-stop-writes)
+BOOST_AUTO_TEST_CASE(a_follower_with_a_low_disk_stops_writes_but_not_reads_moves_or_destruction) {
+    auto const small = directory.path() + "/small";
+    std::filesystem::create_directory(small);
+    if (::mount("tmpfs", small.c_str(), "tmpfs", 0, "size=32m") != 0) {
+        BOOST_TEST_MESSAGE("skipped: no permission to mount a tmpfs for a host with a low disk");
+        return;
+    }
+    struct unmount {
+        std::string const& path;
+        ~unmount() { ::umount2(path.c_str(), MNT_DETACH); }
+    } const guard{small};
+    configure = [&](auto& o) {
+        if (o.id.value == 3) o.directory = small + "/data";
+    };
+    open_all(3);
+    auto led_by_1 = members();
+    led_by_1[0].priority = 1;
+    for (std::uint64_t g = 1; g <= 3; ++g) BOOST_REQUIRE(!create(1, {g}, led_by_1));
+    BOOST_REQUIRE(write(3, {1}, 1));
+    auto const leave_free = [&](std::uintmax_t mebibytes) {
+        std::string const filler(std::filesystem::space(small).available - (mebibytes << 20U), 'x');
+        std::ofstream{small + "/filler", std::ios::app} << filler;
+    };
+
+    leave_free(7);
+    BOOST_REQUIRE(eventually([&] { return propose(at(1), {1}, 1) == errc::host_full; }));
+    BOOST_TEST((at(3).status().is_full && at(3).status().disk.level == disk_level::full));
+    BOOST_TEST(says(create(3, {4}, members({3})), errc::host_full, "disk of host 3"));
+    BOOST_TEST(write(2, {1}, 0));
+    BOOST_TEST(read(3, {1}).all.contains(0));
+    BOOST_TEST(until_done(3, {1}, [](auto& n, auto h) { n.async_take_snapshot(std::move(h)); }));
+    BOOST_TEST(at_leader({2}, [](auto& host, auto h) { host.async_destroy({2}, std::move(h)); }));
+    BOOST_REQUIRE(change({3}, {1, 2}));
+    BOOST_TEST(write(1, {3}, 1));
+
+    leave_free(1);
+    BOOST_TEST(eventually([&] { return propose(at(1), {1}, 0) == errc::host_full; }));
+    std::filesystem::remove(small + "/filler");
+    BOOST_TEST(write(3, {1}, 2));
+}
+#endif
+
 // (rule: full-hosts-stop-writes)
 BOOST_AUTO_TEST_CASE(a_full_follower_stops_the_writes_of_its_groups_until_one_has_moved) {
-    configure = [](auto& o) { o.live_bytes_max = o.id.value == 3 ? 4096 : 1U << 30U; };
     open_all(3);
     auto led_by_1 = members();
     led_by_1[0].priority = 1;
     for (std::uint64_t g = 1; g <= 2; ++g) BOOST_REQUIRE(!create(1, {g}, led_by_1));
     auto const rejects = [&](std::uint64_t id, group_id group, std::uint64_t number) {
-        auto const node = at(id).find(group);
-        return node && completed([&](auto h) { node->async_propose(number, std::move(h)); }) ==
-                           errc::host_full;
+        return propose(at(id), group, number) == errc::host_full;
     };
-    std::uint64_t number = 1;
-    BOOST_REQUIRE(write(1, {1}, number));
-    BOOST_REQUIRE(eventually([&] { return rejects(1, {1}, ++number); }));
+    std::uint64_t const number = 600;  // so that even the compacted state exceeds the limit
+    fill(at(1), {1}, number);
+    BOOST_REQUIRE(read(3, {1}).all.size() == number);
+    BOOST_REQUIRE(read(3, {2}).all.empty());
+    BOOST_REQUIRE(!stop(3));
+    configure = [](auto& o) { o.live_bytes_max = 4096; };
+    BOOST_REQUIRE(!open(3));
+    BOOST_REQUIRE(eventually([&] { return rejects(1, {1}, number); }));
+    BOOST_TEST(write(2, {1}, 0));                                     // frees space
     BOOST_TEST(eventually([&] { return rejects(2, {1}, number); }));  // forwarded
     BOOST_TEST(eventually([&] { return rejects(1, {2}, 1); }));
     BOOST_TEST((at(3).status().is_full && !at(1).status().is_full));

@@ -38,6 +38,7 @@ struct numbers {
         all.insert(n);
         return group;
     }
+    static bool frees_space(command n) { return n == 0; }
     void save(writer& out) const { encode(out, all); }
     void load(reader& in) { decode(in, all); }
 

@@ -182,6 +182,19 @@ tests:
         exp_alerts:
           - exp_labels: {job: quorate, instance: s, severity: ticket}
             exp_annotations: {summary: "s: its clock is 1m 0s ahead or behind"}
+  - name: a disk runs low
+    interval: 1m
+    input_series:
+      - series: 'quorate_disk_low{job="quorate", instance="a"}'
+        values: 0+0x9 1+0x9
+    alert_rule_test:
+      - {eval_time: 7m, alertname: QuorateDiskLow}
+      - eval_time: 15m
+        alertname: QuorateDiskLow
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, severity: page}
+            exp_annotations: {summary: "a is running out of disk space, which stops writes"}
+
   - name: hosts of many groups
     interval: 1m
     input_series:
@@ -209,4 +222,4 @@ tests:
         alertname: QuorateHostFull
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
-            exp_annotations: {summary: "a has reached live_bytes_max, so its groups reject writes"}
+            exp_annotations: {summary: "a is full, so its groups reject writes"}

@@ -64,3 +64,17 @@ struct catch_all : base {
 auto const catch_all_admits = quorate::machines::is_admissible<catch_all>({});
 // warning: the template needs gets the whole command
 auto const catch_all_needs = quorate::service::right_for<catch_all>({});
+
+struct frees_on_object : base {
+    static bool frees_space(take const&);
+    bool frees_space(tick const&) const;
+};
+// warning: frees_space is ignored for some or all commands
+auto const frees_on_object_marks = quorate::machines::marks_freeing_commands<frees_on_object>();
+
+struct frees_in_private : base {
+private:
+    static bool frees_space(command const&);
+};
+// warning: frees_space is ignored
+auto const frees_in_private_marks = quorate::machines::marks_freeing_commands<frees_in_private>();

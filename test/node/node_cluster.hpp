@@ -59,6 +59,9 @@ struct test_disk {
     std::uint64_t bytes_used = 0;  ///< what open says that the log takes
     bool cuts_nothing = false;     ///< a crash came before it could
     bool forgets_memory = false;   ///< load finds nothing, so that every entry comes from read
+    std::optional<quorate::disk_space> space;
+    int measurements = 0;
+    std::uint64_t log_limit = ~std::uint64_t{0};
 };
 
 /// A store on such a disk, with blocking calls as a real one has.
@@ -104,6 +107,11 @@ struct test_store {
         found.first.bytes = disk->bytes_used;
         return found;
     }
+    std::optional<quorate::disk_space> free_space() {
+        ++disk->measurements;
+        return disk->space;
+    }
+    quorate::log_quota quota() const { return {disk->kept.bytes(), disk->log_limit}; }
     void close() {}
 
     test_disk* disk;

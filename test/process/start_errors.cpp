@@ -216,6 +216,7 @@ BOOST_AUTO_TEST_CASE(damage_below_what_was_durable_is_refused_with_its_place) {
 
 BOOST_AUTO_TEST_CASE(a_full_disk_stops_the_node_and_not_the_process) {
     cluster c{3};
+    c.options.insert(c.options.end(), {"--disk-reserve", "0"});
     std::filesystem::create_directory(c.directory(3));
     if (::mount("tmpfs", c.directory(3).c_str(), "tmpfs", 0, "size=48m") != 0) {
         BOOST_TEST_MESSAGE(

@@ -117,12 +117,15 @@ run_clients() { # sends a million exactly-once writes while servers are killed, 
         $clang/client '--run_test=client_faults/counted_writes*'
 }
 
-start_groups() { test/groups/levels.py --help; } # CI runs the other scripts with few groups
+start_groups() { # CI runs the other scripts with few groups
+    test/groups/levels.py --help && test/groups/large_state.py --help
+}
 run_groups() { # writes to thousands of groups while their hosts are killed, drained or replaced
     built demo shard_server quoratectl && built clang group_server newer_shard_server || return
     check test/groups/operation.py $demo/{shard_server,quoratectl} --groups 3000
     check test/groups/faults.py $clang/group_server --groups 1000 --seconds 600
     check test/groups/small_states.py $clang/group_server --groups 10000
+    check test/groups/large_state.py $demo/{shard_server,quoratectl}
     check test/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
 }
 

@@ -81,4 +81,27 @@ BOOST_AUTO_TEST_CASE(a_command_may_have_the_name_of_a_guard) {
     BOOST_TEST(admits<machine>({}));
 }
 
+namespace {
+struct frees_by_alternative : base {
+    static bool frees_space(take const& t) { return 0 < t.count; }
+};
+struct frees_in_both_forms : base {
+    static bool frees_space(command const& c) { return c.index() == 0 && std::get<0>(c).count < 0; }
+    static bool frees_space(take t) { return 0 < t.count; }
+};
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(only_the_alternatives_that_free_space_need_an_overload) {
+    using quorate::machines::is_freeing, quorate::machines::marks_freeing_commands;
+    static_assert(!marks_freeing_commands<base>());
+    static_assert(marks_freeing_commands<frees_by_alternative>());
+    static_assert(marks_freeing_commands<frees_in_both_forms>());
+    BOOST_TEST(is_freeing<frees_by_alternative>(take{1}));
+    BOOST_TEST(!is_freeing<frees_by_alternative>(take{0}));
+    BOOST_TEST(!is_freeing<frees_by_alternative>(add{-1}));
+    BOOST_TEST(is_freeing<frees_in_both_forms>(take{1}));
+    BOOST_TEST(is_freeing<frees_in_both_forms>(add{-1}));
+    BOOST_TEST(!is_freeing<frees_in_both_forms>(add{1}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

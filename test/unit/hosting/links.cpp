@@ -385,6 +385,10 @@ BOOST_FIXTURE_TEST_CASE(a_full_host_counts_for_its_groups_while_its_link_is_up, 
     BOOST_TEST(!node.end.has_full_member());
     pulse({.live_bytes = true});
     BOOST_TEST((node.end.has_full_member() && !elsewhere.end.has_full_member()));
+    pulse({.disk = true});
+    BOOST_TEST((node.end.has_full_member() && !node.end.has_exhausted_member()));
+    pulse({.disk = true, .exhausted = true});
+    BOOST_TEST((node.end.has_exhausted_member() && !elsewhere.end.has_exhausted_member()));
     host.wire.on_lost({2}, true);
     BOOST_TEST(!node.end.has_full_member());
 }

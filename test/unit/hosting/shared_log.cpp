@@ -341,7 +341,7 @@ BOOST_AUTO_TEST_CASE(a_quiet_log_writes_one_mark_and_then_has_no_timer) {
     BOOST_TEST(disk.changes == changes);
 }
 
-BOOST_AUTO_TEST_CASE(a_group_that_outgrows_its_bound_stops_alone) {
+BOOST_AUTO_TEST_CASE(a_group_that_outgrows_its_bound_is_told_so_and_keeps_its_entries) {
     crash_disk disk;
     rig r{crash_files{disk}, 1U << 20U, 1000};
     BOOST_REQUIRE(!r.open());
@@ -349,7 +349,8 @@ BOOST_AUTO_TEST_CASE(a_group_that_outgrows_its_bound_stops_alone) {
     auto& small = r.store_of(2);
     large.append(make_run(1, 1, 2, 500));
     small.append(make_run(1, 1, 1, 500));
-    BOOST_TEST((r.sync(large).code == errc::store_full));
+    BOOST_TEST((large.quota().is_reached() && !small.quota().is_reached()));
+    BOOST_TEST(!r.sync(large));
     BOOST_TEST(!r.sync(small));
     BOOST_TEST(r.failures.empty());
 }

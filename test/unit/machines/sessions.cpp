@@ -582,6 +582,7 @@ struct flag {
     using result = void;
     void apply(bool b) { calls += b ? 1 : 0; }
     static bool admissible(bool b) { return b; }
+    static bool frees_space(bool b) { return !b; }
     void save(writer& out) const { out(calls); }
     void load(reader& in) { in(calls); }
     int calls = 0;
@@ -602,6 +603,9 @@ BOOST_AUTO_TEST_CASE(any_command_and_any_result_will_do) {
     BOOST_TEST(!sessions<flag>::admissible(once<bool>{s, 1, false, 1}));
     BOOST_TEST(!sessions<flag>::admissible(false));
     BOOST_TEST(sessions<flag>::admissible(open_session{}));
+    BOOST_TEST(!sessions<flag>::frees_space(c));
+    BOOST_TEST(sessions<flag>::frees_space(once<bool>{s, 1, false, 1}));
+    BOOST_TEST(sessions<flag>::frees_space(open_session{}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
     auto const& write = at(all, {"paths", "/v1/commands/a-b", "post"});
     auto const& read = at(all, {"paths", "/v1/queries/a-b", "post"});
     std::string const common = "200 400 403 404 405 408 409 411 413 415 431 503 401 ";
-    BOOST_TEST(keys(write.at("responses")) == common + "422 500 520 ");
+    BOOST_TEST(keys(write.at("responses")) == common + "422 500 507 520 ");
     BOOST_TEST(keys(read.at("responses")) == common + "500 ");
     BOOST_TEST(parameters(write) == "Quorate-Session Quorate-Number Quorate-Integers ");
     BOOST_TEST(parameters(read) == "at_least within unlike Quorate-Integers ");

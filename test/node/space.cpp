@@ -1,0 +1,212 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// (rule: limits-reject-before-the-append)
+#include <algorithm>
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <string>
+#include <vector>
+#include "node_cluster.hpp"
+
+/// Nodes whose disks run low, and whose logs have a limit.
+BOOST_AUTO_TEST_SUITE(node_space)
+
+using namespace quorate_test;
+using quorate::disk_level;
+
+namespace {
+
+/// A command adds so many bytes to the state, or removes them.
+struct pile {
+    using command = std::int64_t;
+    using result = void;
+    void apply(command n) { bytes.resize(static_cast<std::size_t>(std::ssize(bytes) + n), 'x'); }
+    static bool frees_space(command n) { return n < 0; }
+    void save(quorate::writer& out) const { out(bytes); }
+    void load(quorate::reader& in) { in(bytes); }
+    std::string bytes;
+};
+
+constexpr std::uint64_t mebibyte = 1U << 20U;
+constexpr std::uint64_t limit = 2000;
+
+/// A base class, so that the lines outlive the nodes.
+struct notices {
+    std::vector<std::string> lines;
+};
+struct piles : notices, basic_cluster<test_policies, pile> {
+    piles() {
+        for (std::uint64_t id = 1; id <= 3; ++id) {
+            auto o = options(id, *this);
+            o.observer.lines = &lines;
+            make(id, std::move(o));
+        }
+        BOOST_REQUIRE(bootstrap());
+    }
+    error_code write(std::uint64_t at, std::int64_t n) {
+        outcome_of_call<void> one;
+        (*this)[at].async_propose(n, one.handler());
+        BOOST_REQUIRE(until([&] { return one.calls != 0; }));
+        return one.ec;
+    }
+    std::size_t read(std::uint64_t at) {
+        outcome_of_call<std::size_t> one;
+        (*this)[at].async_read([](pile const& m) { return m.bytes.size(); }, one.handler());
+        BOOST_REQUIRE(until([&] { return one.calls != 0; }));
+        return one.ec ? 0 : one.value;
+    }
+    error_code take_snapshot(std::uint64_t at) {
+        outcome_of_call<quorate::snapshot_report> taken;
+        (*this)[at].async_take_snapshot(taken.handler());
+        BOOST_REQUIRE(until([&] { return taken.calls != 0; }));
+        return taken.ec;
+    }
+    /// Waits until the node has measured it, and has told its leader.
+    void leave_free(std::uint64_t id, std::uint64_t bytes) {
+        disk(id).space = {bytes, 10'000 * mebibyte};
+        pass(1300ms);
+    }
+    bool has_said(char const* text) const {
+        return std::ranges::any_of(
+            lines, [&](std::string const& line) { return line.find(text) != std::string::npos; });
+    }
+};
+
+}  // namespace
+
+// (rule: full-disks-stop-writes)
+BOOST_AUTO_TEST_CASE(a_low_disk_warns_and_then_rejects_all_writes_but_those_that_free_space) {
+    for (bool const is_at_leader : {true, false}) {
+        piles c;
+        auto const low = is_at_leader ? c.leader() : c.follower();
+        c.leave_free(low, 400 * mebibyte);
+        BOOST_TEST(c.has_said("writes will be rejected"));
+        BOOST_TEST(!c.write(low, 10));
+
+        c.leave_free(low, 200 * mebibyte);
+        BOOST_TEST((c[low].status().disk.level == disk_level::full));
+        for (std::uint64_t id = 1; id <= 3; ++id) {
+            BOOST_TEST(c.write(id, 1) == error_code{errc::store_full});
+            BOOST_TEST(!c.write(id, -1));
+        }
+        BOOST_TEST(c.read(low) == 7U);
+        BOOST_TEST(!c.take_snapshot(low));
+
+        c.leave_free(low, 10 * mebibyte);
+        BOOST_TEST(c.write(c.leader(), -1) == error_code{errc::store_full});
+        c.leave_free(low, 1000 * mebibyte);
+        BOOST_TEST(!c.write(low, 1));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(writes_resume_when_the_member_with_the_full_disk_is_gone) {
+    piles c;
+    auto const low = c.follower();
+    c.leave_free(low, 200 * mebibyte);
+    BOOST_TEST(c.write(c.leader(), 1) == error_code{errc::store_full});
+    c.destroy(low);
+    c.pass(1100ms);
+    BOOST_TEST(!c.write(c.leader(), 1));
+}
+
+BOOST_AUTO_TEST_CASE(the_disk_keeps_room_for_a_snapshot_and_is_not_measured_per_write) {
+    piles c;
+    auto const leader = c.leader();
+    auto const before = c.disk(leader).measurements;
+    for (int i = 0; i < 20; ++i) BOOST_REQUIRE(!c.write(leader, 200));
+    BOOST_TEST(c.disk(leader).measurements <= before + 1);
+    BOOST_REQUIRE(!c.take_snapshot(leader));
+    c.leave_free(leader, 256 * mebibyte + 3000);
+    BOOST_TEST(c.write(leader, 1) == error_code{errc::store_full});
+}
+
+// (rule: compaction-comes-first)
+BOOST_AUTO_TEST_CASE(a_full_disk_keeps_one_snapshot_which_shrinks_with_the_state) {
+    piles c;
+    auto const low = c.follower();
+    for (int i = 0; i < 2; ++i) {
+        BOOST_REQUIRE(!c.write(low, 500));
+        BOOST_REQUIRE(!c.take_snapshot(low));
+    }
+    c.leave_free(low, 200 * mebibyte);
+    BOOST_REQUIRE(!c.write(low, -990));
+    c.pass(1300ms);
+    auto const kept = c.disk(low).snapshots.list();
+    BOOST_REQUIRE(kept.size() == 1U);
+    BOOST_TEST(kept.front().digest.bytes < 100U);
+    BOOST_TEST(c.disk(low).kept.bytes() == 0U);
+}
+
+// (rule: damaged-snapshot-is-replaced)
+BOOST_AUTO_TEST_CASE(the_log_is_not_compacted_up_to_a_snapshot_that_cannot_be_read) {
+    piles c;
+    auto const low = c.follower();
+    BOOST_REQUIRE(!c.write(low, 1));
+    BOOST_REQUIRE(!c.take_snapshot(low));
+    c.disk(low).snapshots.unreadable = {errc::store_corrupt, "damaged"};
+    c.disk(low).space = {200 * mebibyte, 10'000 * mebibyte};
+    BOOST_REQUIRE(c.until([&] { return c.has_said("damaged"); }));
+    BOOST_TEST(!c[low].status().base);
+    BOOST_TEST(c.until([&] { return c[low].status().base == c[low].status().applied; }));
+}
+
+BOOST_AUTO_TEST_CASE(a_log_stays_below_its_limit_although_the_state_is_larger) {
+    piles c;
+    for (std::uint64_t id = 1; id <= 3; ++id) c.disk(id).log_limit = limit;
+    std::uint64_t longest = 0;
+    BOOST_REQUIRE(!c.write(c.leader(), 2 * limit));
+    for (int i = 0; i < 100; ++i) {
+        BOOST_REQUIRE(!c.write(c.leader(), 1));
+        for (std::uint64_t id = 1; id <= 3; ++id)
+            longest = std::max(longest, c.disk(id).kept.bytes());
+    }
+    BOOST_TEST(longest < limit);
+}
+
+BOOST_AUTO_TEST_CASE(a_leader_that_cannot_compact_rejects_writes_until_it_can) {
+    piles c;
+    auto const leader = c.leader();
+    c.disk(leader).log_limit = limit;
+    c.disk(leader).snapshots.refuses = {errc::store_io, "no disk"};
+    std::vector<outcome_of_call<void>> burst(100);
+    for (auto& one : burst) c[leader].async_propose(1, one.handler());
+    c.pass(100ms);
+    BOOST_TEST(!burst.front().ec);
+    BOOST_TEST(burst.back().ec == error_code{errc::queue_full});
+    BOOST_TEST(c.disk(leader).kept.bytes() < limit + 100);
+    BOOST_TEST(c.write(c.follower(), -1) == error_code{errc::queue_full});
+    c.disk(leader).snapshots.refuses = {};
+    BOOST_TEST(c.until([&] { return !c.write(leader, 1); }));
+}
+
+BOOST_AUTO_TEST_CASE(a_follower_that_cannot_compact_lags_and_the_others_go_on) {
+    piles c;
+    auto const slow = c.follower();
+    c.disk(slow).log_limit = limit;
+    c.disk(slow).snapshots.refuses = {errc::store_io, "no disk"};
+    for (int i = 0; i < 120; ++i) BOOST_REQUIRE(!c.write(c.leader(), 1));
+    BOOST_TEST(c.disk(slow).kept.bytes() < 2 * limit);
+    c.disk(slow).snapshots.refuses = {};
+    BOOST_TEST(c.read(slow) == 120U);
+}
+
+BOOST_AUTO_TEST_CASE(logs_that_are_far_above_their_limit_at_the_start_recover) {
+    piles c;
+    for (int i = 0; i < 100; ++i) BOOST_REQUIRE(!c.write(c.leader(), 1));
+    for (std::uint64_t id = 1; id <= 3; ++id) c.destroy(id);
+    c.settle();
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        c.disk(id).log_limit = limit / 2;
+        c.make(id);
+        c[id].async_open([](error_code, quorate::start_report) {});
+    }
+    bool is_written = false;
+    BOOST_REQUIRE(c.until([&] { return is_written = is_written || !c.write(1, 1); }));
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        BOOST_TEST(c.read(id) == 101U);
+        BOOST_TEST(c.disk(id).kept.bytes() < limit / 2);
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,34 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <optional>
+#include <quorate/hosting/host_disk.hpp>
+#include <string>
+
+BOOST_AUTO_TEST_SUITE(hosting_host_disk)
+
+using namespace quorate;
+using namespace std::chrono_literals;
+
+BOOST_AUTO_TEST_CASE(the_four_largest_snapshots_need_room) {
+    struct files {
+        static std::optional<disk_space> free_space(std::string const&) {
+            return disk_space{19U << 20U, 100U << 20U};
+        }
+    };
+    hosting::host_disk<files> disk{{}, "d", 2U << 20U};
+    auto const measure = [&](instant now) {
+        BOOST_REQUIRE(disk.begin(now, 0));
+        disk.measure();
+        return disk.end();
+    };
+    for (std::uint64_t g = 1; g <= 6; ++g) disk.expect_snapshot({g}, g << 20U);
+    BOOST_TEST(measure({}).starts_with("the disk has 19 MiB free and needs 20 MiB"));
+    disk.expect_snapshot({6}, 0);
+    measure(instant{1s});
+    BOOST_TEST(disk.watch().status().needed_bytes == 16U << 20U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
