@@ -85,6 +85,11 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires soon, or has expired"
+      - alert: QuorateDiskLow
+        expr: quorate_disk_low == 1
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} is running out of disk space, which stops writes"
       - alert: QuorateSnapshotFails
         expr: quorate_snapshot_failing == 1
         for: 15m
@@ -124,4 +129,4 @@ groups:
         expr: quorate_host_full == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has reached live_bytes_max, so its groups reject writes"
+          summary: "{{ $labels.instance }} is full, so its groups reject writes"
