@@ -105,6 +105,12 @@ public:
     void sends(snapshot_id const& what, instant until) {
         if (what == older_ && what != newest_) not_before_ = std::max(not_before_, until);
     }
+    /// The log is full, so the next one no longer waits for such a member. False if it did not.
+    bool end_sending_pause(instant now) {
+        if (may_begin(now) || pause_ != duration{}) return false;
+        not_before_ = now;
+        return true;
+    }
     /// It is durable. False if the node has a newer one by now.
     bool taken(snapshot_id const& id) {
         pause_ = {};

@@ -142,4 +142,15 @@ BOOST_AUTO_TEST_CASE(after_a_failure_the_next_try_waits_longer_and_longer) {
     BOOST_TEST((s.pause() == 0s));
 }
 
+BOOST_AUTO_TEST_CASE(a_full_log_ends_the_pause_for_a_receiver_but_not_that_after_a_failure) {
+    quorate::instant const now{};
+    quorate::snapshot_id const older{{{1}, {5}}, {}};
+    quorate::driver::snapshot_schedule s{100};
+    s.begin({{{1}, {9}}, {}}, older);
+    s.sends(older, now + std::chrono::seconds{10});
+    BOOST_TEST((s.end_sending_pause(now) && s.may_begin(now)));
+    s.failed(now);
+    BOOST_TEST((!s.end_sending_pause(now) && !s.may_begin(now)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
