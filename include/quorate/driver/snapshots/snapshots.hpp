@@ -138,9 +138,8 @@ public:
         bool const lags = machine_.applied() < pump_.raft()->stable_index();
         early_.ask(lags ? compaction_need::trim : compaction_need::forced);
         // A member that receives a snapshot slowly must not stop the writes.
-        bool const is_sending =
-            schedule_.pause() == duration{} && !schedule_.may_begin(pump_.now());
-        if (log.is_reached() && (is_sending || pump_.raft()->base().index < cut_to()))
+        if (!log.is_reached()) return;
+        if (schedule_.end_sending_pause(pump_.now()) || pump_.raft()->base().index < cut_to())
             leave_slowest();
     }
     /// The disk space that snapshots will still take, if the state grows as fast as the log.
