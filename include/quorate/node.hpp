@@ -50,6 +50,9 @@ namespace quorate::inline v1 {
 /// uncalled. The memory of an operation comes from the associated allocator of its handler, but for
 /// its place in the queue of the executor. The error_code is the first argument; a value beside an
 /// error is default-made.
+///
+/// A deferred call may start after this handle is destroyed, and then completes as at a stopped
+/// node. As with any I/O object, no call may start after the execution context is destroyed.
 template <class Machine, class Policies>
 class node : public former_calls<node<Machine, Policies>> {
     // First of all: else the compiler would speak of what stands behind, in its own words.
@@ -223,7 +226,7 @@ public:
     /// much, which may take long on a node that is cut off: cancel it. Further errors:
     /// wrong_cluster (the position is of another cluster, such as the one before a restore: read
     /// without one), position_unknown (no leader has that entry), and no_leader (this node was
-    /// removed).
+    /// removed, or has not joined a cluster yet).
     template <class Query, class Token = default_token>
     auto async_read(Query query, at_least state, Token&& token = default_token()) {
         return read_if(std::move(query), {state.seen, {}}, std::forward<Token>(token));

@@ -192,8 +192,8 @@ public:
         codecs::match(r, [this](auto& request) {
             if constexpr (requires { admin_.on(request, error_code{}); })
                 admin_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
-            else if constexpr (requires { snapshots_.on(request, true); })
-                snapshots_.on(request, conductor_.runs());
+            else if constexpr (requires { snapshots_.on(request, error_code{}); })
+                snapshots_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
             else if constexpr (requires { conductor_.on(request); }) conductor_.on(request);
             else this->on_request(request);
         });
@@ -214,6 +214,8 @@ public:
         else if (which == lane::machine) machine_.run();
         else snapshots_.run(which);
     }
+    /// See snapshots::queue().
+    bool queue_snapshot_job(lane which) { return snapshots_.queue(which); }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
         if (which == lane::disk) end_disk();
@@ -367,7 +369,9 @@ private:
         bool used = false;
         while (begin_disk()) {
             if constexpr (store_type::blocking) {
-                if (!engine.submit_sync()) engine.start_job(lane::disk);
+                // A host's node would run a submitted job on the strand, where nothing may block.
+                if (disk_use_ == disk_use::types || !engine.submit_sync())
+                    engine.start_job(lane::disk);
                 break;
             } else {
                 run_disk();

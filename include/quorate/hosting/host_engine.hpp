@@ -71,10 +71,13 @@ public:
         if (log_) all.log = log_->figures();
         return all;
     }
-    /// Calls `f(running_host&)` on the strand, unless the execution context is gone.
+    /// Calls `f(running_host&)` on the strand, unless the execution context is gone. A host that
+    /// has stopped and was destroyed has no strand, so `f` is then called in place. At a stopped
+    /// host, `f` must therefore change nothing, and only complete its operation.
     template <class F>
     void post(F f) {
-        home_.post([self = this->shared_from_this(), f = std::move(f)]() mutable { f(*self); });
+        auto call = [self = this->shared_from_this(), f = std::move(f)]() mutable { f(*self); };
+        if (!home_.try_post(call) && home_.has_context()) call();
     }
 
     // ---- what callers ask for
@@ -93,6 +96,7 @@ public:
             executor(), home_.strand(),
             {std::move(store), options_.disk, options_.clock, options_.observer,
              options_.log_slack_bytes, options_.group_log_bytes_max, options_.small_state_bytes_max,
+             options_.snapshot_jobs_max, options_.node.core.election_timeout,
              options_.disk_reserve_bytes});
         {
             std::lock_guard const lock{log_guard_};
@@ -140,6 +144,7 @@ public:
     }
     /// Other hosts learn the address in the next handshake, and not once for each group.
     void announce(std::string announced_addresses::*which, std::string address) {
+        if (is_abandoned_) return;
         announced_.*which = std::move(address);
         board_.announce(for_clients(announced_));
         if (replicas_) links_->introduce(identity());
@@ -197,6 +202,7 @@ private:
 
     void on_log_open(failure bad) {
         if (state_ != run_state::starting) return;
+        if (!bad) bad = log_->check_types(*maker_.traits);
         if (!bad) bad = links_->open(identity(), listener());
         if (bad) return fail(std::move(bad));
         notice(log_->note());
@@ -223,7 +229,24 @@ private:
                         board_.update([&](host_status& s) { s.certificate = own; });
                         notice(own.warning);
                     },
-                .limits = [this] { return check_limits(); }};
+                .limits = [this] { return check_limits(); },
+                .disk = [this] { return check_disk(); },
+                .screen =
+                    [this](group_id group, node_id from, introduction const& i,
+                           local_identity const& own) {
+                        return replicas_->screen(group, from, i, own);
+                    }};
+    }
+    disk_health check_disk() {
+        auto const health = log_->check_disk();
+        bool const is_hung = health == disk_health::hung;
+        if (std::exchange(is_disk_hung_, is_hung) == is_hung) return health;
+        board_.update([&](host_status& s) { s.is_disk_hung = is_hung; });
+        notice(is_hung ? codecs::concat({"the log in ", options_.directory,
+                                         " cannot be synced, so this host keeps its links down "
+                                         "until it can; check the disk, or replace the host"})
+                       : "the log is synced again, and this host rejoins its groups");
+        return health;
     }
     reached_limits check_limits() {
         auto const now = options_.clock.now();
@@ -294,6 +317,7 @@ private:
         if (state_ != run_state::stopping) enter(run_state::stopping);
         links_->close();
         if (replicas_) replicas_->stop_all();
+        if (log_) log_->stop_retrying();
         on_progress();
     }
     void close_log() {
@@ -312,10 +336,10 @@ private:
     }
     void release() {
         links_->release();
-        home_.cut();
-        home_.release();
+        home_.finish();
     }
     void on_context_gone() {
+        if (home_.is_finished()) return;  // nothing is left, and any thread may read this object
         home_.cut();
         home_.release();
         hand_over_timer_.reset();
@@ -344,6 +368,7 @@ private:
     failure failure_;
     compaction_planner planner_;
     bool is_at_live_limit_ = false;  ///< as the operator was told
+    bool is_disk_hung_ = false;
     bool is_closing_ = false;
     bool is_log_closing_ = false;
     bool is_abandoned_ = false;

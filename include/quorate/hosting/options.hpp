@@ -97,6 +97,10 @@ struct host_options {
     /// all later states of that replica, and all states of a durable machine. 0: always files.
     /// At most 1 MiB.
     std::uint64_t small_state_bytes_max = 64U << 10U;
+    /// How many jobs on snapshots are posted to `disk` at a time. As many again may save or load
+    /// states of more than 1 MiB. At least 1. The log never waits for a thread if `disk` has twice
+    /// this number, one more for backups, and one for the log.
+    std::uint32_t snapshot_jobs_max = 1;
     /// Bytes that stay free on the disk, besides room for the four largest snapshots; at most a
     /// quarter of the disk. With less, the host is full, as at `live_bytes_max`. Make it larger
     /// than the writes of half a second. 0: the disk is not measured, and the host stops when it is

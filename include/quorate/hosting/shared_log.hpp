@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <deque>
 #include <functional>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -24,12 +25,16 @@
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/compaction_planner.hpp>
+#include <quorate/hosting/disk_watch.hpp>
 #include <quorate/hosting/group_image.hpp>
 #include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/host_disk.hpp>
+#include <quorate/hosting/job_queue.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/log_figures.hpp>
+#include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/records.hpp>
+#include <quorate/hosting/shared_type_record.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/hosting/sync_waiters.hpp>
 #include <quorate/log_store.hpp>
@@ -90,6 +95,8 @@ public:
         /// The limit in each group's `log_quota`.
         std::uint64_t group_bytes_max = 256U << 20U;
         std::uint64_t small_state_bytes_max = 64U << 10U;  ///< as in host_options
+        std::uint32_t snapshot_jobs_max = 1;               ///< likewise
+        duration election_timeout = std::chrono::seconds{1};
         std::uint64_t disk_reserve_bytes = 256U << 20U;    ///< as in host_options
     };
 
@@ -122,6 +129,11 @@ public:
 
     incarnation store() const { return store_; }
     start_number start() const { return start_; }
+    /// Opens `types()`; see shared_type_record::open. Blocks while it reads two small files.
+    failure check_types(driver::machine_traits const& machine) {
+        return types_.open(settings_.store.files, settings_.store.directory, machine, store_);
+    }
+    shared_type_record<files_type>& types() { return types_; }
     /// One line for the operator, such as that a torn tail was cut; mostly empty.
     std::string note() const { return note_; }
     /// In ascending order. There are none while the log is not open.
@@ -144,6 +156,17 @@ public:
         journal_.drop(*image);
         space_.expect_snapshot(group, 0);
         directories_.drop(*image, journal_.last());
+        schedule();
+    }
+    /// The group's image, as it is staged; null unless has(group).
+    std::shared_ptr<group_image const> image_of(group_id group) const { return find(group); }
+    pending_change pending(group_id group) const {
+        return is_open_ ? journal_.pending(group) : pending_change{};
+    }
+    /// Stages it, if it differs from `pending(group)`. Does nothing unless has(group).
+    void save_pending(group_id group, pending_change const& now) {
+        if (!has(group) || now == pending(group)) return;
+        journal_.save_pending(group, now);
         schedule();
     }
     /// Posts `done` once everything staged so far is durable, or the log has failed or closed.
@@ -188,6 +211,23 @@ public:
         return all;
     }
 
+    /// See disk_watch::check().
+    disk_health check_disk() { return watch_.check(settings_.clock.now()); }
+    /// Posts a blocking job on snapshots to the disk's executor when its turn has come
+    /// (rule: snapshots-yield-to-the-log). Long jobs have their own turns, so that a large state
+    /// does not hold up the small ones.
+    void post_snapshot_job(std::function<void()> job, bool is_long) {
+        auto& queue = is_long ? long_jobs_ : short_jobs_;
+        if (settings_.disk) queue.post(*settings_.disk, std::move(job));
+        else queue.post(link_.executor(), std::move(job));
+    }
+
+    /// The host stops. From now on a shortage fails the log, because it may last, and the nodes
+    /// cannot stop while they wait for a sync. What was not synced is then lost, as in a crash.
+    void stop_retrying() {
+        is_stopping_ = true;
+        schedule();
+    }
     /// Syncs what is staged, unlocks the directory, and posts `done`. It may be called at any time
     /// once all nodes have stopped. If the log is closed already, `done` is called in place.
     void async_close(std::function<void()> done) {
@@ -271,6 +311,11 @@ private:
         waiters_.resume();  // some are left if a handler has thrown
     }
     void use_disk(instant now) {
+        if (is_stopping_ && disk_.is_short() && !failed_) {
+            on_failure_ = {};
+            fail({errc::not_running, "the host was stopped while its log waited for a shortage"});
+            schedule();
+        }
         bool const has_work = is_open_ && !failed_ &&
                               (journal_.has_records() || (journal_.is_cleaning() && !is_closing()));
         bool const is_idle = disk_.call() == disk_call::none;
@@ -285,6 +330,7 @@ private:
             disk_.want_mark();
         }
         if ((!is_open_ && !on_open_ && !is_closing()) || !disk_.begin(bool{failed_}, now)) return;
+        if (is_idle && is_open_) watch_.begin_call(now);
         if (is_idle && disk_.call() == disk_call::sync) {
             waiters_.begin_sync(journal_.last());
             mark_due_ = instant::max();
@@ -293,7 +339,7 @@ private:
     }
     void set_alarm() {
         auto const at = std::min(mark_due_, disk_.deadline());
-        if (at == instant::max()) return;
+        if (at == instant::max() || failed_) return;
         if (!alarm_.is_open()) alarm_.open(settings_.clock, link_.strand());
         alarm_.set(at, [self = pointer{this}] {
             self->alarm_.fired();
@@ -328,7 +374,8 @@ private:
         link_.hold();
         driver::blocking_job<shared_log> job{pointer{this},
                                              driver::job_allocator<std::byte>{job_memory_}, which};
-        if (settings_.disk) boost::asio::post(*settings_.disk, std::move(job));
+        if (which == removal_lane) post_snapshot_job(std::move(job), false);
+        else if (settings_.disk) boost::asio::post(*settings_.disk, std::move(job));
         else boost::asio::post(link_.executor(), std::move(job));
     }
     /// Blocks.
@@ -384,6 +431,7 @@ private:
             return schedule();
         }
         auto a = disk_.end(now);
+        watch_.end_call(now);
         if (was_short && !a.bad)
             tell(events::notice{"the shortage has passed, and the log goes on"});
         tell(events::disk_used{to_string(a.what), now - a.since});
@@ -478,8 +526,12 @@ private:
     journal journal_;
     snapshot_directories<files_type> directories_;
     host_disk<files_type> space_;
+    shared_type_record<files_type> types_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
+    disk_watch watch_{settings_.election_timeout};
+    job_queue short_jobs_{settings_.snapshot_jobs_max};
+    job_queue long_jobs_{settings_.snapshot_jobs_max};
     boost::intrusive_ptr<driver::job_memory> job_memory_{new driver::job_memory};
     work_progress progress_;  ///< of the opening
 
@@ -493,6 +545,7 @@ private:
     instant mark_due_ = instant::max();
     bool is_scheduled_ = false;
     bool is_open_ = false;
+    bool is_stopping_ = false;
     bool is_closed_ = false;
     failure failed_;
 

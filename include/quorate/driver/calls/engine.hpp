@@ -5,8 +5,11 @@
 
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <cassert>
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/fwd.hpp>
@@ -57,7 +60,7 @@ public:
     QUORATE_OF_ENGINE void cancel(cancellation c);
 
     /// These hand a request to the strand, or drop it if the context is gone. Requests are obeyed
-    /// in the order in which they came.
+    /// in the order in which they came. They complete even after the node was destroyed.
     QUORATE_OF_ENGINE void ask(requests::start<quorum> r);
     QUORATE_OF_ENGINE void ask(requests::transfer r);
     QUORATE_OF_ENGINE void ask(requests::change<quorum> r);
@@ -72,6 +75,16 @@ public:
     QUORATE_OF_ENGINE void ask(requests::announce r);
     QUORATE_OF_ENGINE void ask(requests::abandon r);
     QUORATE_OF_ENGINE void cancel_request(cancellation c);
+
+    /// Keeps `share` until all else of this engine is destroyed. A node that owns its execution
+    /// context uses it to keep that context for its servers and deferred calls. Call it before any
+    /// other thread uses the engine. Precondition: it was not called before.
+    template <class Share>
+    void keep_alive(Share share) {
+        assert(!context_share_);
+        context_share_ = {new Share{std::move(share)},
+                          [](void* s) { delete static_cast<Share*>(s); }};
+    }
 
     /// The error of a read whose query threw this.
     QUORATE_OF_ENGINE static error_code query_threw(std::string_view what);
@@ -89,22 +102,10 @@ private:
     }
     QUORATE_OF_ENGINE static void destroy(engine const*) noexcept;
 
+    std::unique_ptr<void, void (*)(void*)> context_share_{nullptr, nullptr};
     executor_type executor_;
     std::atomic<std::uint64_t> last_id_{0};
     mutable std::atomic<std::uint32_t> shares_{0};
-};
-
-/// Gives the engine of a node to what is built beside the node (backups/take.hpp).
-struct engine_access {
-    template <class Node>
-    static auto const& of(Node const& n) {
-        return n.engine_;
-    }
-    /// Makes the node of a new engine, which must have a state machine of the node's type.
-    template <class Node, class Policies>
-    static Node adopt(boost::intrusive_ptr<engine<Policies>> made) {
-        return Node{std::move(made)};
-    }
 };
 
 }  // namespace quorate::inline v1::driver

@@ -11,7 +11,6 @@
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/machine/node_calls.hpp>
 #include <quorate/transport.hpp>
 #include <utility>
@@ -52,10 +51,9 @@ class engine_calls {
     static callback<> await_change(void* e, log_position after, node_calls::change_callback done) {
         pointer const at{&of(e)};
         auto ended = [done = std::move(done)](error_code ec,
-                                              driver::applied_entries const& applied = {}) {
+                                              driver::applied_entries const& applied) {
             done(ec, applied.upto);
         };
-        if (refuse_if_stopped(at, ended)) return [] {};
         driver::requests::changes request{after};
         request.confirm_after = confirm_after;
         auto const id = request.id = at->next_id();
