@@ -89,7 +89,7 @@ groups:
         expr: quorate_disk_low == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} is running out of disk space, which stops writes"
+          summary: "{{ $labels.instance }} is running out of disk space"
       - alert: QuorateSnapshotFails
         expr: quorate_snapshot_failing == 1
         for: 15m
@@ -129,4 +129,4 @@ groups:
         expr: quorate_host_full == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} is full, so its groups reject writes"
+          summary: "{{ $labels.instance }} is full, so it takes no more writes"

@@ -18,15 +18,27 @@ enum class disk_level : std::uint8_t {
     ample,      ///< also if the space is unknown
     tight,      ///< logs are compacted early
     low,        ///< the operator is warned
-    full,       ///< writes are rejected, except those that free space
-    exhausted,  ///< all writes are rejected
+    full,       ///< it stores only writes that free space, and only if a quorum needs it
+    exhausted,  ///< it takes no writes
 };
+
+/// The name of the enumerator.
+inline char const* to_string(disk_level level) {
+    switch (level) {
+        case disk_level::ample: return "ample";
+        case disk_level::tight: return "tight";
+        case disk_level::low: return "low";
+        case disk_level::full: return "full";
+        case disk_level::exhausted: return "exhausted";
+    }
+    return "unknown";
+}
 
 /// The last measurement of the disk that holds a log. All is zero if there is none.
 struct disk_status {
     disk_level level = disk_level::ample;
     std::uint64_t available_bytes = 0;
-    /// Writes are rejected below this: the reserve, and room for the next snapshot.
+    /// The disk is `full` below this: the reserve, and room for the next snapshot.
     std::uint64_t needed_bytes = 0;
     friend bool operator==(disk_status const&, disk_status const&) = default;
 };

@@ -59,7 +59,7 @@ namespace quorate::inline v1 {
 /// command is proposed, and by the leader again if it was forwarded, but never for a command that
 /// is in the log. After a "no" the write ends with command_refused.
 ///
-/// While a disk or a host is full, writes are rejected. A machine may exempt the commands that do
+/// While disks or a host are full, writes are rejected. A machine may exempt the commands that do
 /// not enlarge its state, such as deletions, by `static bool frees_space(command const&)`, which
 /// must depend on the command alone. It may also be overloaded for just those alternatives of a
 /// variant; one "yes" suffices. Only the leader asks it, and only while it rejects writes.

@@ -144,11 +144,12 @@ namespace quorate::inline v1::transports {
 /// - `bool may_write()` is asked before the node takes its callers' writes. If it returns false,
 ///   they end with `queue_full`.
 /// - `bool has_full_member()` is asked before a leader appends commands, including forwarded ones.
-///   If it returns true, they end with `host_full`, except those that free space. These are
-///   rejected too if the optional `bool has_exhausted_member()` returns true.
+///   If it returns true, they end with `host_full`, except those that free space.
 ///
-/// Two more are optional. A leader calls them in each batch:
+/// Three more are optional. A leader calls them in each batch:
 ///
+/// - `disk_level disk_level_of(node_id)`: how full that member's disk is, also for the node itself.
+///   When a level of `full` or above falls, call the receiver's `on_disk_recovered()`.
 /// - `bool has_slow_disk(node_id)`: the group may rest although that member has not stored the
 ///   whole log. Once that no longer holds, call the receiver's `on_disk_recovered()`.
 /// - `bool is_snapshot_queued(node_id)`: the snapshot for that member waits for other groups'

@@ -181,8 +181,8 @@ BOOST_AUTO_TEST_CASE(a_host_that_is_full_of_applied_entries_compacts_its_idle_gr
 }
 
 #ifdef __linux__
-// (rule: full-disks-stop-writes)
-BOOST_AUTO_TEST_CASE(a_follower_with_a_low_disk_stops_writes_but_not_reads_moves_or_destruction) {
+// (rule: full-disks-are-spared)
+BOOST_AUTO_TEST_CASE(a_host_with_a_full_disk_stops_only_the_writes_that_need_it) {
     auto const small = directory.path() + "/small";
     std::filesystem::create_directory(small);
     if (::mount("tmpfs", small.c_str(), "tmpfs", 0, "size=32m") != 0) {
@@ -200,27 +200,41 @@ BOOST_AUTO_TEST_CASE(a_follower_with_a_low_disk_stops_writes_but_not_reads_moves
     auto led_by_1 = members();
     led_by_1[0].priority = 1;
     for (std::uint64_t g = 1; g <= 3; ++g) BOOST_REQUIRE(!create(1, {g}, led_by_1));
+    auto led_by_3 = members();
+    led_by_3[2].priority = 1;
+    BOOST_REQUIRE(!create(3, {5}, led_by_3));
+    BOOST_REQUIRE(!create(3, {6}, members({3})));
+    BOOST_REQUIRE(eventually([&] { return at(3).find({5})->status().is_leader(); }));
     BOOST_REQUIRE(write(3, {1}, 1));
+    auto const last_at = [&](std::uint64_t id) { return at(id).find({1})->status().last_index; };
     auto const leave_free = [&](std::uintmax_t mebibytes) {
         std::string const filler(std::filesystem::space(small).available - (mebibytes << 20U), 'x');
         std::ofstream{small + "/filler", std::ios::app} << filler;
     };
 
     leave_free(7);
-    BOOST_REQUIRE(eventually([&] { return propose(at(1), {1}, 1) == errc::host_full; }));
+    BOOST_REQUIRE(eventually([&] { return propose(at(3), {6}, 1) == errc::host_full; }));
     BOOST_TEST((at(3).status().is_full && at(3).status().disk.level == disk_level::full));
     BOOST_TEST(says(create(3, {4}, members({3})), errc::host_full, "disk of host 3"));
-    BOOST_TEST(write(2, {1}, 0));
-    BOOST_TEST(read(3, {1}).all.contains(0));
-    BOOST_TEST(until_done(3, {1}, [](auto& n, auto h) { n.async_take_snapshot(std::move(h)); }));
+    BOOST_TEST(write(3, {6}, 0));
+    BOOST_TEST(read(3, {6}).all.contains(0));
+    BOOST_TEST(until_done(3, {6}, [](auto& n, auto h) { n.async_take_snapshot(std::move(h)); }));
+    BOOST_TEST(write(3, {5}, 1));
+    BOOST_TEST(!at(3).find({5})->status().is_leader());
+    for (std::uint64_t g = 1; g <= 3; ++g) BOOST_TEST(write(1, {g}, 2));
+    BOOST_TEST(eventually(
+        [&] { return at(1).find({1})->status().resting && at(3).find({1})->status().resting; }));
+    BOOST_TEST(last_at(3).value < last_at(1).value);
     BOOST_TEST(at_leader({2}, [](auto& host, auto h) { host.async_destroy({2}, std::move(h)); }));
     BOOST_REQUIRE(change({3}, {1, 2}));
-    BOOST_TEST(write(1, {3}, 1));
+    BOOST_TEST(eventually([&] { return !at(3).find({2}); }));
+    BOOST_TEST(eventually([&] { return !at(3).find({3}); }));
 
     leave_free(1);
-    BOOST_TEST(eventually([&] { return propose(at(1), {1}, 0) == errc::host_full; }));
+    BOOST_TEST(eventually([&] { return propose(at(3), {6}, 0) == errc::host_full; }));
     std::filesystem::remove(small + "/filler");
-    BOOST_TEST(write(3, {1}, 2));
+    BOOST_TEST(eventually([&] { return last_at(3) == last_at(1); }));
+    BOOST_TEST(write(3, {6}, 2));
 }
 #endif
 

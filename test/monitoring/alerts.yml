@@ -193,7 +193,7 @@ tests:
         alertname: QuorateDiskLow
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
-            exp_annotations: {summary: "a is running out of disk space, which stops writes"}
+            exp_annotations: {summary: "a is running out of disk space"}
 
   - name: hosts of many groups
     interval: 1m
@@ -222,4 +222,4 @@ tests:
         alertname: QuorateHostFull
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
-            exp_annotations: {summary: "a is full, so its groups reject writes"}
+            exp_annotations: {summary: "a is full, so it takes no more writes"}

@@ -67,6 +67,10 @@ struct piles : notices, basic_cluster<test_policies, pile> {
         disk(id).space = {bytes, 10'000 * mebibyte};
         pass(1300ms);
     }
+    void leave_all_free(std::uint64_t bytes) {
+        for (std::uint64_t id = 1; id <= 3; ++id) disk(id).space = {bytes, 10'000 * mebibyte};
+        pass(1500ms);
+    }
     bool has_said(char const* text) const {
         return std::ranges::any_of(
             lines, [&](std::string const& line) { return line.find(text) != std::string::npos; });
@@ -75,39 +79,65 @@ struct piles : notices, basic_cluster<test_policies, pile> {
 
 }  // namespace
 
-// (rule: full-disks-stop-writes)
-BOOST_AUTO_TEST_CASE(a_low_disk_warns_and_then_rejects_all_writes_but_those_that_free_space) {
-    for (bool const is_at_leader : {true, false}) {
+// (rule: full-disks-are-spared)
+BOOST_AUTO_TEST_CASE(low_disks_warn_and_then_reject_all_writes_but_those_that_free_space) {
+    piles c;
+    c.leave_all_free(400 * mebibyte);
+    BOOST_TEST(c.has_said("will take no more writes"));
+    BOOST_TEST(!c.write(1, 10));
+
+    c.leave_all_free(200 * mebibyte);
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        BOOST_TEST((c[id].status().disk.level == disk_level::full));
+        BOOST_TEST(c.write(id, 1) == error_code{errc::store_full});
+        BOOST_TEST(!c.write(id, -1));
+    }
+    BOOST_TEST(c.read(c.follower()) == 7U);
+    BOOST_TEST(!c.take_snapshot(1));
+
+    c.leave_all_free(10 * mebibyte);
+    BOOST_TEST(c.write(c.leader(), -1) == error_code{errc::store_full});
+    auto const leader = c.leader();
+    c.destroy(leader);
+    auto const other = leader % 3 + 1;
+    BOOST_TEST(c.until([&] { return c.read(other) == 7U; }));  // a new leader's entry commits
+    c.leave_all_free(1000 * mebibyte);
+    BOOST_TEST(!c.write(other, 1));
+}
+
+BOOST_AUTO_TEST_CASE(a_member_with_a_full_disk_does_not_lead_and_lags_until_it_has_room) {
+    for (bool const is_leader : {true, false}) {
         piles c;
-        auto const low = is_at_leader ? c.leader() : c.follower();
-        c.leave_free(low, 400 * mebibyte);
-        BOOST_TEST(c.has_said("writes will be rejected"));
-        BOOST_TEST(!c.write(low, 10));
-
+        auto const low = is_leader ? c.leader() : c.follower();
         c.leave_free(low, 200 * mebibyte);
-        BOOST_TEST((c[low].status().disk.level == disk_level::full));
-        for (std::uint64_t id = 1; id <= 3; ++id) {
-            BOOST_TEST(c.write(id, 1) == error_code{errc::store_full});
-            BOOST_TEST(!c.write(id, -1));
-        }
-        BOOST_TEST(c.read(low) == 7U);
-        BOOST_TEST(!c.take_snapshot(low));
-
-        c.leave_free(low, 10 * mebibyte);
-        BOOST_TEST(c.write(c.leader(), -1) == error_code{errc::store_full});
+        c.pass(500ms);
+        auto const leader = c.leader();
+        BOOST_REQUIRE(leader != low);
+        auto const last = c[low].status().last_index;
+        c.disk(leader).log_limit = limit;
+        for (int i = 0; i < 100; ++i) BOOST_REQUIRE(!c.write(i % 2 == 0 ? leader : low, 1));
+        BOOST_TEST(c.read(low) == 0U);  // rejected
+        c[leader].async_transfer_leadership({6 - leader - low}, [](auto&&...) {});
+        c.pass(500ms);
+        BOOST_TEST(c.leader() == 6 - leader - low);
+        BOOST_TEST(c[low].status().last_index.value == last.value);
+        BOOST_TEST(last.value < c[leader].status().base.value);
         c.leave_free(low, 1000 * mebibyte);
-        BOOST_TEST(!c.write(low, 1));
+        BOOST_TEST(c.read(low) == 100U);
     }
 }
 
-BOOST_AUTO_TEST_CASE(writes_resume_when_the_member_with_the_full_disk_is_gone) {
+BOOST_AUTO_TEST_CASE(a_full_disk_that_the_quorum_needs_catches_up_and_takes_deletions) {
     piles c;
+    auto const leader = c.leader();
     auto const low = c.follower();
     c.leave_free(low, 200 * mebibyte);
-    BOOST_TEST(c.write(c.leader(), 1) == error_code{errc::store_full});
-    c.destroy(low);
-    c.pass(1100ms);
-    BOOST_TEST(!c.write(c.leader(), 1));
+    BOOST_TEST(!c.write(leader, 5));
+    c.destroy(6 - leader - low);
+    c.pass(2100ms);
+    BOOST_TEST(c.write(leader, 1) == error_code{errc::store_full});
+    BOOST_TEST(!c.write(leader, -1));
+    BOOST_TEST(c.read(low) == 4U);
 }
 
 BOOST_AUTO_TEST_CASE(the_disk_keeps_room_for_a_snapshot_and_is_not_measured_per_write) {
@@ -118,7 +148,7 @@ BOOST_AUTO_TEST_CASE(the_disk_keeps_room_for_a_snapshot_and_is_not_measured_per_
     BOOST_TEST(c.disk(leader).measurements <= before + 1);
     BOOST_REQUIRE(!c.take_snapshot(leader));
     c.leave_free(leader, 256 * mebibyte + 3000);
-    BOOST_TEST(c.write(leader, 1) == error_code{errc::store_full});
+    BOOST_TEST((c[leader].status().disk.level == disk_level::full));
 }
 
 // (rule: compaction-comes-first)
@@ -129,7 +159,7 @@ BOOST_AUTO_TEST_CASE(a_full_disk_keeps_one_snapshot_which_shrinks_with_the_state
         BOOST_REQUIRE(!c.write(low, 500));
         BOOST_REQUIRE(!c.take_snapshot(low));
     }
-    c.leave_free(low, 200 * mebibyte);
+    c.leave_all_free(200 * mebibyte);
     BOOST_REQUIRE(!c.write(low, -990));
     c.pass(1300ms);
     auto const kept = c.disk(low).snapshots.list();

@@ -106,6 +106,8 @@ struct peer {
     bool repairs = false;    ///< it gets back what its disk has lost (repair.hpp)
     /// Its host reports a slow disk. Only a group that can rest knows that (rest.hpp).
     bool has_slow_disk = false;
+    /// Its disk is full, and a quorum does not need it. It gets no entries (full_disks.hpp).
+    bool is_spared = false;
     /// Refusals that led nowhere since `match` last rose; at most refusals_max.
     std::uint8_t refusals = 0;
     /// Of the newest run of it that said so; none if none did.

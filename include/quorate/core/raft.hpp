@@ -15,6 +15,7 @@
 #include <quorate/core/election.hpp>
 #include <quorate/core/failover.hpp>
 #include <quorate/core/following.hpp>
+#include <quorate/core/full_disks.hpp>
 #include <quorate/core/installation.hpp>
 #include <quorate/core/invariants.hpp>
 #include <quorate/core/lease.hpp>
@@ -358,6 +359,13 @@ public:
         checked_step const step{s_};
         s_.now = now;
         on_session_ended(s_, node);
+    }
+    /// Tells a leader how full the disks are. It calls `level_of(node_id)` for each member. Returns
+    /// the level of the fullest disk that a commit quorum needs; `low` if none of those is full.
+    /// Members above it get no entries and no snapshot, and a leader above it hands over.
+    template <class F>
+    disk_level note_disk_levels(F level_of) {
+        return core::note_disk_levels(s_, level_of);
     }
     /// Tells a leader which members have slow disks. It calls `is_slow(node_id)` for each member.
     template <class F>

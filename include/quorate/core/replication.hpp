@@ -95,8 +95,8 @@ void replicate_to(state<Rules>& s, leader& l, std::size_t at, bool commit_may_wa
     auto& p = l.peers[at];
     auto const last = s.log.last_index();
     if (p.mode != peer_mode::replicate) {
-        if (p.may_send(s.options)) ask_peer(s, l, at, out);
-    } else if (p.next <= last && p.may_send(s.options)) {
+        if (p.may_send(s.options) && !p.is_spared) ask_peer(s, l, at, out);
+    } else if (p.next <= last && p.may_send(s.options) && !p.is_spared) {
         p.loading = true;
         auto const room = s.options.inflight_entries_max - (p.next - next(p.match));
         auto const entries =
@@ -162,6 +162,7 @@ void on_heartbeat_timer(state<Rules>& s, leader& l, effects& out) {
         // One that repairs its log must hear up to where, also if there is nothing else to say.
         bool const waits =
             p.mode == peer_mode::replicate ? next(p.match) < p.next || p.repairs : p.paused;
+        if (p.is_spared) continue;
         if (waits && !p.answered) ask_peer(s, l, at, out);
         p.answered = false;
     }

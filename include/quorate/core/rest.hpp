@@ -131,7 +131,7 @@ bool must_retry(state<Rules> const& s, leader const& l) {
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
         auto const& p = l.peers[at];
         if (s.is_self(at) || !is_present(s, l, at) || p.is_caught_up(s.log.last_index())) continue;
-        if (is_resting(s) || p.mode != peer_mode::replicate) return true;
+        if (!p.is_spared && (is_resting(s) || p.mode != peer_mode::replicate)) return true;
     }
     return false;
 }
@@ -173,13 +173,14 @@ void review_rest(state<Rules>& s) {
     l->heartbeat_at = s.rest.until;
 }
 
-/// See raft::note_slow_disks(). A member whose disk has recovered may end the rest.
+/// See raft::note_slow_disks(). A member that is spared counts as slow. One whose disk has
+/// recovered may end the rest.
 template <class Rules, class F>
 void note_slow_disks(state<Rules>& s, F is_slow) {
     auto* const l = std::get_if<leader>(&s.office);
     bool has_changed = false;
     for (std::size_t at = 0; l && at < l->peers.size(); ++at) {
-        bool const slow = is_slow(s.voters.members()[at].id);
+        bool const slow = is_slow(s.voters.members()[at].id) || l->peers[at].is_spared;
         if (std::exchange(l->peers[at].has_slow_disk, slow) != slow) has_changed = true;
     }
     if (has_changed) review_rest(s);

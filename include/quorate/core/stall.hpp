@@ -47,14 +47,17 @@ bool others_store(state<Rules> const& s, leader const& l) {
 /// any that is fit if this node had better not lead. As for a priority, that voter asks first, and
 /// this node leads until another one does. If it stepped down by itself, a cluster whose disks are
 /// all slow would have no leader at all (rule: stalled-leader-offers-office; Z68, Z72). It had
-/// better not lead if its certificate has expired (rule: certificates-name-nodes).
+/// better not lead if its certificate has expired (rule: certificates-name-nodes), or if its disk
+/// is full and the others can do without it (rule: full-disks-are-spared).
 template <class Rules>
 void maybe_offer(state<Rules>& s, leader& l, effects& out) {
     bool const no_work = s.applied == s.commit;
     if (no_work || s.applied != std::exchange(l.applied_before, s.applied))
         l.machine = {s.now, s.commit};
     auto const stalled = what_stalls(s);
-    bool const offers = s.declines || stalled.disk || stalled.machine;
+    auto const own = s.voters.position(s.self);
+    bool const declines = s.declines || (own && l.peers[*own].is_spared);
+    bool const offers = declines || stalled.disk || stalled.machine;
     if (s.transfer || !offers || has_backoff(s, s.self)) return;
     bool const disk = stalled.disk && others_store(s, l);
     // Machines that are all slow take turns in being ahead. So it must have all that was due here,
@@ -63,8 +66,8 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
     std::optional<std::size_t> best;
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
         auto const& p = l.peers[at];
-        bool const gets_on = s.declines || (disk && s.disk->last < p.match) ||
-                             (stalled.machine && done <= p.applied);
+        bool const gets_on =
+            declines || (disk && s.disk->last < p.match) || (stalled.machine && done <= p.applied);
         if (s.is_self(at) || !gets_on || !is_fit_to_lead(s, l, at)) continue;
         if (!best || s.priority(*best) < s.priority(at)) best = at;
     }

@@ -68,7 +68,7 @@ std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l
     auto const rank = [&](std::size_t at) {
         auto const& p = l.peers[at];
         return std::tuple{p.reachable() == reachability::yes && s.commit <= p.match, !p.declines,
-                          !p.has_slow_disk, p.match, s.priority(at)};
+                          !p.has_slow_disk && !p.is_spared, p.match, s.priority(at)};
     };
     for (std::size_t at = 0; at < l.peers.size(); ++at)
         if (s.voters.is_voter(at) && !s.is_self(at) && (!best || rank(*best) < rank(at))) best = at;
@@ -107,7 +107,7 @@ template <class Rules>
 bool is_fit_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
     auto const& p = l.peers[at];
     bool const fit = s.voters.is_voter(at) && p.reachable() == reachability::yes && p.arrived &&
-                     !p.declines && p.mode != peer_mode::snapshot;
+                     !p.declines && !p.is_spared && p.mode != peer_mode::snapshot;
     return fit && std::max(l.commit_before, l.blank) <= p.match;
 }
 

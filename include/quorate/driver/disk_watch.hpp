@@ -88,9 +88,9 @@ private:
     std::string text() const {
         auto const level = status_.level;
         if (level < disk_level::low) return "the disk has enough free space again";
-        char const* const effect = level == disk_level::low    ? "writes will be rejected"
-                                   : level == disk_level::full ? "writes are rejected"
-                                                               : "even deletions are rejected";
+        char const* const effect = level == disk_level::low    ? "it will take no more writes"
+                                   : level == disk_level::full ? "it takes no more writes"
+                                                               : "it does not even take deletions";
         return codecs::concat({"the disk has ", status_.available_bytes / mebibyte,
                                " MiB free and needs ", status_.needed_bytes / mebibyte,
                                " MiB for disk_reserve_bytes and snapshots; ", effect,

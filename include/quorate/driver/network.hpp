@@ -268,12 +268,10 @@ public:
     {
         return endpoint_ && endpoint_->has_full_member();
     }
-    bool has_exhausted_member()
-        requires transports::peer_watcher<Transport>
-    {
-        if constexpr (requires { endpoint_->has_exhausted_member(); })
-            return endpoint_ && endpoint_->has_exhausted_member();
-        else return false;
+    disk_level disk_level_of([[maybe_unused]] node_id id) {
+        if constexpr (requires { endpoint_->disk_level_of(id); })
+            return endpoint_ ? endpoint_->disk_level_of(id) : disk_level::ample;
+        else return disk_level::ample;
     }
     bool has_slow_disk([[maybe_unused]] node_id id) {
         if constexpr (requires { endpoint_->has_slow_disk(id); })

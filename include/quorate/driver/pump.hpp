@@ -22,6 +22,7 @@
 #include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <span>
@@ -169,6 +170,10 @@ public:
         step([&](auto& raft, auto& effects) { raft.wake(now(), effects); });
     }
 
+    /// See raft::note_disk_levels().
+    disk_level note_disk_levels() {
+        return raft_->note_disk_levels([this](node_id id) { return waiters_.disk_level_of(id); });
+    }
     /// See raft::note_queued_snapshots().
     template <class F>
     void note_queued_snapshots(F is_queued)
@@ -222,6 +227,7 @@ public:
     /// batch: the caller who hears of it often has another write, which takes it along.
     void replicate() {
         if (!works()) return;
+        note_disk_levels();
         if constexpr (rests)
             raft_->note_slow_disks([this](node_id id) { return network_.has_slow_disk(id); },
                                    now());
@@ -280,7 +286,7 @@ private:
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
                     loads.end());
         waiters_.fail_if_removed(*raft_);
-        for (auto const& r : effects.reads) waiters_.released(r);
+        for (auto const& r : effects.reads) waiters_.released(r, raft_->last_index());
         if (effects.fetch) news_.get_or_make().fetch = effects.fetch;
         if (effects.office_changed) waiters_.on_office_changed(*raft_);
         if (effects.configuration_changed) news_.get_or_make().configuration_changed = true;

@@ -281,6 +281,7 @@ private:
         if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body))
             waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
         if (!p.entries.empty() && must_compact_first()) return;
+        report_full_disk(p.message);
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
         else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
         else pump_.on_parcel(p);
@@ -484,6 +485,16 @@ private:
             return disk_.store().quota().is_far_exceeded() &&
                    pump_.raft()->base().index < pump_.raft()->commit();
         else return false;
+    }
+    /// A new leader probes before its first heartbeat. It must hear of a full disk before the
+    /// answer, or it would send all that this node lacks. Its core ignores a reply of session 0.
+    void report_full_disk([[maybe_unused]] message const& m) {
+        if constexpr (measures_disk) {
+            if (space_.watch.status().level < disk_level::full) return;
+            auto const* const probe = std::get_if<messages::append>(&m.body);
+            if (!probe || probe->count != 0 || m.to != pump_.raft()->self()) return;
+            network_.send({{m.to, m.from, m.term, m.start, messages::heartbeat_reply{}}, {}, {}});
+        }
     }
     bool begin_measuring() {
         if constexpr (measures_disk) {

@@ -76,10 +76,6 @@ public:
             return p.is_reached && !links.limits_of(p.id).takes_writes();
         });
     }
-    bool reaches_exhausted_host(link_table const& links) const {
-        return std::ranges::any_of(
-            peers_, [&](peer const& p) { return p.is_reached && links.limits_of(p.id).exhausted; });
-    }
     /// The cluster that this replica named for its session; none if it has no session.
     cluster_id cluster_of(member_id sender) const {
         auto const* const p = find(sender.id);

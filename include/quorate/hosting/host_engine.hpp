@@ -254,7 +254,7 @@ private:
         compact_early(now);
         auto const reached = replicas_->limits();
         board_.update([&](host_status& s) {
-            s.is_full = !reached.takes_writes();
+            s.is_full = reached.live_bytes || reached.disk;
             s.disk = log_->space().status();
         });
         if (std::exchange(is_at_live_limit_, reached.live_bytes) != reached.live_bytes)

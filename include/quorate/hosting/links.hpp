@@ -276,8 +276,11 @@ public:
     bool has_full_member(port const& p) const {
         return !reached_.takes_writes() || p.sessions.reaches_full_host(table_);
     }
-    bool has_exhausted_member(port const& p) const {
-        return reached_.exhausted || p.sessions.reaches_exhausted_host(table_);
+    disk_level disk_level_of(port& p, node_id id) {
+        auto const found = full_disks_.find(id);
+        if (found == full_disks_.end()) return disk_level::ample;
+        p.knows_slow_disk = true;
+        return found->second;
     }
     /// Nodes ask for this. Telling all groups of each slow sync would cost more than the sync.
     bool has_slow_disk(port& p, node_id id) {
@@ -375,6 +378,7 @@ private:
 
     void on_pulse(node_id from, messages::heartbeat const& beat) {
         table_.on_pulse(from, from_pulse(beat));
+        set_disk_level(from, from_pulse(beat).level());
         set_slow_disk(from, (beat.round & slow_disk_bit) != 0);
     }
 
@@ -538,7 +542,7 @@ private:
         }
     }
 
-    // ---- slow and hung disks
+    // ---- slow, hung and full disks
 
     /// While its disk hangs, a host neither sends nor accepts a frame, so its links stay down
     /// (rule: hung-host-withdraws).
@@ -549,7 +553,15 @@ private:
     }
     void set_slow_disk(node_id id, bool is_slow) {
         if (is_slow) slow_hosts_.insert(id);
-        if (is_slow || slow_hosts_.erase(id) == 0) return;
+        else if (slow_hosts_.erase(id) != 0) announce_recovery();
+    }
+    void set_disk_level(node_id id, disk_level level) {
+        auto const before = full_disks_.find(id);
+        if (before != full_disks_.end() && level < before->second) announce_recovery();
+        if (level < disk_level::full) full_disks_.erase(id);
+        else full_disks_[id] = level;
+    }
+    void announce_recovery() {
         for (group_id const group : groups_where([](port const& p) { return p.knows_slow_disk; })) {
             find(group)->knows_slow_disk = false;
             pace([this, group] {
@@ -612,6 +624,7 @@ private:
         has_table_changed_ |= before != table_.version();
         sweep_.add_due(table_.now());
         if (listener_.limits) reached_ = listener_.limits();
+        set_disk_level(self_.id, reached_.level());
         if (pulse_at_ <= now) pulse(now);
         forget_unused_links();
         table_.report_long_down(reported_after, [this](node_id id, link const& l) {
@@ -652,6 +665,7 @@ private:
             endpoint_->disconnect(id);
             table_.forget(id);
             slow_hosts_.erase(id);
+            full_disks_.erase(id);
             has_table_changed_ = true;
         }
     }
@@ -681,8 +695,9 @@ private:
     certificate_status certificate_;
     reached_limits reached_;  ///< by this host
 
-    disk_health disk_ = disk_health::good;  ///< of this host
-    std::set<node_id> slow_hosts_;          ///< by their last pulses; may include this host
+    disk_health disk_ = disk_health::good;      ///< of this host
+    std::set<node_id> slow_hosts_;              ///< by their last pulses; may include this host
+    std::map<node_id, disk_level> full_disks_;  ///< likewise
 
     link_table table_;
     session_context context_;

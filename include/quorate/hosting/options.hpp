@@ -102,9 +102,9 @@ struct host_options {
     /// this number, one more for backups, and one for the log.
     std::uint32_t snapshot_jobs_max = 1;
     /// Bytes that stay free on the disk, besides room for the four largest snapshots; at most a
-    /// quarter of the disk. With less, the host is full, as at `live_bytes_max`. Make it larger
-    /// than the writes of half a second. 0: the disk is not measured, and the host stops when it is
-    /// full.
+    /// quarter of the disk. With less, the host takes no replica, and its replicas behave as nodes
+    /// with full disks do (`node_options::disk_reserve_bytes`). Make it larger than the writes of
+    /// half a second. 0: the disk is not measured, and the host stops when it is full.
     std::uint64_t disk_reserve_bytes = 256U << 20U;
 };
 

@@ -7,33 +7,36 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/message.hpp>
+#include <quorate/space.hpp>
 #include <quorate/types.hpp>
 
 namespace quorate::inline v1::hosting {
 
-/// The limits that a host has reached. Its pulses tell the other hosts: a follower cannot refuse
-/// entries, so the leaders must refuse the writes (rule: full-hosts-stop-writes).
+/// The limits that a host has reached. Its pulses tell the other hosts, whose leaders then reject
+/// writes (rule: full-hosts-stop-writes) or send it no entries (rule: full-disks-are-spared).
 struct reached_limits {
     bool live_bytes = false;  ///< `host_options::live_bytes_max`
     bool groups = false;      ///< `host_options::groups_max`
     bool disk = false;        ///< `host_options::disk_reserve_bytes`
     bool exhausted = false;   ///< the disk has no room even for writes that free space
 
-    bool takes_writes() const { return !live_bytes && !disk; }
-    bool takes_replicas() const { return takes_writes() && !groups; }
+    bool takes_writes() const { return !live_bytes; }
+    bool takes_replicas() const { return !live_bytes && !groups && !disk; }
+    disk_level level() const {
+        return exhausted ? disk_level::exhausted : disk ? disk_level::full : disk_level::ample;
+    }
     friend bool operator==(reached_limits, reached_limits) = default;
 };
 
-/// A full disk also sets the first bit, so that hosts of earlier releases reject writes too.
 inline messages::heartbeat to_pulse(reached_limits reached) {
     return {{},
-            (reached.takes_writes() ? 0U : 1U) | (reached.groups ? 2U : 0U) |
-                (reached.disk ? 4U : 0U) | (reached.exhausted ? 8U : 0U),
+            (reached.live_bytes ? 1U : 0U) | (reached.groups ? 2U : 0U) | (reached.disk ? 4U : 0U) |
+                (reached.exhausted ? 8U : 0U),
             {}};
 }
 inline reached_limits from_pulse(messages::heartbeat const& pulse) {
     auto const has = [&](unsigned bit) { return (pulse.round & bit) != 0; };
-    return {has(1) && !has(4), has(2), has(4), has(8)};
+    return {has(1), has(2), has(4), has(8)};
 }
 
 /// Why that host takes no further replica; none if it does.

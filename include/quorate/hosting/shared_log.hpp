@@ -97,7 +97,7 @@ public:
         std::uint64_t small_state_bytes_max = 64U << 10U;  ///< as in host_options
         std::uint32_t snapshot_jobs_max = 1;               ///< likewise
         duration election_timeout = std::chrono::seconds{1};
-        std::uint64_t disk_reserve_bytes = 256U << 20U;    ///< as in host_options
+        std::uint64_t disk_reserve_bytes = 256U << 20U;  ///< as in host_options
     };
 
     /// May be called from any thread.

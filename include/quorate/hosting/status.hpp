@@ -75,7 +75,7 @@ struct host_status {
     certificate_status certificate;     ///< if its transport has one
     std::vector<link_status> links;     ///< ascending by id
     hosting::log_figures log;
-    /// It has reached `live_bytes_max` or its disk's reserve, so its groups reject writes.
+    /// It has reached `live_bytes_max` or its disk's reserve, so it takes no more data.
     bool is_full = false;
 
     std::size_t groups = 0;  ///< all replicas, including those that are starting

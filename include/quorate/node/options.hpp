@@ -117,8 +117,9 @@ struct node_options {
     /// `node::announce_client_address` replaces it.
     std::string client_address{};
     /// Bytes that stay free on the disk of the log, besides room for the next snapshot; at most a
-    /// quarter of the disk. While any member that answers has less, the leader rejects writes with
-    /// store_full, except those that free space. Make it larger than the writes of half a second.
+    /// quarter of the disk. A member with less gets no entries and gives up leadership, while the
+    /// others form a quorum. Otherwise writes fail with store_full, except those that free space.
+    /// Make it larger than the writes of half a second.
     /// 0: the disk is not measured, and the node stops when it is full.
     std::uint64_t disk_reserve_bytes = 256U << 20U;
 };

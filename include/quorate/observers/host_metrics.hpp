@@ -19,8 +19,7 @@ inline void put_host(exposition& out, host_status const& now) {
                    {"version", QUORATE_VERSION_STRING}});
     out.gauge("quorate_host_running", "1 if the host is open.", now.state == run_state::running);
     out.gauge("quorate_host_failed", "1 if the host has stopped by itself.", bool{now.failure});
-    out.gauge("quorate_host_full", "1 if the host is full, so its groups reject writes.",
-              now.is_full);
+    out.gauge("quorate_host_full", "1 if the host has reached a limit on its data.", now.is_full);
     put_disk(out, now.disk);
     put_certificate(out, now.certificate);
     out.gauge("quorate_host_groups", "Replicas on this host.", now.groups);

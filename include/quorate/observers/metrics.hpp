@@ -128,7 +128,7 @@ inline void put_disk(exposition& out, disk_status const& disk) {
               disk.available_bytes);
     out.gauge("quorate_disk_low", "1 if the disk is near its reserve, or has reached it.",
               disk_level::low <= disk.level);
-    out.gauge("quorate_disk_full", "1 if writes are rejected because of this disk.",
+    out.gauge("quorate_disk_full", "1 if the disk has reached its reserve.",
               disk_level::full <= disk.level);
 }
 

@@ -80,7 +80,9 @@ public:
     }
     bool may_write() { return !port_ || links_->may_write(*port_); }
     bool has_full_member() { return port_ && links_->has_full_member(*port_); }
-    bool has_exhausted_member() { return port_ && links_->has_exhausted_member(*port_); }
+    disk_level disk_level_of(node_id id) {
+        return port_ ? links_->disk_level_of(*port_, id) : disk_level::ample;
+    }
     bool has_slow_disk(node_id id) { return port_ && links_->has_slow_disk(*port_, id); }
     bool is_snapshot_queued(node_id to) { return port_ && links_->is_snapshot_queued(*port_, to); }
 

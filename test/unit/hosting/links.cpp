@@ -425,9 +425,10 @@ BOOST_FIXTURE_TEST_CASE(a_full_host_counts_for_its_groups_while_its_link_is_up, 
     pulse({.live_bytes = true});
     BOOST_TEST((node.end.has_full_member() && !elsewhere.end.has_full_member()));
     pulse({.disk = true});
-    BOOST_TEST((node.end.has_full_member() && !node.end.has_exhausted_member()));
-    pulse({.disk = true, .exhausted = true});
-    BOOST_TEST((node.end.has_exhausted_member() && !elsewhere.end.has_exhausted_member()));
+    BOOST_TEST((!node.end.has_full_member() && node.end.disk_level_of({2}) == disk_level::full));
+    pulse({.live_bytes = true, .disk = true, .exhausted = true});
+    BOOST_TEST(
+        (node.end.has_full_member() && node.end.disk_level_of({2}) == disk_level::exhausted));
     host.wire.on_lost({2}, true);
     BOOST_TEST(!node.end.has_full_member());
 }

@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <quorate/message.hpp>
 #include <quorate/space.hpp>
-#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <variant>
 #include <vector>
@@ -25,30 +24,25 @@ inline void report_disk(message& m, disk_level level) {
         reply->state = {{}, level == disk_level::full ? 1U : 2U, 0};
 }
 
-/// The members that have told their leader of a full disk. A member that has become silent no
-/// longer counts, so stopping or removing it lets writes resume (rule: full-disks-stop-writes).
+/// The members that have told their leader of a full disk (rule: full-disks-are-spared).
 class full_members {
 public:
-    /// The reply counts until `expiry`, or until the member's next one.
-    void on_reply(node_id from, messages::heartbeat_reply const& reply, instant expiry) {
+    void on_reply(node_id from, messages::heartbeat_reply const& reply) {
         std::erase_if(members_, [&](member const& m) { return m.id == from; });
         if (reply.state.at || reply.state.version == 0) return;
         members_.push_back(
-            {from, reply.state.version == 1 ? disk_level::full : disk_level::exhausted, expiry});
+            {from, reply.state.version == 1 ? disk_level::full : disk_level::exhausted});
     }
-    /// The level of the fullest disk; `ample` if none is full.
-    disk_level worst(instant now) {
-        std::erase_if(members_, [&](member const& m) { return m.expiry <= now; });
-        auto level = disk_level::ample;
-        for (auto const& m : members_) level = std::max(level, m.level);
-        return level;
+    /// As of the member's last reply; `ample` unless it is full.
+    disk_level level_of(node_id id) const {
+        auto const found = std::ranges::find(members_, id, &member::id);
+        return found == members_.end() ? disk_level::ample : found->level;
     }
 
 private:
     struct member {
         node_id id;
         disk_level level;
-        instant expiry;
     };
     std::vector<member> members_;
 };

@@ -137,10 +137,15 @@ public:
     void on_heartbeat_reply(member_id from, messages::heartbeat_reply const& reply,
                             Raft const& raft) {
         if (auto const* c = raft.configuration(); c && c->is_member(from))
-            full_members_.on_reply(from.id, reply, now_ + options_.core.election_timeout);
+            full_members_.on_reply(from.id, reply);
     }
     /// Of this node's own disk.
     void set_disk_level(disk_level level) { disk_level_ = level; }
+    /// What is known of a member's disk, or of its host's.
+    disk_level disk_level_of(node_id id) {
+        return std::max(id == options_.id ? disk_level_ : full_members_.level_of(id),
+                        network_.disk_level_of(id));
+    }
     /// Ends what has waited too long, and asks the leader for those whose question is due. True if
     /// a watcher was among them.
     template <class Pump>
@@ -168,11 +173,14 @@ public:
 
     // ---- from the pump
 
-    /// The core's answer to the reads of a token.
-    void released(core::read_released const& r) {
+    /// The core's answer to the reads of a token. A follower with a full disk may never get the
+    /// entries after `last`, so it sends the readers to another node.
+    void released(core::read_released r, log_index last) {
         writes->placed(r, machine_.seen());
-        budget().note_end(r.error, reads->released(r));
         watchers.released(r);
+        if (r.error == errc::ok && last < r.index && disk_level::full <= disk_level_of(options_.id))
+            r.error = errc::queue_full;
+        budget().note_end(r.error, reads->released(r));
     }
     /// Role, term or leader changed: what was taken in the office before can no longer end as it
     /// was meant to.
@@ -273,20 +281,24 @@ private:
         writes->keep_to_level(g, raft);
         auto commands = writes->commands(g);
         if (commands.empty()) return;
-        if (keep_to_space(g, raft.self())) commands = writes->commands(g);
+        if (keep_to_space(g, raft.self(), pump.note_disk_levels())) commands = writes->commands(g);
         if (keep_to_quota(g, commands.size(), raft.self())) commands = writes->commands(g);
         if (commands.empty()) return;
         auto const why = pump.append(commands, [&](log_index at) { writes->proposed(g, at); });
         if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
     }
-    /// Rejects writes while a member's disk or host is full (rule: full-disks-stop-writes,
-    /// rule: full-hosts-stop-writes). False if there is room everywhere.
-    bool keep_to_space(gathered& g, member_id self) {
-        auto level = std::max(disk_level_, full_members_.worst(now_));
-        auto why = errc::store_full;
+    /// Rejects writes while this node's disk is full, or one that a quorum has `needed`
+    /// (rule: full-disks-are-spared), or a member's host (rule: full-hosts-stop-writes). False if
+    /// there is room.
+    bool keep_to_space(gathered& g, member_id self, disk_level needed) {
+        auto const own = disk_level_of(self.id);
+        auto level = std::max(needed, own);
+        auto why = log_stores::log_sharer<typename Policies::log_store> ? errc::host_full
+                                                                        : errc::store_full;
+        if (needed < own) why = errc::transfer_in_progress;  // the next leader has more room
         if constexpr (requires { network_.has_full_member(); })
-            if (level < disk_level::exhausted && network_.has_full_member()) {
-                level = network_.has_exhausted_member() ? disk_level::exhausted : disk_level::full;
+            if (network_.has_full_member()) {
+                level = std::max(level, disk_level::full);
                 why = errc::host_full;
             }
         if (level < disk_level::full) return false;

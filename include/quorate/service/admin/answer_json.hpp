@@ -53,6 +53,7 @@ inline void write_status(json_writer& out, node_status const& s, bool of_group =
     out.field("removed", s.removed).field("repairs", s.repairs).field("behind", s.behind);
     out.text_or_null("stalled", s.stalled.disk ? "disk" : s.stalled.machine ? "machine" : "");
     if (of_group) out.field("resting", s.resting);
+    else out.field("disk", to_string(s.disk.level));
     write_snapshots(out, s.snapshots);
     out.text_or_null("certificate_warning", s.certificate.warning);
     out.text_or_null("failure", s.failure.text).text_or_null("note", s.text).end_object();

@@ -36,7 +36,7 @@ inline page_verdict verdict_of(host_status const& s) {
         return {severity::neutral, "This host is shutting down", "It serves no requests."};
     if (disk_level::full <= s.disk.level)
         return {severity::bad, "This host's disk is nearly full",
-                "Its groups reject writes. Free space, or move or destroy some groups."};
+                "It takes no more writes. Free space, or move or destroy some groups."};
     if (s.is_full)
         return {severity::bad, "This host is full",
                 "Its groups reject writes. Move or destroy some, or raise live_bytes_max."};
@@ -49,7 +49,7 @@ inline page_verdict verdict_of(host_status const& s) {
                           : counted(down, "host is", "hosts are") + " unreachable from here."};
     if (s.disk.level == disk_level::low)
         return {severity::warning, "This host's disk is running low",
-                "Free space or move groups away, before its groups reject writes."};
+                "Free space or move groups away, before it takes no more writes."};
     if (s.groups == 0)
         return {severity::neutral, "This host has no groups",
                 "Create groups or move replicas here with quoratectl."};

@@ -156,7 +156,7 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
     }
     if (disk_level::full <= status.disk.level && !is_removed(status))
         return {severity::bad, "This node's disk is nearly full",
-                "The cluster rejects writes. Free space, or stop this node."};
+                "It takes no more writes. Free space, or replace this node."};
     if (view && view->leads) return leader_verdict(*view);
     if (is_removed(status))
         return {severity::bad, "This node was removed",

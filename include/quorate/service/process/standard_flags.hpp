@@ -219,7 +219,7 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
                std::to_string(o.snapshot_log),
            number_into(o.snapshot_log)});
     t.add({"--disk-reserve", "MIB",
-           "the cluster rejects writes while this node's disk has less free space than MIB "
+           "this node stores no new writes while its disk has less free space than MIB "
            "mebibytes plus a snapshot. With 0, the node stops when its disk is full; default " +
                std::to_string(o.disk_reserve),
            number_into(o.disk_reserve)});

@@ -1,0 +1,43 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CORE_FULL_DISKS_HPP
+#define QUORATE_CORE_FULL_DISKS_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <quorate/core/state.hpp>
+#include <quorate/space.hpp>
+#include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// A leader works without the members whose disks are full, as long as the others form a quorum
+/// (rule: full-disks-are-spared).
+namespace quorate::inline v1::core {
+
+/// See raft::note_disk_levels().
+template <class Rules, class F>
+disk_level note_disk_levels(state<Rules>& s, F level_of) {
+    auto* const l = std::get_if<leader>(&s.office);
+    if (!l) return disk_level::ample;
+    auto const level_at = [&](std::size_t at) { return level_of(s.voters.members()[at].id); };
+    auto worst = disk_level::low;
+    for (std::size_t at = 0; at < l->peers.size(); ++at) worst = std::max(worst, level_at(at));
+    auto needed = disk_level::low;
+    auto const counts = [&](std::size_t at) {
+        return level_at(at) <= needed &&
+               (s.is_self(at) || l->peers[at].reachable() != reachability::no);
+    };
+    while (needed < worst && !s.voters.commits(counts))
+        needed = needed == disk_level::low ? disk_level::full : disk_level::exhausted;
+    for (std::size_t at = 0; at < l->peers.size(); ++at)
+        l->peers[at].is_spared = needed < worst && needed < level_at(at);
+    return needed;
+}
+
+}  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
+
+#endif
