@@ -55,6 +55,7 @@ constexpr member_id other{{2}, {2, 2}};
 
 struct fixture {
     struct no_endpoint {
+        static disk_level disk_level_of(node_id) { return disk_level::ample; }
         bool has_room = true;
         bool takes_writes = true;
         bool send(parcel&&) { return false; }
@@ -287,6 +288,7 @@ namespace {
 
 /// The pump of a node that is paused, and has no leader.
 struct paused_pump {
+    static disk_level note_disk_levels() { return disk_level::low; }
     core::raft<majority, sequential_terms, true> node{{}, {}, 1, {}};
     int wakes = 0;
 
