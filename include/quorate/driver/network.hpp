@@ -11,10 +11,12 @@
 #include <quorate/core/release.hpp>
 #include <quorate/driver/address_book.hpp>
 #include <quorate/driver/dial_list.hpp>
+#include <quorate/driver/waiters/full_members.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
@@ -138,7 +140,12 @@ public:
 
     // Before the node listens it sends nothing: `send` gives false.
 
-    bool send(parcel&& p) { return endpoint_ && endpoint_->send(std::move(p)); }
+    bool send(parcel&& p) {
+        report_disk(p.message, disk_level_);
+        return endpoint_ && endpoint_->send(std::move(p));
+    }
+    /// From now on, replies to heartbeats tell the leader if this level is full.
+    void set_disk_level(disk_level level) { disk_level_ = level; }
     void flush() {
         if (endpoint_) endpoint_->flush();
     }
@@ -261,6 +268,11 @@ public:
     {
         return endpoint_ && endpoint_->has_full_member();
     }
+    disk_level disk_level_of([[maybe_unused]] node_id id) {
+        if constexpr (requires { endpoint_->disk_level_of(id); })
+            return endpoint_ ? endpoint_->disk_level_of(id) : disk_level::ample;
+        else return disk_level::ample;
+    }
     bool has_slow_disk([[maybe_unused]] node_id id) {
         if constexpr (requires { endpoint_->has_slow_disk(id); })
             return endpoint_ && endpoint_->has_slow_disk(id);
@@ -296,6 +308,7 @@ private:
     address_book addresses_;
     cluster_id cluster_;  // none as long as this node is bound to none
     core::on_demand<parcel> kept_;
+    disk_level disk_level_ = disk_level::ample;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -13,6 +13,7 @@
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/membership/places.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/space.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>
@@ -74,7 +75,8 @@ struct host_status {
     certificate_status certificate;     ///< if its transport has one
     std::vector<link_status> links;     ///< ascending by id
     hosting::log_figures log;
-    bool is_full = false;  ///< it has reached `live_bytes_max`, so its groups reject writes
+    /// It has reached `live_bytes_max` or its disk's reserve, so it takes no more data.
+    bool is_full = false;
 
     std::size_t groups = 0;  ///< all replicas, including those that are starting
     std::size_t leading = 0;
@@ -89,6 +91,7 @@ struct host_status {
 
     /// A sync of its log has lasted ten election timeouts. Its links are down until the sync ends.
     bool is_disk_hung = false;
+    disk_status disk{};
 };
 
 }  // namespace quorate::inline v1

@@ -19,6 +19,7 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
@@ -33,6 +34,7 @@
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/snapshot_store.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -92,6 +94,7 @@ public:
     // ---- callers
 
     void on(requests::snapshot& r, error_code const& why_not) {
+        if (r.need != compaction_need::none) return early_.ask(r.need);
         if (why_not) return complete(r.op, why_not, snapshot_report{});
         callers_.add({std::move(r.op), r.id});
         schedule_.ask();
@@ -125,6 +128,32 @@ public:
     /// A question for a chunk, or an answer. It waits for `settle`.
     void on_parcel(parcel&& p) { chunks_.push_back(std::move(p)); }
 
+    // ---- when space is short
+
+    void compact_early(compaction_need need) { early_.ask(need); }
+    /// Call it before `settle` if the log has a limit.
+    void bound_log(log_quota log) {
+        schedule_.bound_log(log.limit);
+        if (!is_at_work() || !log.is_nearly_reached()) return;
+        // While the machine lags, each snapshot would delay it and free next to nothing.
+        bool const lags = machine_.applied() < pump_.raft()->stable_index();
+        early_.ask(lags ? compaction_need::trim : compaction_need::forced);
+        // A member that receives a snapshot slowly must not stop the writes.
+        if (!log.is_reached()) return;
+        if (schedule_.end_sending_pause(pump_.now()) || pump_.raft()->base().index < cut_to())
+            leave_slowest();
+    }
+    /// The disk space that snapshots will still take, if the state grows as fast as the log.
+    std::uint64_t bytes_needed() const {
+        if (!receiver_.is_tidy(kept())) return 0;  // an old one is being removed
+        auto const next =
+            schedule_.newest().digest.bytes + schedule_.new_bytes(machine_.applied_bytes());
+        if (!is_saving()) return next;
+        auto const covered =
+            maker_->is_verifying() ? schedule_.older().digest.bytes : maker_->bytes_saved();
+        return next - std::min(next, covered);
+    }
+
     // ---- in each batch, before the disk and the machine get their work
 
     /// True if a snapshot has replaced the state of the machine.
@@ -156,6 +185,7 @@ public:
         schedule_.applied(machine_.applied(), raft.last_index());
         if (sender_) sender_->expire(pump_.now());
         pass_missed_point();
+        take_early_step();
         machine_.stay_within_disk(!is_saving() && is_due());
         show();
         return is_replaced;
@@ -189,7 +219,7 @@ public:
         else lender_->run();
     }
     void end(lane which) {
-        if (which == lane::save) return end_snapshot();
+        if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) {
             auto const bad = receiver_.end();
             if (bad.code == errc::store_full) receiver_.make_room();
@@ -217,6 +247,8 @@ public:
             auto const retry_at = schedule_.not_before();
             if (pump_.now() < retry_at && schedule_.is_due(machine_.applied_bytes(), retry_at))
                 at = std::min(at, retry_at);
+            if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
+            at = std::min(at, early_.deadline(pump_.now()));
         }
         return at;
     }
@@ -359,8 +391,35 @@ private:
         pump_.step([&](auto& core, auto&) { core.saved(saved_); });
         if (pump_.raft()->current_role() == role::leader) compare(pump_.raft()->self().id, saved_);
         auto const report = newest_report(now - maker_->since());
+        early_.on_saved(now, report.took);
         says_.tell(events::snapshot_made{report});
         callers_.on_ended(errc::ok, report);
+    }
+    void take_early_step() {
+        if (!early_.is_asked() || is_saving() || is_due() || !schedule_.may_begin(pump_.now()))
+            return;
+        auto const& newest = schedule_.newest();
+        auto const step = early_.next({.keeps_only_newest = schedule_.keeps_only_newest(),
+                                       .is_held = pump_.raft()->base().index < newest.at.index,
+                                       .has_new_entries = newest.at.index < machine_.applied(),
+                                       .new_bytes = schedule_.new_bytes(machine_.applied_bytes()),
+                                       .state_bytes = newest.digest.bytes},
+                                      pump_.now());
+        if (step == early_compaction::step::save) schedule_.hurry();
+        if (step == early_compaction::step::verify)
+            maker_.get_or_make(shelf_, machine_.traits().freezes).begin_verifying(newest);
+    }
+    /// The log relies only on a snapshot that is intact (rule: damaged-snapshot-is-replaced).
+    void end_verifying() {
+        maker_->end_job();
+        auto const read = maker_->take_damage();
+        if (!is_at_work()) return;  // the reading may have ended early
+        if (read.second) {
+            schedule_.failed(pump_.now());
+            return lose(read);
+        }
+        schedule_.keep_only(read.first);
+        cut_log();
     }
     snapshot_report newest_report(duration took) const {
         auto const& newest = schedule_.newest();
@@ -431,6 +490,7 @@ private:
     machine_lane<Policies>& machine_;
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
+    early_compaction early_;
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;

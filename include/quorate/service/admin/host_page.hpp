@@ -37,6 +37,9 @@ inline page_verdict verdict_of(host_status const& s) {
     if (s.is_disk_hung)
         return {severity::bad, "The disk of this host hangs",
                 "Its links are down until the log is synced. Check the disk, or replace the host."};
+    if (disk_level::full <= s.disk.level)
+        return {severity::bad, "This host's disk is nearly full",
+                "It takes no more writes. Free space, or move or destroy some groups."};
     if (s.is_full)
         return {severity::bad, "This host is full",
                 "Its groups reject writes. Move or destroy some, or raise live_bytes_max."};
@@ -47,6 +50,9 @@ inline page_verdict verdict_of(host_status const& s) {
                 counted(troubled, "group needs", "groups need") + " attention",
                 down == 0 ? "All links to other hosts are up."
                           : counted(down, "host is", "hosts are") + " unreachable from here."};
+    if (s.disk.level == disk_level::low)
+        return {severity::warning, "This host's disk is running low",
+                "Free space or move groups away, before it takes no more writes."};
     if (s.groups == 0)
         return {severity::neutral, "This host has no groups",
                 "Create groups or move replicas here with quoratectl."};

@@ -74,6 +74,7 @@ struct process_options {
     std::uint64_t skip_ahead = 0;
     std::string salvage;  ///< the backup to write
     std::vector<log_index> skipped_commands;
+    std::uint32_t disk_reserve = 256;  ///< in MiB
 };
 
 }  // namespace quorate::inline v1::service
