@@ -18,8 +18,8 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
-#include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/own_process.hpp>
+#include <quorate/service/text/members.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <system_error>

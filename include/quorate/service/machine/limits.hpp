@@ -5,7 +5,11 @@
 
 #include <chrono>
 #include <cstddef>
+#include <quorate/service/port/client_bytes.hpp>
+
+#ifndef QUORATE_SEPARATE_HOST  // programs older than that macro may rely on its Asio timers
 #include <quorate/service/port/client_memory.hpp>
+#endif
 
 namespace quorate::inline v1 {
 

@@ -9,15 +9,13 @@
 #include <memory>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/port/client_bytes.hpp>
 #include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service {
-
-/// The memory that all clients together may use, in bytes.
-inline constexpr std::size_t client_bytes_max = 128U << 20U;
 
 /// The refusal of a request for which that memory does not suffice now.
 inline failure lack_of_memory() {

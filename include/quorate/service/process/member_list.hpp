@@ -7,11 +7,9 @@
 #include <filesystem>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/node/start.hpp>
-#include <quorate/quorum_system.hpp>
 #include <quorate/service/process/options.hpp>
-#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/members.hpp>
 #include <quorate/service/text/text_file.hpp>
-#include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -19,32 +17,6 @@
 #include <vector>
 
 namespace quorate::inline v1::service {
-
-/// Parses "1=host:port,2=host:port" and appends it to `members`. Returns one line that begins with
-/// `name` and says what is wrong, or an empty string.
-inline std::string parse_members(std::string const& name, std::string_view list,
-                                 std::vector<first_member>& members) {
-    if (list.empty()) return name + ": needs at least one member";
-    for (auto const item : split_list(list)) {
-        auto const equals = item.find('=');
-        auto const id = parse_id(item.substr(0, equals));
-        if (equals == std::string_view::npos || !id)
-            return name + ": " + in_quotes(item) + " is not id=host:port";
-        if (auto error = refuse_address(name, item.substr(equals + 1)); !error.empty())
-            return error;
-        for (auto const& m : members)
-            if (m.id == *id)
-                return name + ": member " + std::to_string(id->value) + " is listed twice";
-        for (auto const& m : members)
-            if (m.address == item.substr(equals + 1))
-                return name + ": members " + std::to_string(m.id.value) + " and " +
-                       std::to_string(id->value) + " have one address, " + m.address;
-        if (members.size() == quorum_members_max)
-            return name + ": more members than a quorum system can have";
-        members.push_back({*id, std::string{item.substr(equals + 1)}});
-    }
-    return "";
-}
 
 /// Adds the file `peers` of the data directory, if it exists, to `o.peers`. An operator who moves a
 /// cluster writes it: one id=host:port a line, and comments after '#'. `--peers` takes precedence.
