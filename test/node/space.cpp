@@ -127,6 +127,48 @@ BOOST_AUTO_TEST_CASE(a_member_with_a_full_disk_does_not_lead_and_lags_until_it_h
     }
 }
 
+BOOST_AUTO_TEST_CASE(leaders_whose_disks_fill_in_turn_keep_handing_over) {
+    piles c;
+    for (int turn = 0; turn < 24; ++turn) {
+        auto const low = c.leader();
+        c.leave_free(low, 200 * mebibyte);
+        c.pass(500ms);
+        BOOST_REQUIRE(c.leader() != low);
+        c.leave_free(low, 1000 * mebibyte);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(calls_for_entries_that_a_full_member_lacks_complete) {
+    piles c;
+    auto const low = c.follower();
+    c.leave_free(low, 200 * mebibyte);
+    BOOST_REQUIRE(!c.write(c.leader(), 1));
+    outcome_of_call<std::size_t> read;
+    c[low].async_read([](pile const& m) { return m.bytes.size(); },
+                      quorate::at_least{c[c.leader()].seen()}, read.handler());
+    error_code watched;
+    c[low].async_changes(c[low].seen(), quorate::confirm_after{10ms},
+                         [&](error_code ec, auto&&) { watched = ec; });
+    BOOST_TEST(c.until([&] { return read.calls != 0 && watched; }));
+    BOOST_TEST(read.ec == error_code{errc::queue_full});
+    BOOST_TEST(watched == error_code{errc::queue_full});
+}
+
+BOOST_AUTO_TEST_CASE(an_exhausted_member_gets_no_backlog_while_another_member_is_down) {
+    piles c;
+    auto const leader = c.leader();
+    auto const low = c.follower();
+    c.leave_free(low, 10 * mebibyte);
+    auto const last = c[low].status().last_index;
+    BOOST_REQUIRE(!c.write(leader, 5));
+    c.destroy(6 - leader - low);
+    c.pass(2100ms);
+    BOOST_TEST(c[low].status().last_index.value == last.value);
+    BOOST_TEST(c.read(leader) == 5U);
+    c.leave_free(low, 1000 * mebibyte);
+    BOOST_TEST(!c.write(leader, 1));
+}
+
 BOOST_AUTO_TEST_CASE(a_full_disk_that_the_quorum_needs_catches_up_and_takes_deletions) {
     piles c;
     auto const leader = c.leader();

@@ -31,8 +31,12 @@ disk_level note_disk_levels(state<Rules>& s, F level_of) {
     };
     while (needed < worst && !s.voters.commits(counts))
         needed = needed == disk_level::low ? disk_level::full : disk_level::exhausted;
+    // A follower spends the last of its reserve only on a leader's first entry or a configuration.
+    bool const must_commit = s.commit < std::max(l->blank, s.voters_from);
+    auto const allowed = must_commit ? needed : std::min(needed, disk_level::full);
     for (std::size_t at = 0; at < l->peers.size(); ++at)
-        l->peers[at].is_spared = needed < worst && needed < level_at(at);
+        l->peers[at].is_spared =
+            allowed < worst && (s.is_self(at) ? needed : allowed) < level_at(at);
     return needed;
 }
 

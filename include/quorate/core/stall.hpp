@@ -56,9 +56,11 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
         l.machine = {s.now, s.commit};
     auto const stalled = what_stalls(s);
     auto const own = s.voters.position(s.self);
-    bool const declines = s.declines || (own && l.peers[*own].is_spared);
+    // A full disk needs no backoff, which would make this node decline after it has room again.
+    bool const is_full = own && l.peers[*own].is_spared;
+    bool const declines = s.declines || is_full;
     bool const offers = declines || stalled.disk || stalled.machine;
-    if (s.transfer || !offers || has_backoff(s, s.self)) return;
+    if (s.transfer || !offers || (!is_full && has_backoff(s, s.self))) return;
     bool const disk = stalled.disk && others_store(s, l);
     // Machines that are all slow take turns in being ahead. So it must have all that was due here,
     // and more than was done.
@@ -72,7 +74,7 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
         if (!best || s.priority(*best) < s.priority(at)) best = at;
     }
     if (!best) return;
-    begin_backoff(s, s.self);
+    if (!is_full) begin_backoff(s, s.self);
     hand_over_to(s, l, *best, true, out);
 }
 

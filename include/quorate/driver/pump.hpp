@@ -286,6 +286,7 @@ private:
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
                     loads.end());
         waiters_.fail_if_removed(*raft_);
+        waiters_.fail_if_disk_is_full(*raft_);
         for (auto const& r : effects.reads) waiters_.released(r, raft_->last_index());
         if (effects.fetch) news_.get_or_make().fetch = effects.fetch;
         if (effects.office_changed) waiters_.on_office_changed(*raft_);

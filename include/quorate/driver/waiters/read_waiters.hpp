@@ -152,10 +152,17 @@ public:
     /// it would wait for ever; so it ends with leadership_lost.
     void lose_leader(log_index commit) {
         if (newest_ && commit < newest_->index) newest_.reset();
-        for (std::size_t i = 0; i < batches_.size(); ++i)
-            if (batches_[i].ready && commit < batches_[i].index)
-                fail(batches_[i], errc::leadership_lost);
-        drop_ended();
+        fail_batches_after(commit, errc::leadership_lost);
+    }
+    /// Fails the reads that wait for an entry after `last`.
+    void fail_after(log_index last, error_code const& why) {
+        fail_batches_after(last, why);
+        std::erase_if(positions_, [&](position& p) {
+            if (!p.read.op || p.read.condition->seen.at <= last) return false;
+            --size_;
+            complete(p.read.op, why, nullptr);
+            return true;
+        });
     }
 
     // ---- while no leader can be asked
@@ -307,6 +314,11 @@ private:
             else complete(read.op, why, nullptr);
         }
         b.ops.clear();
+    }
+    void fail_batches_after(log_index last, error_code const& why) {
+        for (std::size_t i = 0; i < batches_.size(); ++i)
+            if (batches_[i].ready && last < batches_[i].index) fail(batches_[i], why);
+        drop_ended();
     }
     void drop_ended() {
         while (!batches_.empty() && batches_.front().ops.empty()) {

@@ -177,11 +177,17 @@ public:
     /// entries after `last`, so it sends the readers to another node.
     void released(core::read_released r, log_index last) {
         writes->placed(r, machine_.seen());
+        if (r.error == errc::ok && last < r.index && is_disk_full()) r.error = errc::queue_full;
         watchers.released(r);
-        if (r.error == errc::ok && last < r.index && disk_level::full <= disk_level_of(options_.id))
-            r.error = errc::queue_full;
         budget().note_end(r.error, reads->released(r));
     }
+    /// Does the same for the reads that already wait for such entries.
+    template <class Raft>
+    void fail_if_disk_is_full(Raft const& raft) {
+        if (!reads->empty() && raft.current_role() != role::leader && is_disk_full())
+            reads->fail_after(raft.last_index(), errc::queue_full);
+    }
+    bool is_disk_full() { return disk_level::full <= disk_level_of(options_.id); }
     /// Role, term or leader changed: what was taken in the office before can no longer end as it
     /// was meant to.
     template <class Raft>

@@ -34,6 +34,7 @@ inline std::string why_not_ready(node_status const& status) {
     if (status.stalled.disk) return "its disk stands still";
     if (status.stalled.machine) return "its machine stands still";
     if (!status.leader) return "no leader is known";
+    if (disk_level::full <= status.disk.level && !status.is_leader()) return "its disk is full";
     return status.behind ? "it is far behind in applying the log" : "";
 }
 

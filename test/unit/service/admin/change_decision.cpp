@@ -105,6 +105,8 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_far_behind_is_not_ready) {
     BOOST_TEST(service::why_not_ready(s) == "");
     s.behind = true;
     BOOST_TEST(service::why_not_ready(s) == "it is far behind in applying the log");
+    s.disk.level = quorate::disk_level::full;
+    BOOST_TEST(service::why_not_ready(s) == "its disk is full");
 }
 
 BOOST_AUTO_TEST_CASE(a_host_whose_disk_hangs_is_not_ready) {
