@@ -16,13 +16,15 @@ from hosts import (  # noqa: E402
 WRITES_IN_FLIGHT = 256
 
 
-def files_but_segments(hosts: list[Host]) -> set[pathlib.Path]:
-    return {path for host in hosts for path in host.disk.rglob("*") if path.suffix != ".wal"}
+def files_of_groups(hosts: list[Host]) -> set[pathlib.Path]:
+    """All but the segments and the type records, which the groups of a host share."""
+    return {path for host in hosts for path in host.disk.rglob("*")
+            if path.suffix != ".wal" and path.name not in ("command_types", "result_types")}
 
 
 def run(hosts: list[Host], groups: int) -> None:
     start_all(hosts)
-    before = files_but_segments(hosts)
+    before = files_of_groups(hosts)
     hosts[0].ask("create", groups)
     wait_for_rest(hosts, groups)
 
@@ -33,7 +35,7 @@ def run(hosts: list[Host], groups: int) -> None:
     wait_for_rest(hosts, groups)
     for host in hosts:
         host.kill()
-    if created := sorted(map(str, files_but_segments(hosts) - before)):
+    if created := sorted(map(str, files_of_groups(hosts) - before)):
         raise Failure(f"the groups have created {len(created)} files, such as {created[:3]}")
     start_all(hosts)
     check_writes(hosts, groups)
