@@ -10,6 +10,7 @@
 #include <concepts>
 #include <cstdint>
 #include <quorate.hpp>
+#include <quorate/client.hpp>  // after the former name `write`, g++ would warn that it is shadowed
 #include <quorate/crc32c.hpp>
 #include <quorate/effects.hpp>
 #include <quorate/log_stores/memory.hpp>

@@ -271,7 +271,7 @@ BOOST_AUTO_TEST_CASE(logs_that_are_far_above_their_limit_at_the_start_recover) {
     for (std::uint64_t id = 1; id <= 3; ++id) {
         c.disk(id).log_limit = limit / 2;
         c.make(id);
-        c[id].async_open([](error_code, quorate::start_report) {});
+        c[id].async_open([](error_code, quorate::start_report const&) {});
     }
     bool is_written = false;
     BOOST_REQUIRE(c.until([&] { return is_written = is_written || !c.write(1, 1); }));
