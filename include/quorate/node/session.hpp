@@ -138,7 +138,7 @@ public:
 
     /// Proposes a command, and again for as long as `patience` lasts. The first write opens the
     /// session, and one after an unknown outcome first makes sure that nothing of that one is still
-    /// under way. The session may be destroyed before this completes, and so may the node under the
+    /// in flight. The session may be destroyed before this completes, and so may the node under the
     /// rule of `async_propose_until`.
     ///
     /// Signature: void(error_code, M::result), or void(error_code) if that is void. Errors: those
