@@ -38,6 +38,13 @@ BOOST_AUTO_TEST_CASE(the_wait_after_a_long_sync_counts_as_part_of_the_fault) {
     BOOST_TEST(sim::run_fleet(*run).violation == "");
 }
 
+// A vote request makes a replica join. The replica reaches its sender only when the group rests.
+BOOST_AUTO_TEST_CASE(a_resting_replica_does_not_repeat_the_message_that_made_it_join) {
+    auto const run = sim::parse_replay("2036:0,2,3,4,5:no_duplicates", 0, sim::draw_fleet);
+    BOOST_REQUIRE(run);
+    BOOST_TEST(sim::run_fleet(*run).violation == "");
+}
+
 BOOST_AUTO_TEST_CASE(a_seed_replays_bit_for_bit) {
     auto const first = sim::run_fleet({7});
     BOOST_TEST(sim::run_fleet({8}).trace != first.trace);

@@ -172,6 +172,8 @@ public:
         if (reaches(p.message.from)) kept_.reset();
         return p;
     }
+    /// The group rests, so nobody waits for that answer. Repeating the message would only wake it.
+    void drop_kept() { kept_.reset(); }
     /// Dials a member of the list that bootstrap was given.
     void dial(node_id id, std::string const& address) {
         peers_.list(id, address);

@@ -151,6 +151,7 @@ public:
         if constexpr (pump_type::rests)
             if (is_open()) {
                 network_.set_awake(conductor_.runs() && pump_.raft()->is_awake());
+                if (pump_.raft() && pump_.raft()->is_resting()) network_.drop_kept();
                 // Writes that wait for a leader put no load on the links.
                 bool const has_leader = pump_.raft() && pump_.raft()->leader();
                 network_.set_pending_writes(has_leader ? budget().count() : 0);
