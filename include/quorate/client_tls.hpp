@@ -46,7 +46,8 @@ private:
     static failure read(transports::tls_files const& files, transports::tls_identity& own) {
         namespace detail = transports::tls_detail;
         if (files.certificate.empty() != files.key.empty())
-            return {errc::certificate_invalid, "TLS: give both a certificate and its key, or none"};
+            return {errc::certificate_invalid,
+                    "TLS: give both a certificate and its key, or neither"};
         if (auto bad = detail::begin_context(own)) return bad;
         auto& context = *own.context;
         if (auto bad = detail::set_rules(files, context)) return bad;

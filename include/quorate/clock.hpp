@@ -44,8 +44,8 @@ template <class C, class Executor>
 consteval bool check_clock() {
     static_assert(clock<C>, "clock: must be copyable and have instant now()");
     static_assert(clock_for<C, Executor>,
-                  "clock: needs a member template timer<Executor>, made from (clock&, executor), "
-                  "with async_wait(instant, handler) and cancel()");
+                  "clock: needs a member template timer<Executor>, constructible from (clock&, "
+                  "executor), with async_wait(instant, handler) and cancel()");
     if constexpr (!requires { typename std::bool_constant<C::counts_sleep>; })
         QUORATE_WARN_IF_DECLARED(C, counts_sleep,
                                  "clock: counts_sleep cannot be used; it must be public static "

@@ -6,7 +6,7 @@
 #include <quorate/codecs/crc32c.hpp>
 
 namespace quorate::inline v1 {
-[[deprecated("write codecs::crc32c, of quorate/codecs/crc32c.hpp")]]  //
+[[deprecated("use codecs::crc32c from quorate/codecs/crc32c.hpp")]]  //
 inline constexpr auto& crc32c = codecs::crc32c;
 }  // namespace quorate::inline v1
 

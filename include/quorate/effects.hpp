@@ -6,7 +6,7 @@
 #include <quorate/core/effects.hpp>
 
 namespace quorate::inline v1 {
-#define QUORATE_FORMER [[deprecated("write core:: before it, of quorate/core/effects.hpp")]]
+#define QUORATE_FORMER [[deprecated("use the same name in core::, from quorate/core/effects.hpp")]]
 using change_end QUORATE_FORMER = core::change_end;
 using contradiction QUORATE_FORMER = core::contradiction;
 using effects QUORATE_FORMER = core::effects;

@@ -21,76 +21,87 @@ inline char const* to_string(errc e) {
     switch (e) {
         case errc::ok: return "success";
         case errc::no_leader: return "no leader is known; try again after an election";
-        case errc::not_leader: return "this node does not lead";
-        case errc::queue_full: return "a queue is full; slow down and try again";
-        case errc::transfer_in_progress: return "leadership is being handed over; try again";
-        case errc::command_too_large: return "the encoded command exceeds entry_bytes_max";
-        case errc::command_not_decodable: return "the bytes are no command of this state machine";
-        case errc::command_refused: return "the state machine does not admit this command";
-        case errc::not_running: return "the node is not running";
-        case errc::cancelled: return "cancelled";
-        case errc::leadership_lost: return "the leader changed before this was done";
+        case errc::not_leader: return "this node is not the leader; send the request to the leader";
+        case errc::queue_full: return "too many requests are pending; slow down and try again";
+        case errc::transfer_in_progress: return "leadership is being transferred; try again";
+        case errc::command_too_large: return "the command is too large; send a smaller one";
+        case errc::command_not_decodable:
+            return "the state machine cannot decode the command; check its type and values";
+        case errc::command_refused: return "the state machine rejected the command as invalid";
+        case errc::not_running: return "the node is not running; start it, or use another node";
+        case errc::cancelled: return "the operation was cancelled";
+        case errc::leadership_lost: return "the leader changed during the operation; try again";
         case errc::transfer_failed:
-            return "the target did not take over in time, or is too far behind";
-        case errc::unknown_node: return "that node is not a voter of the configuration";
-        case errc::node_not_found: return "nobody answers as that node at its address";
+            return "the intended leader lags or did not take over in time; check it and retry";
+        case errc::unknown_node: return "the named node is not a voting member; check its ID";
+        case errc::node_not_found: return "the node does not answer; is it running and reachable?";
         case errc::leader_not_ready:
-            return "the leader is new and changes no membership yet; try again in a moment";
+            return "the leader is not ready to change the membership yet; try again in a moment";
         case errc::membership_changed:
-            return "the membership is not the one that the change was made from";
+            return "the membership has changed since it was read; read it again and retry";
         case errc::change_in_progress:
-            return "another change of the membership is not finished; wait for its end";
+            return "another membership change is in progress; wait for it to finish";
         case errc::catch_up_failed:
-            return "a new voter did not catch up; the voters are those of before";
-        case errc::already_running: return "the node was started before";
+            return "a new voter did not catch up, so the voters are unchanged; check it and retry";
+        case errc::already_running: return "the node was already started, and can start only once";
         case errc::outcome_unknown:
-            return "the outcome is not known: it may or may not take effect";
-        case errc::store_locked: return "another process holds the data directory";
-        case errc::store_not_found: return "there is no store to open";
-        case errc::store_corrupt: return "synced data is damaged";
-        case errc::store_foreign: return "the store belongs to another node or cluster";
+            return "the outcome is not known: it may or may not take effect; check before retrying";
+        case errc::store_locked: return "another process is using the data directory; stop it";
+        case errc::store_not_found:
+            return "the data directory is empty; check its path, or bootstrap or join a cluster";
+        case errc::store_corrupt: return "the data on disk is damaged; see doc/repair.md";
+        case errc::store_foreign:
+            return "the data directory belongs to another node or cluster; check its path";
         case errc::store_version:
-            return "the store has a format version that this program does not know";
-        case errc::store_io: return "a file operation failed";
-        case errc::store_full: return "no space left for the store";
+            return "the stored data has an unknown format; run the program version that wrote it";
+        case errc::store_io: return "a file operation failed; check the disk and the permissions";
+        case errc::store_full: return "no space left for the node's data; free disk space";
         case errc::store_shortage:
             return "no file descriptor or memory left for a file operation; try again";
-        case errc::address_in_use: return "the listening address is taken";
-        case errc::address_invalid: return "the address is not valid";
-        case errc::frame_corrupt: return "the bytes received are no frame of this protocol";
-        case errc::frame_too_large: return "a received length exceeds the bound";
-        case errc::wrong_cluster: return "the peer belongs to another cluster";
-        case errc::wrong_identity: return "the peer is not the node that was expected";
+        case errc::address_in_use: return "the listening address is in use; choose another port";
+        case errc::address_invalid: return "the address is not a valid, resolvable host:port";
+        case errc::frame_corrupt:
+            return "received an invalid frame; is another program using this port?";
+        case errc::frame_too_large:
+            return "received an oversized frame; is another program using this port?";
+        case errc::wrong_cluster:
+            return "the peer, or the position given for a read, belongs to another cluster";
+        case errc::wrong_identity: return "the peer is not the expected node; check its address";
         case errc::wrong_policies:
-            return "the peer or the data directory has another term policy or codec";
-        case errc::wrong_version: return "the peer shares no protocol version with this node";
-        case errc::wrong_quorum: return "the peer cannot decode this cluster's quorum system";
-        case errc::wrong_group: return "the frame is for another group";
-        case errc::option_invalid: return "an option is out of its bounds";
-        case errc::configuration_invalid: return "the configuration is not valid";
+            return "the peer or the stored data has different command or result types, or a "
+                   "different term policy; run a compatible program";
+        case errc::wrong_version:
+            return "the peer shares no protocol version with this node; upgrade the older one";
+        case errc::wrong_quorum:
+            return "the peer cannot decode this cluster's quorum system; upgrade the peer";
+        case errc::wrong_group: return "the group has no replica at this host; check its ID";
+        case errc::option_invalid: return "an option has an invalid value";
+        case errc::configuration_invalid: return "the members or the quorum system are invalid";
         case errc::machine_failed: return "the state machine threw an exception";
         case errc::no_configuration:
-            return "this node has heard of no configuration yet; try again in a moment";
-        case errc::certificate_invalid: return "a certificate or its key cannot be used";
+            return "this node does not know the cluster's members yet; try again in a moment";
+        case errc::certificate_invalid: return "a TLS certificate or its key cannot be used";
         case errc::level_too_low:
-            return "the cluster may not use this kind of command yet; raise its level";
+            return "this command is not enabled yet; upgrade all servers, then raise the level";
         case errc::log_cut:
-            return "the log does not go back to there; begin with the state, and its position";
+            return "the log lacks that position; read the current state, and continue from there";
         case errc::no_lease:
-            return "no lease says so: the quorum system holds none, or the others are too slow";
+            return "no leader lease: none is configured, or commits take longer than the lease";
         case errc::request_invalid: return "the request is malformed";
         case errc::request_too_large: return "the request exceeds a size limit";
-        case errc::not_authenticated: return "the request has no valid credentials";
-        case errc::access_denied: return "the caller may not make this request";
-        case errc::timed_out: return "the deadline has passed";
+        case errc::not_authenticated: return "the request has no valid token or certificate";
+        case errc::access_denied: return "the caller does not have permission to make this request";
+        case errc::timed_out: return "the request timed out";
         case errc::host_full:
             return "a host of this group is full: move or destroy groups, free disk space, or "
-                   "raise live_bytes_max";
+                   "raise the host's limits";
         case errc::session_busy:
-            return "another write of this session is under way; take one more session, or wait";
-        case errc::position_unknown: return "no leader has the entry that this read waits for";
+            return "another write of this session is in flight; wait, or use another session";
+        case errc::position_unknown:
+            return "the read's position is not in the leader's log; read without a position";
         case errc::log_conflict:
-            return "a committed entry was contradicted; this node's data is not to be trusted";
+            return "this node's log conflicts with the leader's, so a node has lost data; keep "
+                   "this node's directory and replace the node";
     }
     return "unknown quorate error";
 }

@@ -20,16 +20,16 @@
 /// header of the former path: crc32c.hpp, effects.hpp, splitmix64.hpp, uuid_text.hpp.
 namespace quorate::inline v1 {
 
-using answering [[deprecated("write reachability")]] = reachability;
+using answering [[deprecated("use reachability")]] = reachability;
 
-[[deprecated("write codecs::codec_version")]]  //
+[[deprecated("use codecs::codec_version")]]  //
 inline constexpr auto codec_version = codecs::codec_version;
-[[deprecated("write codecs::peek_entry")]]  //
+[[deprecated("use codecs::peek_entry")]]  //
 inline constexpr auto& peek_entry = codecs::peek_entry;
-[[deprecated("write codecs::seal_entry")]]  //
+[[deprecated("use codecs::seal_entry")]]  //
 inline constexpr auto& seal_entry = codecs::seal_entry;
-using session_number [[deprecated("write messages::session_number")]] = messages::session_number;
-using archetype_receiver [[deprecated("write transports::archetype_receiver")]] =
+using session_number [[deprecated("use messages::session_number")]] = messages::session_number;
+using archetype_receiver [[deprecated("use transports::archetype_receiver")]] =
     transports::archetype_receiver;
 
 // These are in log_stores now. A concept cannot be deprecated.

@@ -140,8 +140,8 @@ public:
         requires(!std::convertible_to<Token, quorum>)
     auto async_destroy(group_id group, Token&& token = default_token()) {
         static_assert(std::constructible_from<quorum, majority>,
-                      "async_destroy: a majority is no value of this host's quorum system; pass "
-                      "one in which this host alone decides");
+                      "async_destroy: this host's quorum type cannot hold a majority; pass a "
+                      "quorum system whose only voter is this host");
         return async_destroy(group, driver::majority_of<quorum>({{engine_->id(), {}}}),
                              std::forward<Token>(token));
     }

@@ -33,7 +33,8 @@ consteval bool check_json() {
     if constexpr (codable<T>)
         static_assert(service::json_type_of<T>.depth <= service::json_depth_max,
                       "quorate json: the JSON of this type can be nested deeper than 32 levels, "
-                      "which is not read; flatten the type, or give a part of it the hook");
+                      "which the parser rejects; flatten the type, or give a part of it its own "
+                      "encode and decode functions");
     return check_codec<T>();
 }
 

@@ -32,11 +32,11 @@ constexpr bool covers(std::uint32_t level, std::uint32_t other) {
 constexpr std::uint32_t common(std::uint32_t a, std::uint32_t b) {
     return std::min(a & alternatives, b & alternatives) | (a & b & ~alternatives);
 }
-/// "3", "3 and sessions", or "3 and sessions with a window"; `unit` follows the number.
+/// "3", "3 (with sessions)", or "3 (with pipelined sessions)"; `unit` follows the number.
 inline std::string text(std::uint32_t level, std::string_view unit = {}) {
-    auto const* const more = (level & with_sessions) != 0 ? " and sessions" : "";
-    auto const* const window = (level & with_session_window) != 0 ? " with a window" : "";
-    return std::to_string(level & alternatives).append(unit).append(more).append(window);
+    auto out = std::to_string(level & alternatives).append(unit);
+    if ((level & with_session_window) != 0) return out + " (with pipelined sessions)";
+    return (level & with_sessions) != 0 ? out + " (with sessions)" : out;
 }
 
 }  // namespace quorate::inline v1::levels

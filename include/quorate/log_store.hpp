@@ -247,13 +247,14 @@ constexpr void warn_of_ignored_store_members() {
     if constexpr (!log_submitter<S> &&
                   !requires { requires !std::same_as<typename S::submitter, S>; })
         QUORATE_WARN_IF_DECLARED(S, submit_sync,
-                                 "log_store: submit_sync is ignored; it needs the store's own type "
-                                 "as submitter, and public bool submits(), bool submit_sync(int) "
-                                 "and bool confirm_sync()");
+                                 "log_store: submit_sync is ignored; it needs a member type "
+                                 "submitter that is the store's own type, and public bool "
+                                 "submits(), bool submit_sync(int) and bool confirm_sync()");
     if constexpr (!log_sharer<S> && !requires { requires !std::same_as<typename S::sharer, S>; })
-        QUORATE_WARN_IF_DECLARED(S, when_durable,
-                                 "log_store: when_durable is ignored; it needs the store's own "
-                                 "type as sharer, and public bool when_durable(handler)");
+        QUORATE_WARN_IF_DECLARED(
+            S, when_durable,
+            "log_store: when_durable is ignored; it needs a member type sharer that is the store's "
+            "own type, and public bool when_durable(handler)");
     if constexpr (!requires(S const& s) {
                       { s.has_sync_ended() } -> std::convertible_to<bool>;
                   })
@@ -297,17 +298,17 @@ concept log_store = log_stores::log_appender<S> && log_stores::log_syncer<S> &&
 /// type.
 template <class S>
 consteval bool check_log_store() {
-    static_assert(
-        log_stores::log_appender<S>,
-        "log_store: needs save_ballot, save_joined, append, truncate_after, compact_to, reset_to, "
-        "bind_cluster");
-    static_assert(
-        log_stores::log_syncer<S>,
-        "log_store: needs static blocking, staged, begin_sync, sync -> failure and end_sync");
+    static_assert(log_stores::log_appender<S>,
+                  "log_store: needs the functions save_ballot, save_joined, append, "
+                  "truncate_after, compact_to, reset_to and bind_cluster");
+    static_assert(log_stores::log_syncer<S>,
+                  "log_store: needs the static constant blocking, and the functions staged, "
+                  "begin_sync, sync -> failure and end_sync");
     static_assert(log_stores::log_reader<S>,
-                  "log_store: needs load -> uint32_t, read -> failure and release");
+                  "log_store: needs the functions load -> uint32_t, read -> failure and release");
     static_assert(log_stores::log_opener<S>,
-                  "log_store: needs open(open_request) -> pair<recovered_log, failure> and close");
+                  "log_store: needs the functions open(open_request) -> pair<recovered_log, "
+                  "failure> and close");
     log_stores::warn_of_ignored_store_members<S>();
     return true;
 }

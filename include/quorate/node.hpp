@@ -103,10 +103,11 @@ public:
     template <class Executor, class MachineOrFactory = Machine>
         requires(!std::convertible_to<Executor const&, executor_type>)
     node(Executor const&, options, MachineOrFactory = {}) {
-        static_assert(std::convertible_to<Executor const&, executor_type>,
-                      "policies: executor is another type than what this node is given; give it "
-                      "an io_context's get_executor(), or name the type of yours: struct "
-                      "my_policies : quorate::default_policies { using executor = ...; }");
+        static_assert(
+            std::convertible_to<Executor const&, executor_type>,
+            "policies: the executor passed to this node does not convert to the policies' executor "
+            "type; pass an io_context's get_executor(), or declare your executor's type: struct "
+            "my_policies : quorate::default_policies { using executor = ...; }");
     }
     node(node&& other) noexcept = default;
     /// The same node, whose calls have another default token now: what the function `as_default_on`

@@ -181,7 +181,7 @@ concept observer = std::copy_constructible<O>;
 /// your own type.
 template <class O>
 consteval bool check_observer() {
-    static_assert(observer<O>, "observer: must be copyable; keep what it writes to by pointer");
+    static_assert(observer<O>, "observer: must be copyable; hold its output by pointer");
     constexpr bool is_field =
         requires { requires std::is_member_object_pointer_v<decltype(&O::on)>; };
     if constexpr (!events::hears_any<O> && !is_field)

@@ -260,7 +260,8 @@ namespace quorate::inline v1 {
 /// own type.
 template <class Q>
 consteval bool check_quorum_system() {
-    static_assert(std::regular<Q>, "quorum_system: must be a regular value (default, copy, ==)");
+    static_assert(std::regular<Q>,
+                  "quorum_system: must be default-constructible, copyable and comparable with ==");
     static_assert(quorums::has_members<Q>,
                   "quorum_system: needs members() -> a random access range of node_id");
     static_assert(
@@ -273,7 +274,7 @@ consteval bool check_quorum_system() {
     if constexpr (encodable_quorum<Q>)
         static_assert(quorums::is_stable_name(Q::name) &&
                           std::string_view{Q::name}.size() <= quorums::quorum_name_size_max,
-                      "quorum_system: its name has a-z, 0-9 and _, 1 to 255 of them");
+                      "quorum_system: its name must have 1 to 255 characters from a-z, 0-9 and _");
     return true;
 }
 

@@ -250,11 +250,12 @@ consteval bool check_snapshot_store() {
         static_assert(snapshot_stores::chunk_giver<typename S::source>,
                       "snapshot_store: its source must be movable and needs id, head and "
                       "read(uint32_t, snapshot_chunk&) -> failure");
-        static_assert(snapshot_stores::snapshot_keeper<S>,
-                      "snapshot_store: needs open, list, pin(snapshot_id, source&) and remove");
+        static_assert(
+            snapshot_stores::snapshot_keeper<S>,
+            "snapshot_store: needs the functions open, list, pin(snapshot_id, source&) and remove");
         static_assert(snapshot_stores::snapshot_maker<S>,
-                      "snapshot_store: needs begin, receive, finish -> pair<snapshot_id, failure> "
-                      "and abandon");
+                      "snapshot_store: needs the functions begin, receive, finish -> "
+                      "pair<snapshot_id, failure> and abandon");
     }
     if constexpr (requires { S::chunk_bytes; }) {
         static_assert(snapshot_stores::has_static_chunk_bytes<S>,

@@ -6,7 +6,7 @@
 #include <quorate/codecs/splitmix64.hpp>
 
 namespace quorate::inline v1 {
-[[deprecated("write codecs::splitmix64, of quorate/codecs/splitmix64.hpp")]]  //
+[[deprecated("use codecs::splitmix64 from quorate/codecs/splitmix64.hpp")]]  //
 inline constexpr auto& splitmix64 = codecs::splitmix64;
 }  // namespace quorate::inline v1
 

@@ -295,19 +295,19 @@ namespace quorate::inline v1 {
 template <class M>
 consteval bool check_state_machine() {
     static_assert(!std::is_const_v<M>,
-                  "state_machine: name its type without const, since commands change it");
+                  "state_machine: the type must not be const, because commands change the state");
     static_assert(
         requires { typename M::command; }, "state_machine: needs a member type command");
     static_assert(
         requires { typename M::result; },
-        "state_machine: needs a member type result (void is one)");
+        "state_machine: needs a member type result (which may be void)");
     constexpr bool is_placing = placing_machine<M>;
     constexpr bool changes_command = !is_placing && requires(M& m, typename M::command& c) {
         m.apply(c);
     } && !requires(M& m, typename M::command c) { m.apply(std::move(c)); };
     static_assert(!changes_command,
-                  "state_machine: apply takes its command as T&; make it T or T const&, since the "
-                  "node gives the command away");
+                  "state_machine: apply takes its command as T&; make it T or T const&, because "
+                  "the node passes it as an rvalue");
     constexpr bool applies =
         is_placing || requires(M& m, typename M::command c) { m.apply(std::move(c)); };
     static_assert(applies, "state_machine: needs result apply(command)");
@@ -316,8 +316,8 @@ consteval bool check_state_machine() {
         { m.apply(std::move(c)) } -> std::convertible_to<typename M::result>;
     };
     static_assert(returns_result,
-                  "state_machine: apply returns another type than result; make it return result, "
-                  "or name as result what it returns");
+                  "state_machine: the return type of apply does not match the member type result; "
+                  "change one of them");
     // A member function of that name that cannot be asked so would never be asked.
     constexpr bool has_admissible = requires { &M::admissible; };
     constexpr bool can_be_asked = requires(typename M::command const& c) {
@@ -332,24 +332,23 @@ consteval bool check_state_machine() {
     static_assert(!has_level || takes_level,
                   "state_machine: use_level must be void use_level(std::uint32_t)");
     static_assert(std::movable<M>,
-                  "state_machine: must be movable, since the node takes it over; hold by "
-                  "std::unique_ptr what cannot move, such as a std::mutex");
+                  "state_machine: must be movable, because the node takes ownership of it; hold "
+                  "members that cannot move, such as a std::mutex, in a std::unique_ptr");
     static_assert(
         std::is_void_v<typename M::result> || std::default_initializable<typename M::result>,
-        "state_machine: its result must be void or default-initializable, to stand beside an "
-        "error; give it a default constructor");
+        "state_machine: its result must be void or default-initializable, because a failed call "
+        "passes a default value; give it a default constructor");
     static_assert(snapshottable_machine<M>,
                   "state_machine: needs void save(writer&) const and void load(reader&)");
     constexpr bool has_freeze = requires { &M::freeze; };
     static_assert(!has_freeze || freezable_machine<M>,
-                  "state_machine: freeze must be const, without parameters, and give a movable "
+                  "state_machine: freeze must be const, take no parameters, and return a movable "
                   "value that has void save(writer&) const");
     constexpr bool has_position = requires { &M::position; } || requires { &M::commit; };
     static_assert(
         !has_position || durable_machine<M>,
-        "state_machine: one that keeps its state itself needs void "
-        "commit(machine_position const&), machine_position position() const and M fresh() "
-        "const");
+        "state_machine: a durable machine, which stores its own state, needs void "
+        "commit(machine_position const&), machine_position position() const and M fresh() const");
     constexpr bool has_version = requires { &M::snapshot_version; };
     constexpr bool is_constant =
         requires { requires std::same_as<decltype(&M::snapshot_version), std::uint32_t const*>; };
@@ -357,8 +356,8 @@ consteval bool check_state_machine() {
                   "state_machine: snapshot_version must be static constexpr std::uint32_t");
     constexpr bool loads_older = requires(M& m, reader& in, std::uint32_t v) { m.load(in, v); };
     static_assert(!loads_older || has_version,
-                  "state_machine: load(reader&, std::uint32_t) needs a snapshot_version that says "
-                  "what save writes now");
+                  "state_machine: load(reader&, std::uint32_t) needs a static constexpr "
+                  "std::uint32_t snapshot_version, the version that save writes");
     machines::warn_of_ignored_members<M>();
     return true;
 }

@@ -223,10 +223,9 @@ consteval bool check_transport() {
         requires { typename T::template endpoint<Executor, transports::archetype_receiver>; },
         "transport: needs a member template endpoint<Executor, Receiver>");
     static_assert(transport<T, Executor>,
-                  "transport: endpoint must be made from (executor, options, receiver&) and have "
-                  "listen -> failure, "
-                  "bind_cluster, introduce, connect, disconnect, ask, send -> bool, flush, close "
-                  "and local_address");
+                  "transport: endpoint must be constructible from (executor, options, receiver&) "
+                  "and have listen -> failure, bind_cluster, introduce, connect, disconnect, ask, "
+                  "send -> bool, flush, close and local_address");
     if constexpr (!requires { typename std::bool_constant<T::watches_peers>; })
         QUORATE_WARN_IF_DECLARED(T, watches_peers,
                                  "transport: watches_peers cannot be used; it must be public "

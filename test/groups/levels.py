@@ -42,7 +42,7 @@ def upgrade(trial: Trial, newer: str) -> set[int]:
     restart(trial.servers[2], newer)
     trial.ctl("upgrade", ALL, 1, "run different versions: update all hosts first")
     trial.ctl("--group 1 transfer 1", ALL)  # for one group, the check is left to its leader
-    trial.ctl("--group 1 upgrade", ALL, 1, "start a newer program there first")
+    trial.ctl("--group 1 upgrade", ALL, 1, "upgrade the program on that node first")
     expect(of_groups(first, "level") == before, "a level rose while a host ran the old program")
 
     restart(trial.servers[3], newer)

@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(a_host_with_too_many_groups_refuses_creations_and_moves_fro
             [&](auto h) { at(1).find({2})->async_change_membership(wanted, std::move(h)); });
         return moved != errc::leader_not_ready && moved != errc::node_not_found;
     }));
-    BOOST_TEST(says(moved, errc::host_full, "host 2 has reached its groups_max"));
+    BOOST_TEST(says(moved, errc::host_full, "host 2 has reached its limit groups_max"));
     BOOST_TEST(write(2, {1}, 1));
 }
 
@@ -274,7 +274,7 @@ BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {
         return completed([&](auto h) { host.async_open(std::move(h)); });
     };
     auto stopped = started([&](auto h) { host.async_wait_stopped(std::move(h)); });
-    BOOST_TEST(says(create(1, {7}, {{{1}, "127.0.0.1:1"}}), errc::not_running, "async_open"));
+    BOOST_TEST(says(create(1, {7}, {{{1}, "127.0.0.1:1"}}), errc::not_running, "not open"));
     BOOST_TEST(!open_again());
     BOOST_TEST(open_again() == error_code{errc::already_running});
     BOOST_TEST(!stop(1));

@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(a_survivor_recovers_its_groups_and_grows_again) {
     };
     BOOST_TEST(fails(refusal({{1}, {3}}), errc::configuration_invalid, "group 3: "));
     BOOST_TEST(fails(refusal({{1}, {4}}), errc::wrong_group, "group 4: "));
-    BOOST_TEST(fails(refusal(lost, majority::of(2)), errc::configuration_invalid, "alone"));
+    BOOST_TEST(fails(refusal(lost, majority::of(2)), errc::configuration_invalid, "only member"));
     BOOST_REQUIRE((find_lost_groups(options, {{2}, {3}}).first == lost));
 
     auto const [done, bad] = recover_lost_groups(options, {{1}, {2}, {1}}, alone);
@@ -72,13 +72,13 @@ BOOST_AUTO_TEST_CASE(only_the_directory_of_this_host_is_opened) {
     BOOST_TEST((refusal().code == errc::store_not_found));
     BOOST_TEST(!std::filesystem::exists(directory_of(1)));
     BOOST_REQUIRE(!open(1) && !stop(1));
-    BOOST_TEST(
-        fails(find_lost_groups(options, {{1}}).second, errc::configuration_invalid, "not lost"));
+    BOOST_TEST(fails(find_lost_groups(options, {{1}}).second, errc::configuration_invalid,
+                     "includes this host"));
     options.id = {2};
     BOOST_TEST(fails(refusal(), errc::store_foreign, "not of host 2"));
     options = options_of(1);
     options.name = "others";
-    BOOST_TEST(fails(refusal(), errc::store_foreign, "another name"));
+    BOOST_TEST(fails(refusal(), errc::store_foreign, "different name"));
     options.name.clear();
     BOOST_TEST(fails(refusal(), errc::option_invalid, "name"));
 }

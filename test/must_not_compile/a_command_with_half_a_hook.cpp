@@ -1,4 +1,4 @@
-// error: quorate codec: .*cannot be encoded: its hook needs both
+// error: quorate codec: .*cannot be encoded: a custom encoding needs both
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/codec.hpp>

@@ -1,4 +1,4 @@
-// error: policies: executor is another type than .*; give it an io_context's get_executor\(\), or
+// error: policies: the executor passed to this node .*; pass an io_context's get_executor\(\), or
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate.hpp>

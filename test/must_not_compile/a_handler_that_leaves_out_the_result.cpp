@@ -1,4 +1,4 @@
-// error: node: this handler or token does not take what the call completes with, which the comp
+// error: node: this handler or token does not match the call's completion signature, which
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate.hpp>

@@ -1,4 +1,4 @@
-// error: state_machine: must be movable, since the node takes it over; hold by std::unique_ptr
+// error: state_machine: must be movable, because the node takes ownership.*std::unique_ptr
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>

@@ -1,4 +1,4 @@
-// error: state_machine: freeze must be const, without parameters, and give a movable value
+// error: state_machine: freeze must be const, take no parameters, and return a movable value
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>

@@ -1,4 +1,4 @@
-// error: state_machine: name its type without const
+// error: state_machine: the type must not be const
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate.hpp>

@@ -1,4 +1,4 @@
-// error: state_machine: load\(reader&, std::uint32_t\) needs a snapshot_version
+// error: state_machine: load\(reader&, std::uint32_t\) needs a static .* snapshot_version
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>

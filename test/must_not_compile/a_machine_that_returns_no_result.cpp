@@ -1,4 +1,4 @@
-// error: state_machine: apply returns another type than result; make it return result, or
+// error: state_machine: the return type of apply does not match the member type result; change
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>

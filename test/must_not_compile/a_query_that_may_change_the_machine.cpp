@@ -1,4 +1,4 @@
-// error: async_read: the query must take the state machine as Machine const&; what changes it is
+// error: async_read: the query must take the state machine as Machine const&; to change the
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>

@@ -1,4 +1,4 @@
-// error: snapshot_store: needs begin, receive, finish -> pair<snapshot_id, failure> and abandon
+// error: snapshot_store: needs the functions begin, receive, finish -> .* and abandon
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/snapshot_stores/memory.hpp>

@@ -1,4 +1,4 @@
-// error: is deprecated: write bootstrapped
+// error: is deprecated: use bootstrapped
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/node/start.hpp>

@@ -1,4 +1,4 @@
-// error: policies: the bundle is declared only; include what defines it
+// error: policies: the type is declared but not defined; include its header
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/node.hpp>

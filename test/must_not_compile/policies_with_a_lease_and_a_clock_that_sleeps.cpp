@@ -1,4 +1,4 @@
-// error: policies: leased<Q> trusts the clock, which must go on while the machine sleeps
+// error: policies: leased<Q> needs a clock that keeps running while the computer is suspended
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/node/check_policies.hpp>

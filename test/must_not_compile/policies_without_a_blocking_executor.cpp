@@ -1,4 +1,4 @@
-// error: policies: needs a member type blocking_executor, for what may block
+// error: policies: needs a member type blocking_executor, which runs blocking calls
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/node/check_policies.hpp>

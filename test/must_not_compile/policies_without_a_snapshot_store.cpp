@@ -1,4 +1,4 @@
-// error: policies: needs a member type snapshot_store; name one or derive from default_policies
+// error: policies: needs a member type snapshot_store; declare it, or derive from default_policies
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/node/check_policies.hpp>

@@ -1,4 +1,4 @@
-// error: sessions: a wrapper inside it must not use bits 8 and 9 of the level
+// error: sessions: the wrapped machine must not use bits 8 and 9 of the level
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>

@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(the_odd_one_is_who_differs_from_most) {
     BOOST_TEST(add(1, 300, 1) == "");
     BOOST_TEST(add(2, 300, 2) != "");
     BOOST_TEST(add(3, 300, 3) ==
-               "the states of nodes 1, 2, 3 at entry 300 are 3 different ones: see doc/repair.md");
+               "the states of nodes 1, 2, 3 at entry 300 differ in 3 ways: see doc/repair.md");
     BOOST_TEST(add(2, 190, 9) != "");
 }
 
@@ -242,11 +242,11 @@ BOOST_AUTO_TEST_CASE(a_rehearsal_shows_the_first_command_that_is_taken_otherwise
     auto const result = quorate::rehearse<wrong_result>(o, 10).first;
     auto const at = before.results[49].at;  // 99, 98, ... 50
     BOOST_TEST(difference(before, result) ==
-               "the command at index " + std::to_string(at.value) + " has another result");
+               "the command at index " + std::to_string(at.value) + " has a different result");
     auto const state = quorate::rehearse<wrong_state>(o, 10).first;
     auto const behind = (at.value + 9) / 10 * 10;
     BOOST_TEST(difference(before, state)
-                   .starts_with("the state behind index " + std::to_string(behind) + " "),
+                   .starts_with("the state after index " + std::to_string(behind) + " "),
                difference(before, state));
     std::filesystem::remove_all(place);
 }

@@ -227,7 +227,7 @@ BOOST_AUTO_TEST_CASE(a_state_beside_another_log_is_refused_by_name) {
     });
     c.pass(1s);
     BOOST_TEST((c.opened == errc::store_foreign), c.why);
-    BOOST_TEST((c.why.find("wipe that state, too") != std::string::npos), c.why);
+    BOOST_TEST((c.why.find("delete the state machine's data too") != std::string::npos), c.why);
 }
 
 // The state that is found has the sessions of its own position: the newest one, one that the log

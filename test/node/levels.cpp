@@ -157,11 +157,11 @@ BOOST_AUTO_TEST_CASE(a_second_release_takes_over_node_by_node) {
                    : fresh[1]->status().is_leader() ? *fresh[1]
                                                     : *fresh[2];
     BOOST_TEST(c.write(leader, clear{}) == errc::level_too_low);
-    BOOST_TEST(c.raise(leader, 4).text.find("knows level 3 at most") != std::string::npos);
+    BOOST_TEST(c.raise(leader, 4).text.find("supports level 3 at most") != std::string::npos);
     BOOST_TEST(c.raise(leader, 3).index.value != 0U);
     BOOST_TEST(c.look(leader).level == 3U);
     for (auto& node : fresh) BOOST_TEST(!c.write(*node, clear{}));
-    BOOST_TEST(c.raise(leader, 2).text.find("never falls") != std::string::npos);
+    BOOST_TEST(c.raise(leader, 2).text.find("cannot lower the level") != std::string::npos);
 
     // An old program comes back, and is told at once what it lacks.
     fresh[2].reset();
@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(the_level_rises_only_when_the_last_learner_knows_it) {
     BOOST_REQUIRE_MESSAGE(!demoted.ec, demoted.value.text);
 
     auto const refusal = c.raise(leader(), 3).text;
-    BOOST_TEST(refusal.find("node 3 knows level 2 at most") != std::string::npos, refusal);
+    BOOST_TEST(refusal.find("node 3 supports level 2 at most") != std::string::npos, refusal);
     c.replace(3, fresh[2]);
     BOOST_TEST(c.raise(leader(), 3).index.value != 0U);
     outcome_of_call<std::uint32_t> told;
@@ -231,7 +231,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_without_a_level_gets_one_after_a_restart) {
     BOOST_REQUIRE(!c.write(*again[0], put{1}));
     auto& leader = *again[again[0]->status().leader.value - 1];
     BOOST_TEST(c.look(leader).level == 0U);
-    BOOST_TEST(c.raise(leader, 1).text.find("the first level is that of") != std::string::npos);
+    BOOST_TEST(c.raise(leader, 1).text.find("the first level must cover") != std::string::npos);
     BOOST_TEST(c.raise(leader, 2).index.value != 0U);
     BOOST_TEST(c.look(leader).level == 2U);
     outcome_of_call<std::int64_t> read;

@@ -147,8 +147,8 @@ BOOST_AUTO_TEST_CASE(a_leader_whose_machine_hangs_says_so_and_hands_over) {
     c[1].async_propose(5, write.handler());
     BOOST_REQUIRE(c.until([&] { return c.leader() > 1; }));
     BOOST_TEST(std::ranges::count(c.lines,
-                                  "the state machine has applied nothing for three "
-                                  "election timeouts") == 1);
+                                  "the state machine has applied nothing for three election "
+                                  "timeouts; look for a slow or blocked command or query") == 1);
     BOOST_TEST(std::ranges::count(c.lines, "stalled: machine") == 1);
     BOOST_TEST(write.calls == 1);
     BOOST_TEST(write.ec == errc::outcome_unknown);

@@ -114,10 +114,10 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_is_refused_with_the_reason) {
         BOOST_TEST((c[1].status().last_index == before));
     };
     using quorate::errc;
-    refused(2, c.of({1, 2}), errc::not_running, "not running");  // it waits to be named
+    refused(2, c.of({1, 2}), errc::not_running, "not in a cluster yet");  // it waits to be named
     auto twice = c.of({1, 2});
     twice.members.push_back(twice.members.front());
-    refused(1, twice, errc::configuration_invalid, "named twice");
+    refused(1, twice, errc::configuration_invalid, "listed twice");
     auto unlisted = c.of({1, 2});
     unlisted.members.pop_back();
     refused(1, unlisted, errc::configuration_invalid, "voter 2 is not in the list of members");
@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_is_refused_with_the_reason) {
     refused(1, stale, errc::membership_changed, "log index 99");
     auto nobody = c.of({1, 2});
     nobody.members[1].address = "node-9";
-    refused(1, nobody, errc::node_not_found, "nobody answers as node 2 at node-9");
+    refused(1, nobody, errc::node_not_found, "cannot reach node 2 at node-9");
 }
 
 // Who asks for votes names the others by that. The entry that tells the members comes later.
@@ -359,7 +359,7 @@ BOOST_AUTO_TEST_CASE(who_is_admitted_is_asked_now) {
     c.settle();
     auto const refused = c.change(1, w);
     BOOST_TEST(refused.ec == quorate::errc::node_not_found);
-    BOOST_TEST(says(refused.value.text, "answers there, not"), refused.value.text);
+    BOOST_TEST(says(refused.value.text, "answers there instead of"), refused.value.text);
     BOOST_TEST(!c.change(1, c.of({1, 2})).ec);
 }
 
@@ -434,10 +434,10 @@ BOOST_AUTO_TEST_CASE(a_refused_handshake_is_told_where_nobody_answers) {
     wrong.members[1].address = c.address(3);
     auto const o = c.change(1, wrong);
     BOOST_TEST(o.ec == quorate::errc::node_not_found);
-    BOOST_TEST(says(o.value.text, "nobody answers as node 2 at node-3: "), o.value.text);
+    BOOST_TEST(says(o.value.text, "cannot reach node 2 at node-3: "), o.value.text);
     auto own = c.of({1, 2});
     own.members[0].store = c[3].status().store;
-    BOOST_TEST(says(c.change(1, own).value.text, "hand leadership over first"));
+    BOOST_TEST(says(c.change(1, own).value.text, "transfer the leadership first"));
 }
 
 // It says where it listens, not what its log says: who was down as it moved, and knows less, finds
@@ -479,7 +479,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_of_one_that_has_lost_nothing_is_not_recovered) {
     auto const [unused, refused] = quorate::recover_from_lost_quorum<cluster::policies>(
         cluster::options(1, c).store, {1}, majority::of(1), {7, 7});
     BOOST_TEST((refused.code == quorate::errc::configuration_invalid));
-    BOOST_TEST(says(refused.text, "just start it"), refused.text);
+    BOOST_TEST(says(refused.text, "start it normally"), refused.text);
     c.make(1);
     c[1].async_open([](error_code, start_report) {});
     BOOST_REQUIRE(c.until([&] { return c.leader() == 1; }));
@@ -507,7 +507,7 @@ BOOST_AUTO_TEST_CASE(a_survivor_goes_on_alone_in_a_cluster_of_its_own) {
     BOOST_TEST(
         (recover(majority::of(2), {7, 7}).second.code == quorate::errc::configuration_invalid));
     BOOST_TEST((recover(majority::of(3), {}).second.code == quorate::errc::configuration_invalid));
-    BOOST_TEST(says(recover(majority::of(3), cluster_before).second.text, "another cluster"));
+    BOOST_TEST(says(recover(majority::of(3), cluster_before).second.text, "must differ from"));
     auto const [seen, unseen] = look();
     BOOST_REQUIRE(!unseen);
     BOOST_TEST(says(to_text(seen), "would be written: entry "), to_text(seen));
@@ -525,7 +525,8 @@ BOOST_AUTO_TEST_CASE(a_survivor_goes_on_alone_in_a_cluster_of_its_own) {
     // Once it is alone, there is nothing to recover any more.
     for (auto const& again : {look(), recover(majority::of(3), {8, 8})}) {
         BOOST_TEST((again.second.code == quorate::errc::configuration_invalid));
-        BOOST_TEST(says(again.second.text, "node 3 decides alone already"), again.second.text);
+        BOOST_TEST(says(again.second.text, "node 3 is already a quorum by itself"),
+                   again.second.text);
     }
 
     for (std::uint64_t id : {2U, 3U}) {

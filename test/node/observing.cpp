@@ -46,10 +46,10 @@ BOOST_AUTO_TEST_CASE(an_observer_hears_the_life_of_a_node) {
     BOOST_TEST(c.text() == R"(starting
 disk: open
 waiting
-bootstrapping cluster ef4216cb1e3e1adf5a01861c9af18e32 when all its members answer
+bootstrapping cluster ef4216cb1e3e1adf5a01861c9af18e32; waiting for all its members to answer
 disk: sync
 running
-bound to cluster ef4216cb1e3e1adf5a01861c9af18e32
+joined cluster ef4216cb1e3e1adf5a01861c9af18e32
 bootstrapped cluster ef4216cb1e3e1adf5a01861c9af18e32
 majority of {1}
 follower in term 1
@@ -73,7 +73,8 @@ BOOST_AUTO_TEST_CASE(it_hears_whom_a_node_waits_for) {
     c[1].async_bootstrap(c.list(), [](error_code, quorate::start_report) {});
     c[2].async_join([](error_code, quorate::start_report) {});
     c.pass(4900ms);
-    auto const waits = "begins its cluster when others answer: node 3 at node-3;";
+    auto const waits =
+        "is bootstrapping, and is waiting for these members to answer: node 3 at node-3;";
     BOOST_TEST(c.text().find(waits) == std::string::npos);
     c.pass(20s);
     auto const told = c.text().find(waits);
@@ -83,7 +84,8 @@ BOOST_AUTO_TEST_CASE(it_hears_whom_a_node_waits_for) {
     BOOST_REQUIRE(c.until([&] { return c.all_know_leader(); }));
     for (std::uint64_t id : {2U, 3U}) c.destroy(id);
     c.pass(10s);
-    BOOST_TEST(c.text().find("when others answer: node 2 at node-2, node 3 at node-3\n") !=
+    BOOST_TEST(c.text().find(
+                   "waiting for these members to answer: node 2 at node-2, node 3 at node-3\n") !=
                    std::string::npos,
                c.text());
 }
@@ -147,7 +149,7 @@ BOOST_AUTO_TEST_CASE(the_suite_finds_who_hears_nothing) {
 BOOST_AUTO_TEST_CASE(a_term_above_half_of_all_is_worth_a_word) {
     observed c{1};
     BOOST_REQUIRE(c.bootstrap());
-    BOOST_TEST(c.text().find("half of all terms") == std::string::npos);
+    BOOST_TEST(c.text().find("half of the largest possible term") == std::string::npos);
     c.destroy(1);
     c.settle();
     c.disk(1).kept.save_ballot({{quorate::term_max.value / 2}, {}});
@@ -156,7 +158,8 @@ BOOST_AUTO_TEST_CASE(a_term_above_half_of_all_is_worth_a_word) {
     c.make(1, std::move(o));
     c[1].async_open([](error_code, quorate::start_report) {});
     BOOST_REQUIRE(c.until([&] { return c.leader() == 1; }));
-    BOOST_TEST(c.text().find("is above half of all terms") != std::string::npos, c.text());
+    BOOST_TEST(c.text().find("is more than half of the largest possible term") != std::string::npos,
+               c.text());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

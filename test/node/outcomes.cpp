@@ -297,9 +297,7 @@ BOOST_AUTO_TEST_CASE(a_node_whose_system_is_short_of_descriptors_waits_and_goes_
     c.pass(10s);
     BOOST_TEST(write.calls == 0);
     BOOST_TEST((c[1].status().state == quorate::run_state::running));
-    auto const told =
-        "test-1: cannot create: Too many open files; it is tried again until it "
-        "succeeds";
+    auto const told = "test-1: cannot create: Too many open files; retrying until it succeeds";
     BOOST_TEST(std::ranges::count(lines, told) == 1);
     BOOST_TEST(c.disk(1).syncs_failed > 10);
     BOOST_TEST(c.disk(1).syncs_failed < 20);
@@ -307,7 +305,8 @@ BOOST_AUTO_TEST_CASE(a_node_whose_system_is_short_of_descriptors_waits_and_goes_
     BOOST_REQUIRE(c.until([&] { return write.calls != 0; }));
     BOOST_TEST(!write.ec);
     BOOST_TEST(c[1].status().is_leader());
-    BOOST_TEST(std::ranges::count(lines, "the shortage has passed, and the log goes on") == 1);
+    BOOST_TEST(
+        std::ranges::count(lines, "the resource shortage is over, and the log works again") == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_node_stops_while_its_system_is_short_of_descriptors) {
@@ -408,7 +407,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_fails_can_be_stopped) {
         c.slow_disk.poll_one();  // the sync, and not yet what closes the store
         return false;
     }));
-    BOOST_TEST(c.heard("this node stops by itself: full"));
+    BOOST_TEST(c.heard("stopped by an error: full"));
     outcome_of_call<void> stop, again;
     c[1].async_stop(stop.handler());
     c[1].async_stop(again.handler());
@@ -431,14 +430,14 @@ BOOST_AUTO_TEST_CASE(a_leader_whose_disk_hangs_says_so_and_hands_over) {
         BOOST_REQUIRE(c.until([&] { return write.calls != 0; }));
     }
     BOOST_REQUIRE(c.until([&] { return c.leader() > 1; }));
-    BOOST_TEST(c.heard("the disk has hung for three election timeouts"));
+    BOOST_TEST(c.heard("the disk has not responded for three election timeouts; check the disk"));
     BOOST_TEST(c[1].status().stalled.disk);
     outcome_of_call<std::int64_t> write;
     c[1].async_propose(1, write.handler());
     BOOST_REQUIRE(c.until([&] { return write.calls != 0; }));
     BOOST_TEST(!write.ec);
     BOOST_REQUIRE(c.until([&] { return c.run_disk(), !c[1].status().stalled.disk; }));
-    BOOST_TEST(c.heard("disk and state machine get on again"));
+    BOOST_TEST(c.heard("the disk and the state machine are making progress again"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

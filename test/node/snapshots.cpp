@@ -419,7 +419,7 @@ BOOST_FIXTURE_TEST_CASE(the_log_does_not_wait_for_ever_for_who_receives_a_snapsh
     auto const held = leads.status().base;
     auto const is_about_it = [&](std::string const& line) {
         return line.starts_with("node " + std::to_string(away) +
-                                " receives a snapshot too slowly, and the log waits no longer: ");
+                                " is receiving a snapshot too slowly, so the log is compacted ");
     };
     write(leader(), 30);
     BOOST_TEST(std::ranges::count_if(lines, is_about_it) == 0);
@@ -543,7 +543,7 @@ BOOST_AUTO_TEST_CASE(a_log_whose_snapshots_are_gone_is_refused_by_name) {
     c[1].async_open(start.handler());
     BOOST_REQUIRE(c.until([&] { return start.calls != 0; }));
     BOOST_TEST(start.ec == errc::store_corrupt);
-    BOOST_TEST(start.value.text.find("the log begins behind entry") == 0U);
+    BOOST_TEST(start.value.text.find("the log is compacted up to entry") == 0U);
 }
 
 // Its executor is slow, so that the next turn is always ready when one ends.

@@ -83,7 +83,7 @@ struct piles : notices, basic_cluster<test_policies, pile> {
 BOOST_AUTO_TEST_CASE(low_disks_warn_and_then_reject_all_writes_but_those_that_free_space) {
     piles c;
     c.leave_all_free(400 * mebibyte);
-    BOOST_TEST(c.has_said("will take no more writes"));
+    BOOST_TEST(c.has_said("will soon reject writes"));
     BOOST_TEST(!c.write(1, 10));
 
     c.leave_all_free(200 * mebibyte);

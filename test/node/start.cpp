@@ -85,7 +85,8 @@ BOOST_AUTO_TEST_CASE(the_same_commands_twice_do_no_harm_and_say_so) {
     BOOST_TEST(!found.ec);
     BOOST_TEST((found.value.kind == start_kind::opened));
     BOOST_TEST(says(found.value.text, "nothing was bootstrapped"), found.value.text);
-    BOOST_TEST(says(found.value.text, "the list differs: member 2 is at node-2"), found.value.text);
+    BOOST_TEST(says(found.value.text, "the bootstrap list differs: member 2 is at node-2"),
+               found.value.text);
     BOOST_TEST((join.value.kind == start_kind::opened));
     BOOST_TEST(says(join.value.text, "join is ignored"), join.value.text);
     outcome_of_call<std::int64_t> read;
@@ -256,7 +257,7 @@ BOOST_AUTO_TEST_CASE(an_unlawful_list_is_refused_before_anything_is_made) {
         BOOST_TEST(r->ec == errc::configuration_invalid);
     BOOST_TEST(says(without.value.text, "this node, 1, is not in the list"), without.value.text);
     BOOST_TEST(says(stranger.value.text, "voter 2 is not in the list"), stranger.value.text);
-    BOOST_TEST(says(twice.value.text, "member 1 is named twice"), twice.value.text);
+    BOOST_TEST(says(twice.value.text, "member 1 is listed twice"), twice.value.text);
     BOOST_TEST((c[1].status().state == run_state::idle));
 }
 
@@ -324,7 +325,7 @@ BOOST_AUTO_TEST_CASE(a_wiped_joiner_waits_to_be_admitted_and_says_so) {
     c.pass(5000ms);
     BOOST_TEST((c[wiped].status().state == run_state::waiting));
     BOOST_TEST(c[wiped].status().last_index.value == 0U);
-    BOOST_TEST(says(c[wiped].status().text, "must be admitted"), c[wiped].status().text);
+    BOOST_TEST(says(c[wiped].status().text, "replace the member"), c[wiped].status().text);
     BOOST_TEST(c.leader() != 0U);  // the others go on without it
 }
 
@@ -341,7 +342,8 @@ BOOST_AUTO_TEST_CASE(a_wiped_node_cannot_bootstrap_again) {
     c[1].async_bootstrap(c.list(), c.everyone(), [](error_code, start_report) {});
     BOOST_REQUIRE(c.until([&] { return c[1].status().state == run_state::stopped; }));
     BOOST_TEST((c[1].status().failure.code == errc::wrong_cluster));
-    BOOST_TEST(says(c[1].status().failure.text, "start it with join"), c[1].status().failure.text);
+    BOOST_TEST(says(c[1].status().failure.text, "start it in join mode"),
+               c[1].status().failure.text);
     BOOST_TEST(c[1].status().last_index.value == 0U);
     BOOST_REQUIRE(c.until([&] { return c.leader() != 0; }));
     BOOST_TEST((c[2].status().cluster == before));

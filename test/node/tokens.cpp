@@ -98,8 +98,8 @@ BOOST_AUTO_TEST_CASE(an_exception_says_what_is_wrong) {
     auto wait = c[1].async_wait(quorate::until::leading, asio::use_future);
     c.settle();
     std::string const why =
-        "the node is not running [quorate:8 at "
-        "\"the node has stopped by itself: the log: no space left\":1]";
+        "the node is not running; start it, or use another node [quorate:8 at \"the node has "
+        "stopped because of an error: the log: no space left\":1]";
     BOOST_TEST(complaint(std::move(write)) == why);
     BOOST_TEST(complaint(std::move(read)) == why);
     BOOST_TEST(complaint(std::move(wait)) == why);

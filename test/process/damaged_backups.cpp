@@ -64,7 +64,7 @@ BOOST_FIXTURE_TEST_CASE(a_damaged_snapshot_is_no_end_of_a_backup, three_with_sta
     auto const said = ctl({"BACKUP", path("backup")});
     BOOST_TEST(said.code == 0, said.text);
     BOOST_TEST(ctl({"VERIFY", path("backup")}).code == 0);
-    BOOST_TEST(logs().find("another one takes its place") != std::string::npos, logs());
+    BOOST_TEST(logs().find("a new snapshot will replace it") != std::string::npos, logs());
 }
 
 // It is asked for chunk after chunk, and the disk changes some of them meanwhile.

@@ -58,7 +58,7 @@ BOOST_AUTO_TEST_CASE(writes_go_on_without_the_leader_whose_disk_hangs) {
     std::ofstream{hangs} << "";
     BOOST_TEST(eventually([&] { return writes() && nodes.leader() > 1; }), nodes.logs());
     BOOST_TEST(writes());
-    BOOST_TEST(nodes.logs().find("the disk has hung for three election timeouts") !=
+    BOOST_TEST(nodes.logs().find("the disk has not responded for three election timeouts") !=
                std::string::npos);
     // No read would end there, so no balancer should send one.
     redis_connection balancer;
@@ -70,7 +70,7 @@ BOOST_AUTO_TEST_CASE(writes_go_on_without_the_leader_whose_disk_hangs) {
     std::filesystem::remove(hangs);
     BOOST_TEST(eventually([&] { return nodes.field(1, "applied") == nodes.field(2, "applied"); }),
                nodes.logs());
-    BOOST_TEST(nodes.logs().find("disk and state machine get on again") != std::string::npos);
+    BOOST_TEST(nodes.logs().find("are making progress again") != std::string::npos);
 }
 
 // Otherwise an upgrade, node by node, would cost each client errors.

@@ -228,7 +228,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_done_is_refused_in_one_line) {
                 "'x y,votes=no,lag=77:1' is no address");
     // A client that waits for less time than the server does hears why, too.
     check_fails(c, 1, {"--wait", "3", "add", "4", c.peer_address(4)},
-                "nobody answers as node 4 at " + c.peer_address(4) + "; see that it runs there");
+                "cannot reach node 4 at " + c.peer_address(4) + "; see that it runs there");
     check_fails(c, 1, {"add", "4", c.client_address(1)},
                 "the address of its --peer, not of its --client");
     check_fails(c, 2, {"system", "1 off (1,2,3)"}, "1:3: expected \"of\"");
@@ -310,21 +310,20 @@ BOOST_AUTO_TEST_CASE(one_survivor_of_three_goes_on_alone_and_old_members_are_ref
     auto const asked = run(c, words);
     BOOST_TEST(asked.code == 3);
     for (auto const* text :
-         {"THIS MAY LOSE ACKNOWLEDGED WRITES", "who decided: majority of {1, 2, 3}\n",
+         {"THIS MAY LOSE ACKNOWLEDGED WRITES", "previous quorum: majority of {1, 2, 3}\n",
           "\nmissing: node 1 at ", "\nLOST: ", "\nwould be written: entry ", "\nnothing was done"})
         BOOST_TEST(asked.says(text), asked.text);
     words.push_back("--yes-lose-data");
     auto const done = run(c, words);
     BOOST_TEST(done.code == 0, done.text);
     for (auto const* text :
-         {"who decided: majority of {1, 2, 3}", "\nwritten: entry ", "kv --join", "kv_ctl add"})
+         {"previous quorum: majority of {1, 2, 3}", "\nwritten: entry ", "kv --join", "kv_ctl add"})
         BOOST_TEST(done.says(text), done.text);
     auto const again = run(c, words);  // now it has lost nothing
     BOOST_TEST(again.code == 1);
-    BOOST_TEST(
-        again.text ==
-        "kv: recover: node 2 decides alone already, by majority of {2}: no quorum is lost; just "
-        "start it\n");
+    BOOST_TEST(again.text ==
+               "kv: recover: node 2 is already a quorum by itself, with majority of {2}: no quorum "
+               "is lost, so start it normally\n");
 
     c.start(2);
     BOOST_TEST(eventually([&] { return c.leader() == 2; }), c.logs());

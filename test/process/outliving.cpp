@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(a_server_goes_on_when_the_reader_of_its_log_hangs_or_has_en
     save(client);
     auto const more = pipe.read();
     BOOST_TEST(more.starts_with("kv: the log lacks "), more);
-    BOOST_TEST(more.find("saved the state") != std::string::npos, more);
+    BOOST_TEST(more.find("saved a snapshot") != std::string::npos, more);
     pipe.end();
     save(client);
     save(client);

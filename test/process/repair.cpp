@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(a_server_gets_back_from_the_others_what_its_disk_has_lost) 
     auto const said = [&](std::string const& what) {
         return [&nodes, what] { return nodes[2].output().find(what) != std::string::npos; };
     };
-    BOOST_REQUIRE_MESSAGE(eventually(said("has got back what its disk had lost")), nodes.logs());
+    BOOST_REQUIRE_MESSAGE(eventually(said("has recovered the log entries")), nodes.logs());
     BOOST_TEST(
         said("damaged, though a later segment proves it was synced; this node gets from "
              "the others what it has lost")());

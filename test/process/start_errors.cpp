@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_CASE(a_founder_that_lost_its_disk_hears_of_its_cluster_before_it
     c[1] = child{first_words(), c.path("log1")};
     BOOST_TEST(c[1].wait().value_or(-1) == 1);
     auto const logs = c.logs();
-    BOOST_TEST((logs.find("calls this node as a member") != std::string::npos ||
+    BOOST_TEST((logs.find("lists this node as a member") != std::string::npos ||
                 logs.find("belongs to cluster") != std::string::npos),
                logs);
 }
@@ -183,7 +183,7 @@ BOOST_AUTO_TEST_CASE(two_that_bootstrap_by_other_lists_both_end_and_show_both_li
     for (std::size_t id : {1U, 2U}) {
         BOOST_TEST(c[id].wait().value_or(-1) == 1);
         auto const text = c[id].output();
-        BOOST_TEST(text.find("bootstraps another cluster") != std::string::npos, text);
+        BOOST_TEST(text.find("is bootstrapping with the members") != std::string::npos, text);
         BOOST_TEST(text.find("majority of {1, 2}]") != std::string::npos, text);
         BOOST_TEST(text.find("majority of {1, 2, 3}]") != std::string::npos, text);
         BOOST_TEST(text.find("--join --peer") == std::string::npos, text);

@@ -122,30 +122,27 @@ inline constexpr bool not_because<field<Owner, Position, Type, Why>, Why> = fals
 template <class Field>
 struct report {
     static_assert(not_because<Field, obstacle::unsupported>,
-                  "quorate codec: field<struct, position from 0, type> names what cannot be "
-                  "encoded; use a supported "
-                  "type or give it the hook (doc/commands.md)");
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded; use a supported type, or give the type its own encode and decode "
+                  "functions (doc/commands.md)");
     static_assert(not_because<Field, obstacle::constant>,
-                  "quorate codec: field<struct, position from 0, type> names what cannot be "
-                  "encoded: it is const, or "
-                  "has const or reference members");
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: it is const, or has const or reference members");
     static_assert(not_because<Field, obstacle::recursive>,
-                  "quorate codec: field<struct, position from 0, type> names what cannot be "
-                  "encoded: it contains "
-                  "itself, so nothing bounds its depth; give it the hook (doc/commands.md)");
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: it contains itself, so its depth has no limit; give the type its "
+                  "own encode and decode functions (doc/commands.md)");
     static_assert(not_because<Field, obstacle::half_hook>,
-                  "quorate codec: field<struct, position from 0, type> names what cannot be "
-                  "encoded: its hook needs "
-                  "both void encode(quorate::writer&) const and static std::optional<type> "
-                  "decode(quorate::reader&)");
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: a custom encoding needs both void encode(quorate::writer&) const "
+                  "and static std::optional<type> decode(quorate::reader&)");
     static_assert(not_because<Field, obstacle::empty_element>,
-                  "quorate codec: field<struct, position from 0, type> names what cannot be "
-                  "encoded: its elements take "
-                  "no bytes, so nothing bounds their number");
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: its elements take no bytes, so their number has no limit; use an "
+                  "element type that has data");
     static_assert(not_because<Field, obstacle::no_default>,
-                  "quorate codec: field<struct, position from 0, type> names what cannot be "
-                  "encoded: it is not "
-                  "default-initializable");
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: it is not default-initializable; give it a default constructor");
     static constexpr bool made = true;
 };
 

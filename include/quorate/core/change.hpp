@@ -86,36 +86,38 @@ failure start_change(state<Rules>& s, membership::electorate<typename Rules::quo
     auto* const l = std::get_if<leader>(&s.office);
     if (!l) {
         auto const* f = s.following();
-        if (!f || !f->leader) return {errc::no_leader, "change: no leader is known here"};
-        return {errc::not_leader, codecs::concat({"change: node ", f->leader.id.value, " leads"})};
+        if (!f || !f->leader) return {errc::no_leader, "no leader is known; try again soon"};
+        return {errc::not_leader, codecs::concat({"membership change: node ", f->leader.id.value,
+                                                  " is the leader; send the request there"})};
     }
-    if (s.transfer) return {errc::transfer_in_progress, "change: leadership is being handed over"};
+    if (s.transfer) return {errc::transfer_in_progress, "leadership is being transferred; retry"};
     if (s.commit < l->blank)
         return {errc::leader_not_ready,
-                "change: this leader has not committed an entry of its own term yet"};
+                "this new leader has not committed an entry of its own term yet; try again soon"};
     auto const& now = s.log.configuration()->value;
     if (now.target || s.commit < s.voters_from)
         return {errc::change_in_progress,
-                codecs::concat(
-                    {"change: the one at log index ", s.voters_from.value, " is not finished"})};
+                codecs::concat({"membership change: the previous change, at log index ",
+                                s.voters_from.value, ", is not finished; wait for it"})};
     for (auto const& m : next.members)
         if (!m.who.store)
-            return {errc::configuration_invalid, codecs::concat({"change: the store of node ",
-                                                                 m.who.id.value, " is not known"})};
+            return {errc::configuration_invalid,
+                    codecs::concat({"membership change: the store UUID of node ", m.who.id.value,
+                                    " is not known; start that node and try again"})};
     auto decided = membership::make_plan<typename Rules::terms>(now, next, era);
     if (auto* refused = std::get_if<failure>(&decided)) return std::move(*refused);
     auto& steps = std::get<membership::plan<typename Rules::quorum>>(decided).steps;
     if (!steps.empty() && !can_elect(s, *l, next))
         return {errc::leader_not_ready,
-                "change: too many of these voters repair their logs, or were not heard yet: they "
-                "could elect nobody"};
+                "membership change: the new voters could not elect a leader, because too many of "
+                "them are repairing their logs or have not answered yet; try again later"};
     // The change begins all the same, and ends behind the time that was told.
     if (!steps.empty() && !steps.front().target && breaks_word(s, steps.front().current.quorum)) {
         steps.front() = membership::prepared(now, std::move(steps.front()));
         if (!steps.front().current.decides())
-            return {errc::leader_not_ready,
-                    "change: this leader has told its program until when no other node leads, and "
-                    "must wait for that; try again in a moment"};
+            return {
+                errc::leader_not_ready,
+                "this membership change must wait for the leader's lease; try again in a moment"};
     }
     l->change_asked = true;
     l->change_result = {};

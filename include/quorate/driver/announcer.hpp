@@ -212,18 +212,18 @@ public:
         }
         if (auto const stalled = raft.stalled(); stalled != board_.now().stalled) tell(stalled);
         if (auto const t = raft.current_term(); board_.now().term <= half && half < t)
-            notice(codecs::concat(
-                {"term ", t.value,
-                 " is above half of all terms: a node has sent what no election gives"}));
+            notice(codecs::concat({"term ", t.value,
+                                   " is more than half of the largest possible term, which "
+                                   "elections never reach; look for a faulty node that sent it"}));
         if (bool const removed = raft.is_removed(); removed != board_.now().removed)
-            notice(
-                removed
-                    ? "this node was removed from its cluster: stop it, or make it a member again"
-                    : "this node is a member again");
+            notice(removed ? "this node was removed from its cluster: stop it, or add it to the "
+                             "cluster again"
+                           : "this node is a member again");
         if (bool const repairs = raft.is_repairing(); repairs != board_.now().repairs)
-            notice(repairs ? "the disk has lost entries, so this node has no vote until the others "
-                             "have given them back"
-                           : "this node has got back what its disk had lost, and may vote again");
+            notice(repairs ? "the disk has lost entries of the log, so this node cannot vote until "
+                             "it has fetched them from the leader; check the disk"
+                           : "this node has recovered the log entries that its disk had lost, and "
+                             "can vote again");
         board_.show(raft, figures);
     }
 
@@ -241,10 +241,11 @@ private:
         return retired ? removed : no_quorum;
     }
     void tell(stalled_work now) {
-        auto const* const text = now.disk      ? "the disk has hung for three election timeouts"
-                                 : now.machine ? "the state machine has applied nothing for three "
-                                                 "election timeouts"
-                                               : "disk and state machine get on again";
+        auto const* const text =
+            now.disk      ? "the disk has not responded for three election timeouts; check the disk"
+            : now.machine ? "the state machine has applied nothing for three election timeouts; "
+                            "look for a slow or blocked command or query"
+                          : "the disk and the state machine are making progress again";
         tell(events::work_stalled{now});
         board_.tell(now);
         notice(text);

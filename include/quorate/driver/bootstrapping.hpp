@@ -66,8 +66,8 @@ struct bootstrap_plan {
         if (std::ranges::empty(quorum.members()) && quorum_members_max < members.size())
             return {errc::configuration_invalid,
                     codecs::concat({"bootstrap: ", members.size(),
-                                    " members are listed, and at most ", quorum_members_max,
-                                    " can vote: name a quorum system of those that shall"})};
+                                    " members are listed, but at most ", quorum_members_max,
+                                    " can vote; give a quorum system that names the voters"})};
         if (auto bad = membership::check_members<Terms>("bootstrap", members, quorum)) return bad;
         if (!find(self))
             return {errc::configuration_invalid,
@@ -86,8 +86,8 @@ struct bootstrap_plan {
                 learners.push_back(m.id);
         if (learners.empty()) return "";
         return codecs::concat({"members without a vote: ", membership::ids_text(learners),
-                               ": they learn, and no write waits for their disks, since ",
-                               membership::rule_text(quorum), " decides"});
+                               ": writes do not wait for these learners; the quorum is ",
+                               membership::rule_text(quorum)});
     }
 
     /// One line that is the same at all nodes with the same list. Two nodes that bootstrap compare
@@ -133,20 +133,20 @@ inline start_decision decide_start(start_call call, recovered_log const& log) {
         std::string text = codecs::concat({"opened: this store already belongs to cluster ",
                                            to_text(id.cluster), " as member ", id.node.value});
         if (call == start_call::bootstrap) text += "; nothing was bootstrapped";
-        if (call == start_call::join) text += "; join is ignored";
+        if (call == start_call::join) text += "; the request to join is ignored";
         return {event::opened_as_member, {start_kind::opened, std::move(text)}};
     }
     if (call == start_call::bootstrap)
         return {event::opened_to_bootstrap,
                 {start_kind::bootstrapped,
                  codecs::concat({"bootstrapping cluster ", to_text(cluster_of(id.store)),
-                                 " when all its members answer"})}};
+                                 "; waiting for all its members to answer"})}};
     if (call == start_call::join)
         return {event::opened_to_join,
-                {start_kind::joined,
-                 codecs::concat({"store ", to_text(id.store), " waits to be named by a cluster"})}};
-    std::string text = "opened: this store belongs to no cluster yet and waits to be named by one";
-    if (was_cut_off) text += "; it was stopped while it bootstrapped one: bootstrap it again";
+                {start_kind::joined, codecs::concat({"store ", to_text(id.store),
+                                                     " is waiting to be added to a cluster"})}};
+    std::string text = "opened: this node is waiting to be added to a cluster";
+    if (was_cut_off) text += "; it was stopped during a bootstrap: bootstrap it again";
     return {event::opened_to_join, {start_kind::opened, std::move(text)}};
 }
 
@@ -165,7 +165,7 @@ template <class Quorum>
             add(codecs::concat({"member ", name, " is at ", m.address}));
     }
     for (auto const& m : plan.members)
-        if (!c.current.find(m.id)) add(codecs::concat({m.id.value, " is no member"}));
+        if (!c.current.find(m.id)) add(codecs::concat({m.id.value, " is not a member"}));
     if (!(plan.quorum == c.current.quorum)) add("the quorum system differs");
     return out;
 }
@@ -222,26 +222,27 @@ public:
         // at its address, too.
         if (same_list && goes_first && peer.answered_at.empty()) return {encounter::goes_on, {}};
         if (same_list && goes_first)
-            return {encounter::gives_way,
-                    {errc::ok, name + " bootstraps the same cluster: this node waits to be named"}};
+            return {
+                encounter::gives_way,
+                {errc::ok, name + " bootstraps the same cluster, so this node waits to be added"}};
         // A peer may be bound to this node's own cluster: this node lost power before its first
         // configuration was durable, and its first questions had left.
         if (peer.cluster && peer.cluster != cluster_of(own))
-            return {encounter::must_end,
-                    {errc::wrong_cluster,
-                     codecs::concat(
-                         {"bootstrap: ", name, " belongs to cluster ", to_text(peer.cluster),
-                          peer.answered_at.empty() ? " and calls this node as a member of it"
-                                                   : " already",
-                          ", so nothing was begun; if this node lost its disk, start it with join, "
-                          "and let that cluster replace it"})}};
+            return {
+                encounter::must_end,
+                {errc::wrong_cluster,
+                 codecs::concat(
+                     {"bootstrap: ", name, " belongs to cluster ", to_text(peer.cluster),
+                      peer.answered_at.empty() ? " and lists this node as a member" : " already",
+                      ", so no cluster was created; if this node lost its disk, start it in join "
+                      "mode (--join or async_join), and replace the member in that cluster"})}};
         if (!peer.cluster && !peer.first_members.empty() && !same_list && !quarrel_) {
             // If this node ended at once, the other one would wait for it for ever.
             listens_until_ = now + patience_;
             quarrel_ = {errc::configuration_invalid,
-                        codecs::concat({"bootstrap: ", name, " bootstraps another cluster, [",
-                                        peer.first_members, "], than this node, [", text_,
-                                        "]; bootstrap one, and join the others"})};
+                        codecs::concat({"bootstrap: ", name, " is bootstrapping with the members [",
+                                        peer.first_members, "], but this node with [", text_,
+                                        "]; bootstrap only one node, and let the others join"})};
         }
         if (!peer.answered_at.empty() && plan_.find(peer.who.id))
             met_[peer.who.id] = {peer.who.store, peer.level_most};
@@ -294,10 +295,9 @@ private:
             differs = differs || (peer.level_most != 0 && peer.level_most != level_most_);
         }
         if (!is_old || !differs) return {};
-        return {
-            errc::wrong_policies,
-            "bootstrap: one member has an older version of quorate, and others know more commands "
-            "than that: start the same program everywhere"};
+        return {errc::wrong_policies,
+                "bootstrap: one member has an older version of quorate, and others support more "
+                "commands; run the same program on all members"};
     }
 
     struct first_peer {

@@ -22,8 +22,8 @@
 namespace quorate::inline v1::driver {
 
 inline constexpr char const* changed_type_advice =
-    "; start the program version that wrote it, and append a new alternative instead of "
-    "changing one";
+    "; start the program version that wrote it, and add a new command type instead of changing an "
+    "existing one";
 
 /// Decides from the entries of a log whether this program can decode its commands
 /// (rule: types-checked-at-open).
@@ -61,7 +61,7 @@ public:
                       {"it has command type ", alternative, ", unknown to this program"});
         return {errc::command_not_decodable,
                 codecs::concat({"entry ", index.value,
-                                " of the log is no command of this state machine: ", why,
+                                " of the log is not a valid command of this state machine: ", why,
                                 changed_type_advice})};
     }
 

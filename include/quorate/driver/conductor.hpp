@@ -94,13 +94,13 @@ public:
             case run_state::idle:
                 return as_error_code(errc::not_running,
                                      "the node was not started: call async_bootstrap, async_join "
-                                     "or async_open, and wait for its end");
+                                     "or async_open, and wait for it to complete");
             case run_state::starting:
                 return as_error_code(errc::not_running,
-                                     "the node is starting: wait for the end of that call");
+                                     "the node is starting; try again in a moment");
             case run_state::waiting:
                 return as_error_code(errc::not_running,
-                                     "the node is not running: it waits until it is in a cluster");
+                                     "the node is not in a cluster yet; use another node");
             default: return make_error_code(errc::not_running);
         }
     }
@@ -238,7 +238,7 @@ public:
     /// Stops the node for the failure that the pump keeps.
     void stop_for_failure() {
         // Who waits for the start hears it from there.
-        if (!calls_.is_starting()) says_.notice("this node stops by itself: " + pump_.bad().text);
+        if (!calls_.is_starting()) says_.notice("stopped by an error: " + pump_.bad().text);
         advance(event::must_end);
     }
     /// Stops a leader that has handed over. True if it did.
@@ -277,7 +277,7 @@ private:
         else return raft.is_handing_over();
     }
     void refuse_start(start_operation& op) const {
-        std::string text = "a node is started once, and not after it has stopped";
+        std::string text = "a node can be started only once; create a new one to restart";
         auto const why = is_open() ? errc::already_running : errc::not_running;
         auto const ec = as_error_code(why, text);
         complete(op, ec, start_report{start_kind::opened, std::move(text)});
@@ -345,7 +345,7 @@ private:
     }
     void take_part() {
         network_.bind_cluster(identity_.cluster());
-        tell("bound to cluster " + to_text(identity_.cluster()));
+        tell("joined cluster " + to_text(identity_.cluster()));
         // A node without a configuration has no use for a forwarded write or a chunk.
         auto const p = network_.take_kept();
         if (!p.message.is_about_forwarding() && !p.message.is_about_chunk()) pump_.on_parcel(p);
@@ -380,20 +380,21 @@ private:
     }
     std::string whom_it_waits_for() const {
         if (life_.at() == stage::unnamed)
-            return codecs::concat({"waits at ", identity_.address(),
-                                   " until a cluster names it: let one node bootstrap with this "
-                                   "address in its list, or a leader make this node a member"});
+            return codecs::concat({"is waiting at ", identity_.address(),
+                                   " to be added to a cluster: run `quoratectl add ",
+                                   options_.id.value, " ", identity_.address(),
+                                   "`, or bootstrap another node with this address in its list"});
         if (pump_.raft() && pump_.raft()->leader())
-            return "leads, and commits nothing yet: the leader before it may still read by its "
-                   "lease";
+            return "is the leader, but cannot commit until the previous leader's lease expires";
         bool const begins = life_.at() != stage::running;
         auto const missing = life_.at() < stage::running
                                  ? identity_.bootstrapping().missing(options_.id)
                                  : network_.silent_members(*pump_.raft());
-        if (missing.empty()) return "waits for the other members, which all answer";
-        return codecs::concat({begins ? "begins its cluster" : "knows no leader, and goes on",
-                               " when others answer: ", missing.text(),
-                               begins ? "; start each of them with async_join" : ""});
+        if (missing.empty()) return "is waiting for the other members, which are all reachable";
+        return codecs::concat(
+            {begins ? "is bootstrapping" : "has no leader",
+             ", and is waiting for these members to answer: ", missing.text(),
+             begins ? "; start each of them in join mode (--join or async_join)" : ""});
     }
     void end_operations() {
         says_.board().leave();

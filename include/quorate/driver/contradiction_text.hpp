@@ -21,19 +21,19 @@ namespace quorate::inline v1::driver {
     switch (c.what) {
         case core::contradiction::kind::two_leaders:
             return leader +
-                   ", is not the only one: a store of this cluster has lost a vote; look for a "
-                   "member that "
-                   "runs twice or was restored from a copy";
+                   ", is the second leader of that term, so a member has lost its record of a "
+                   "vote; look for a member that runs twice or was restored from a copy";
         case core::contradiction::kind::committed_entry:
-            return codecs::concat({leader, ", has another entry ", index,
-                                   " than is committed here: one of the two stores is not "
-                                   "to be trusted"});
+            return codecs::concat({leader, ", has a different entry ", index,
+                                   " from the one committed here, so one of the two nodes has lost "
+                                   "data; see doc/repair.md"});
         case core::contradiction::kind::lost_entries:
-            return codecs::concat({leader, ", knows that this store acknowledged entry ", index,
-                                   ", but its log ends at ", last.value,
-                                   ": it has lost data; wipe it, and admit it as a new member"});
+            return codecs::concat({leader, ", reports that this node acknowledged entry ", index,
+                                   ", but this node's log ends at ", last.value,
+                                   ": it has lost data; empty its data directory, start it in join "
+                                   "mode, and replace the member"});
     }
-    return leader + ", contradicts this store";
+    return leader + ", contradicts this node's log; see doc/repair.md";
 }
 
 }  // namespace quorate::inline v1::driver

@@ -91,7 +91,8 @@ public:
             t->told = {peer.who, peer.cluster, peer.address, peer.configuration, peer.level_most};
         t->connected = true;
         if (!ends_trouble) return "";
-        return codecs::concat({"node ", peer.who.id.value, " answers at ", peer.answered_at});
+        return codecs::concat(
+            {"node ", peer.who.id.value, " is now reachable at ", peer.answered_at});
     }
     /// A connection with node `id` broke. If it had called, who answers at its address still does:
     /// a store that was replaced, or a stranger, says nothing of that by leaving.

@@ -88,12 +88,12 @@ private:
     std::string text() const {
         auto const level = status_.level;
         if (level < disk_level::low) return "the disk has enough free space again";
-        char const* const effect = level == disk_level::low    ? "it will take no more writes"
-                                   : level == disk_level::full ? "it takes no more writes"
-                                                               : "it does not even take deletions";
+        char const* const effect = level == disk_level::low    ? "it will soon reject writes"
+                                   : level == disk_level::full ? "it rejects writes"
+                                                               : "it rejects even deletions";
         return codecs::concat({"the disk has ", status_.available_bytes / mebibyte,
                                " MiB free and needs ", status_.needed_bytes / mebibyte,
-                               " MiB for disk_reserve_bytes and snapshots; ", effect,
+                               " MiB for the disk reserve and snapshots; ", effect,
                                " unless you free space or enlarge the disk"});
     }
 

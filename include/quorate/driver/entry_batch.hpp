@@ -99,9 +99,11 @@ failure foreign_configuration(log_index at, bytes_view payload) {
     auto text =
         codecs::concat({"entry ", at.value, " is a configuration that this node cannot decode"});
     if (!quorum.empty())
-        text += codecs::concat({": it decides by \"", quorum, "\" with \"", terms, "\""});
-    text += codecs::concat({"; this node knows \"", Rules::quorum::name, "\" with \"",
-                            Rules::terms::name, "\"; start it with the policies of its cluster"});
+        text += codecs::concat(
+            {": it uses the quorum system \"", quorum, "\" with the term policy \"", terms, "\""});
+    text += codecs::concat({"; this node supports \"", Rules::quorum::name,
+                            "\" with the term policy \"", Rules::terms::name,
+                            "\"; run a program that is built with the cluster's policies"});
     return {errc::configuration_invalid, std::move(text)};
 }
 

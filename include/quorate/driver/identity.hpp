@@ -110,11 +110,11 @@ public:
         if (!levels::covers(level_most_, level) && !bad)
             bad = {errc::wrong_policies,
                    codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
-                                   ", and this program knows ", levels::text(level_most_),
-                                   ": start a newer one"})};
+                                   ", but this program supports only ", levels::text(level_most_),
+                                   "; run a newer program"})};
         if (call_ != start_call::bootstrap || from.configurations.empty()) return from;
         auto const differs = differences(bootstrapping_->plan(), from.configurations.back().value);
-        if (!differs.empty()) report_.text += "; the list differs: " + differs;
+        if (!differs.empty()) report_.text += "; the bootstrap list differs: " + differs;
         return from;
     }
 
@@ -147,10 +147,10 @@ public:
         if (address_.empty()) address_ = address;
         if (membership::port_of(address_) == membership::port_of(address)) return {};
         return {errc::option_invalid,
-                codecs::concat(
-                    {"bootstrap: the list says that node ", self_.id.value, " is at ", address_,
-                     ", but it listens at ", address,
-                     "; listen there, or advertise that address if others reach this node by it"})};
+                codecs::concat({"bootstrap: the list says that node ", self_.id.value, " is at ",
+                                address_, ", but it listens at ", address,
+                                "; listen there, or advertise that address if the other nodes use "
+                                "it to reach this node"})};
     }
 
     void join(cluster_id c) { cluster_ = c; }
@@ -185,21 +185,22 @@ public:
             m && !alone && membership::are_different_places(m->address, address_);
         if (std::exchange(sought_elsewhere_, is_sought_elsewhere) == is_sought_elsewhere) return "";
         if (!is_sought_elsewhere)
-            return codecs::concat({"the others look for this node at ", address_, " now"});
+            return codecs::concat({"the other members now look for this node at ", address_});
         return codecs::concat(
             {"the configuration says that this node is at ", m->address, ", but it is at ",
              address_,
              ": listen there, advertise that address, or change the member's address; if all "
-             "members have moved, tell each of them where the others are"});
+             "members have moved, give each of them the new addresses of the others"});
     }
 
     /// Says, once, that a message was for another store of this id; otherwise empty.
     std::string misdirected(message const& m) {
         if (m.to.id != self_.id || std::exchange(told_misdirected_, true)) return {};
-        return codecs::concat(
-            {"node ", m.from.id.value, " expects another store for id ", self_.id.value, ": store ",
-             to_text(m.to.store), ", but this one is ", to_text(self_.store),
-             "; it was wiped or is new, and must be admitted in the place of that one"});
+        return codecs::concat({"node ", m.from.id.value, " expects different data for node ",
+                               self_.id.value, ": store UUID ", to_text(m.to.store),
+                               ", but this node has ", to_text(self_.store),
+                               "; this node's data directory was emptied or is new, so replace the "
+                               "member (quoratectl replace)"});
     }
 
 private:

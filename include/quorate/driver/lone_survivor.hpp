@@ -49,27 +49,29 @@ failure refuse_lone_repair(std::vector<stored_configuration> const& left,
     auto const found = decode_configurations<Rules>(left, bad);
     if (bad) return bad;
     if (!whose.cluster)
-        return {errc::store_corrupt, "it belongs to no cluster yet: begin with an empty directory"};
+        return {errc::store_corrupt, "it belongs to no cluster yet: start with an empty directory"};
     if (found.empty())
         return {errc::store_corrupt,
-                "nothing that is left of its log says who the other members are, so this node "
-                "cannot ask them: if there are some, replace it; otherwise restore a backup"};
+                "what is left of the log does not list the other members, so this node cannot "
+                "fetch the lost entries: if there are other members, replace this node; otherwise "
+                "restore a backup"};
     // Of a change that is half done both halves must elect, and without this node one cannot.
     auto newest = found.back().value;
     newest.joint = false;
     if (!decides_alone(newest, {whose.node, whose.store})) return {};
     return {errc::store_corrupt,
-            "by what is left of its log this node decides alone, so nobody else need have what is "
-            "lost: restore a backup; but if members were added since, replace it"};
+            "what is left of the log shows that this node is a quorum by itself, so no other node "
+            "is sure to have the lost entries: restore a backup, or replace this node if members "
+            "were added later"};
 }
 
 /// Says why a node must not be the only voter by this quorum system; empty if it may.
 template <class Terms, class Quorum>
 std::string refuse_alone(Quorum const& alone, node_id id) {
     if (alone.members().size() != 1 || *alone.members().begin() != id)
-        return codecs::concat({"give a quorum system of node ", id.value, " alone"});
+        return codecs::concat({"give a quorum system whose only member is node ", id.value});
     auto const laws = broken_laws<Terms>(alone);
-    return laws.empty() ? "" : "this quorum system must not run a cluster: " + to_text(laws);
+    return laws.empty() ? "" : "this quorum system is unsafe: " + to_text(laws);
 }
 
 /// Plans how the node of this log becomes the only member, with `alone` as its quorum system. A
@@ -85,38 +87,40 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     auto const name = "node " + std::to_string(self.id.value);
     if (log.joined == in_repair)
         return refuse("the log of " + name +
-                      " has lost entries, which the others may have: do this with one of them");
+                      " has lost entries, which other members may have; recover from one of them");
     std::vector<core::logged_configuration<Quorum>> found;
     for (auto const& stored : log.configurations) {
         auto c = membership::decode_configuration<Quorum>(stored.payload.view(), Terms::name);
         if (!c)
-            return refuse("the configuration at log index " +
-                          std::to_string(stored.at.index.value) +
-                          " is not one of this program's quorum system and terms");
+            return refuse(
+                "the configuration at log index " + std::to_string(stored.at.index.value) +
+                " uses a quorum system or term policy that this program does not support");
         found.push_back({stored.at, std::move(*c)});
     }
     core::log_view<Quorum> const history{{log.base, log.last, log.terms}, std::move(found)};
     auto const* newest = history.configuration();
     if (!log.identity.cluster || !newest)
-        return refuse("this store belongs to no cluster, or has heard of none yet");
+        return refuse("this node has not joined a cluster yet, so there is nothing to recover");
     auto const* own = history.find(self);  // of an older configuration if it was removed
-    if (!own) return refuse("no configuration in this log has this store as a member");
+    if (!own) return refuse("this node was never a member; recover from a member instead");
     // A node that has not arrived waits for a leader, even where it would decide alone
     // (rule: arrived-before-campaign; Z67).
     bool const campaigns = log.joined || history.began_with(self);
     if (campaigns && decides_alone(newest->value, self))
-        return refuse(name + " decides alone already, by " + membership::to_text(newest->value) +
-                      ": no quorum is lost; just start it");
+        return refuse(name + " is already a quorum by itself, with " +
+                      membership::to_text(newest->value) +
+                      ": no quorum is lost, so start it normally");
     if (auto const why = refuse_alone<Terms>(alone, self.id); !why.empty()) return refuse(why);
 
     if (log.ballot.term < history.last_id().term)
         return refuse("the log has entries of term " +
-                      std::to_string(history.last_id().term.value) + ", but the node is in term " +
-                      std::to_string(log.ballot.term.value) + " only: this store is damaged");
+                      std::to_string(history.last_id().term.value) +
+                      ", but the node is only in term " + std::to_string(log.ballot.term.value) +
+                      ": its data is damaged; recover from another member");
     auto const own_term = Terms::next(log.ballot.term, own->number);
     // It writes in this term, and campaigns in the one after it.
     if (term_max < Terms::next(own_term, own->number))
-        return refuse("no term is left after term " + std::to_string(log.ballot.term.value));
+        return refuse("the term cannot exceed " + std::to_string(log.ballot.term.value));
 
     // The cluster gets a new UUID from who writes this.
     s.next = {{alone, {{self, own->address, own->number, {}}}},

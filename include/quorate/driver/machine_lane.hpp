@@ -223,8 +223,9 @@ public:
     failure on_read(log_index first, entry_runs runs) {
         if (runs.empty() && applied() < first)
             return {errc::store_corrupt,
-                    codecs::concat({"entry ", first.value,
-                                    " is committed, but this node's store does not have it"})};
+                    codecs::concat(
+                        {"entry ", first.value,
+                         " is committed, but is missing from this node's log; see doc/repair.md"})};
         asked_for_ = false;
         if (!runs.empty()) read_.get_or_make() = std::move(runs);
         return {};

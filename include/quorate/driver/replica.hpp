@@ -409,12 +409,12 @@ private:
         if (done == disk_use::space) return end_measuring();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {
-            if (!was_short)
-                conductor_.tell(disk_.shortage() + "; it is tried again until it succeeds");
+            if (!was_short) conductor_.tell(disk_.shortage() + "; retrying until it succeeds");
             return;
         }
         auto a = disk_.end(pump_.now());
-        if (was_short && !a.bad) conductor_.tell("the shortage has passed, and the log goes on");
+        if (was_short && !a.bad)
+            conductor_.tell("the resource shortage is over, and the log works again");
         if constexpr (events::heard_by<observer_type, events::disk_used>)
             says_.tell(events::disk_used{to_string(a.what), options_.clock.now() - a.since});
         if (a.what == disk_call::sync && !a.bad) report_direct_write(disk_.store());
@@ -463,7 +463,7 @@ private:
     /// The log does not depend on the record. If the disk has failed, its next sync says so.
     void end_types() {
         if (types_failure_ && types_pause_.length == duration{})
-            says_.notice("the command types are not recorded yet: " + types_failure_.text);
+            says_.notice("cannot record the command types yet, will retry: " + types_failure_.text);
         if (types_failure_) types_pause_.begin(pump_.now());
         else types_pause_ = {};
     }

@@ -18,7 +18,8 @@ template <class Terms, class Store, class Quorum>
 failure stage_survival(Store& store, lone_survivor<Quorum>& survivor, cluster_id fresh) {
     auto& report = survivor.report;
     if (fresh == report.old_cluster)
-        return {errc::configuration_invalid, "recover: give another cluster than the lost one"};
+        return {errc::configuration_invalid,
+                "recover: the new cluster UUID must differ from that of the lost cluster"};
     report.new_cluster = survivor.next.era.cluster = fresh;
     writer payload;
     membership::encode(payload, survivor.next, Terms::name);

@@ -60,7 +60,8 @@ failure guarded([[maybe_unused]] char const* store, Call call) {
     } catch (std::exception const& e) {
         return {errc::store_io, codecs::concat({store, " threw: ", e.what()})};
     } catch (...) {
-        return {errc::store_io, std::string{store} + " threw something that is no std::exception"};
+        return {errc::store_io,
+                std::string{store} + " threw an exception that is not a std::exception"};
     }
 #endif
 }
@@ -248,8 +249,8 @@ public:
             log.note = found.note;
             if (log.joined == in_repair && log.base == base.at) {  // not every store can do it
                 log.note += codecs::concat(
-                    {log.note.empty() ? "" : "; ", "the log begins anew behind entry ",
-                     base.at.index.value, ", and this node gets the rest from the others"});
+                    {log.note.empty() ? "" : "; ", "the log was reset to start after entry ",
+                     base.at.index.value, ", and this node will fetch the rest from the leader"});
                 call_->unusable = {};
             }
             call_->log = std::move(log);

@@ -25,8 +25,9 @@ inline cluster_id cluster_of_name(std::string_view name) {
 template <class Policies>
 failure check_options(host_options<Policies> const& o) {
     auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
-    if (o.name.empty()) return bad("name: must not be empty; give all hosts the same one");
-    if (o.directory.empty()) return bad("directory: must name where the host keeps its log");
+    if (o.name.empty()) return bad("name: must not be empty; give all hosts the same name");
+    if (o.directory.empty())
+        return bad("directory: must not be empty; give the directory for the host's log");
     if (o.groups_max == 0) return bad("groups_max: must be positive");
     if (o.live_bytes_max == 0) return bad("live_bytes_max: must be positive");
     if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");

@@ -43,7 +43,8 @@ template <class Policies>
     -> std::pair<std::vector<group_id>, failure> {
     if (std::ranges::count(lost, options.id) != 0)
         return {{},
-                {errc::configuration_invalid, "recover: this host is not lost; name only others"}};
+                {errc::configuration_invalid,
+                 "recover: the list of lost hosts includes this host; list only the other hosts"}};
     stopped_log<Policies> log{options};
     if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
     std::vector<group_id> found;
@@ -53,11 +54,11 @@ template <class Policies>
         auto const newest = membership::decode_configuration<quorum_of<Policies>>(
             stored.back().payload.view(), Policies::terms::name);
         if (!newest)
-            return {
-                {},
-                {errc::configuration_invalid,
-                 codecs::concat({"group ", group.value,
-                                 ": its quorum system or terms are not those of this program"})}};
+            return {{},
+                    {errc::configuration_invalid,
+                     codecs::concat({"group ", group.value,
+                                     ": it uses a quorum system or term policy that this program "
+                                     "does not support"})}};
         if (!hosting::has_quorum_without(*newest, lost)) found.push_back(group);
     }
     return {std::move(found), failure{}};
@@ -75,7 +76,7 @@ template <class Policies>
     std::map<group_id, lost_quorum_report> all;
     auto const recover = [&](group_id group) -> failure {
         auto const image = log.images().find(group);
-        if (!image) return {errc::wrong_group, "this host has no replica of it"};
+        if (!image) return {errc::wrong_group, "this host has no replica of the group"};
         auto [survivor, refused] = driver::plan_survival<terms>(log.contents_of(*image), alone);
         auto store = log.store_of(group);
         if (!refused && writes)

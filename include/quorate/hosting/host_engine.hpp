@@ -86,7 +86,7 @@ public:
         if (state_ != run_state::idle)
             return end_call(
                 op, {state_ < run_state::stopping ? errc::already_running : errc::not_running,
-                     "a host is opened once, and not after it has stopped"});
+                     "a host can be opened only once; create a new host object to restart it"});
         opener_ = std::move(op);
         enter(run_state::starting);
         if (auto bad = check_options(options_)) return fail(std::move(bad));
@@ -183,7 +183,7 @@ private:
     failure why_not() const {
         if (failure_) return {errc::not_running, "the host has stopped: " + failure_.text};
         return {errc::not_running, state_ < run_state::running
-                                       ? "the host is not open: call async_open, and wait for it"
+                                       ? "the host is not open yet; try again after it has started"
                                        : "the host was stopped"};
     }
     void enter(run_state state) {
@@ -243,9 +243,10 @@ private:
         bool const is_hung = health == disk_health::hung;
         if (std::exchange(is_disk_hung_, is_hung) == is_hung) return health;
         board_.update([&](host_status& s) { s.is_disk_hung = is_hung; });
-        notice(is_hung ? codecs::concat({"the log in ", options_.directory,
-                                         " cannot be synced, so this host keeps its links down "
-                                         "until it can; check the disk, or replace the host"})
+        notice(is_hung ? codecs::concat(
+                             {"the log in ", options_.directory,
+                              " cannot be synced, so this host stays disconnected from the other "
+                              "hosts until it can; check the disk, or replace the host"})
                        : "the log is synced again, and this host rejoins its groups");
         return health;
     }
@@ -261,7 +262,7 @@ private:
         if (std::exchange(is_at_live_limit_, reached.live_bytes) != reached.live_bytes)
             notice(reached.live_bytes ? refuse_replica(options_.id, {.live_bytes = true}).text +
                                             "; until then its groups reject writes"
-                                      : "this host is below live_bytes_max again");
+                                      : "this host is below its data limit (live_bytes_max) again");
         return reached;
     }
     void compact_early(instant now) {
@@ -285,8 +286,8 @@ private:
         board_.update([&](host_status& s) { s.links.swap(all); });
     }
     void report_down(node_id id, link const& l) {
-        auto const text = codecs::concat(
-            {"waits for host ", id.value, " at ", l.dialled_at, l.why ? ": " : "", l.why.text});
+        auto const text = codecs::concat({"waiting for a connection to host ", id.value, " at ",
+                                          l.dialled_at, l.why ? ": " : "", l.why.text});
         events::notify(options_.observer, events::waiting{options_.id, text});
         notice(text);
     }
@@ -308,7 +309,7 @@ private:
     void fail(failure why) {
         if (state_ == run_state::stopped || failure_) return;
         failure_ = std::move(why);
-        notice("this host stops by itself: " + failure_.text);
+        notice("this host was stopped by an error: " + failure_.text);
         close();
     }
     /// The links close first. Otherwise each node would wake its group by saying that it stops.

@@ -181,14 +181,14 @@ private:
         if (!log.last) return {};
         auto const& found = log.configurations;
         if (found.size() != 1 || found.front().at != log_id{only_term, {1}})
-            return {errc::store_corrupt, "the label is missing"};
+            return {errc::store_corrupt, "the log's first record is missing"};
         auto [owner, bad] = records::decode_label(found.front().payload.view());
         if (bad) return std::move(bad);
         if (owner != host)
             return {errc::store_foreign, codecs::concat({"this is the log of host ", owner.value,
                                                          ", not of host ", host.value})};
         if (log.identity.cluster && log.identity.cluster != name)
-            return {errc::store_foreign, "this is the log of a host with another name"};
+            return {errc::store_foreign, "this is the log of a host with a different name option"};
         return {};
     }
     template <class Store>
@@ -200,13 +200,13 @@ private:
         auto const take = [&](entry_view const& e) {
             if (bad) return;
             if (e.header.kind == entry_kind::command) bad = found.take(e.payload, here());
-            else if (next_ != log_index{1}) bad = {errc::store_corrupt, "it has no records"};
+            else if (next_ != log_index{1}) bad = {errc::store_corrupt, "it holds no records"};
             if (bad) bad.text = codecs::concat({"entry ", next_.value, ": ", bad.text});
             pass_entry(e.payload.size());
         };
         for (entry_runs runs; !bad && next_ <= log.last; runs.clear()) {
             if (auto f = store.read(next_, ~std::uint32_t{0}, 1U << 20U, runs)) return f;
-            if (runs.empty()) return {errc::store_corrupt, "entries are missing"};
+            if (runs.empty()) return {errc::store_corrupt, "log entries are missing"};
             if (auto f = progress.pass(driver::count_bytes(runs))) return f;
             for (auto const& run : runs) for_each_entry(run, take);
         }

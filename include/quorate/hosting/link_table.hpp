@@ -156,7 +156,7 @@ public:
         for (auto& [id, l] : links_) {
             if (!l.is_dialled || now_ <= l.heard + silence_max_) continue;
             go_down(id, l);
-            l.why = {errc::node_not_found, "it is connected, but has been silent"};
+            l.why = {errc::node_not_found, "it is connected, but has stopped responding"};
             l.must_close = true;
         }
     }

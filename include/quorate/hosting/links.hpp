@@ -353,12 +353,13 @@ private:
         if (!endpoint_) return {errc::not_running, "the host is not open: call its async_open"};
         if (id != self_.id)
             return {errc::option_invalid,
-                    codecs::concat({"id: must be that of the host, ", self_.id.value})};
+                    codecs::concat({"id: must equal the host's ID, ", self_.id.value})};
         if (!is_usable(group))
-            return {errc::option_invalid, codecs::concat({"group ", group.value, " is reserved"})};
+            return {errc::option_invalid,
+                    codecs::concat({"group ", group.value, " is reserved; choose another number"})};
         if (!ports_.contains(group.value)) return {};
         return {errc::address_in_use,
-                codecs::concat({"the host has another node of group ", group.value})};
+                codecs::concat({"the host already runs a node of group ", group.value})};
     }
     port* find(group_id group) {
         auto const at = ports_.find(group.value);

@@ -47,7 +47,7 @@ inline failure refuse_replica(node_id host, reached_limits reached) {
                 codecs::concat({"the disk of host ", host.value,
                                 " is nearly full: free space, or move or destroy some groups"})};
     return {errc::host_full,
-            codecs::concat({"host ", host.value, " has reached its ",
+            codecs::concat({"host ", host.value, " has reached its limit ",
                             reached.live_bytes ? "live_bytes_max" : "groups_max",
                             ": move or destroy some of its groups, or raise that option"})};
 }

@@ -265,11 +265,12 @@ inline std::pair<node_id, failure> decode_label(bytes_view payload) {
         if (in.u8() != static_cast<std::uint8_t>(c)) in.fail();
     auto const found = in.u32();
     if (in.ok() && found != version)
-        return {{},
-                {errc::store_version, codecs::concat({"the records have version ", found,
-                                                      ", and this program reads ", version})}};
+        return {
+            {},
+            {errc::store_version, codecs::concat({"the records have version ", found,
+                                                  ", but this program reads version ", version})}};
     auto const host = in.number<node_id>();
-    if (!in.done()) return {{}, {errc::store_corrupt, "the label is malformed"}};
+    if (!in.done()) return {{}, {errc::store_corrupt, "the log's first record is malformed"}};
     return {host, {}};
 }
 

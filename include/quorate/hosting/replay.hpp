@@ -49,7 +49,7 @@ public:
                 }))
                 return {errc::store_corrupt,
                         codecs::concat({"a record of group ", r.group.value,
-                                        " does not follow from those before it"})};
+                                        " is inconsistent with the earlier records"})};
         }
         return {};
     }
@@ -57,8 +57,9 @@ public:
     failure finish(image_list& out) {
         out = std::move(images_);
         if (!without_image_.empty())
-            return {errc::store_corrupt, codecs::concat({"group ", without_image_.begin()->value,
-                                                         " has records, but no image"})};
+            return {errc::store_corrupt,
+                    codecs::concat({"group ", without_image_.begin()->value,
+                                    " has records in the log, but its initial state is missing"})};
         return {};
     }
     /// Call it after the last entry. Its groups have images, unless `finish` fails.

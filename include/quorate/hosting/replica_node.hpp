@@ -101,7 +101,8 @@ private:
         Machine operator()() {
             auto machine = first ? std::move(*std::exchange(first, {})) : (*make)(group);
             if (!machine)
-                boost::throw_exception(std::runtime_error{"the program has declined the group"});
+                boost::throw_exception(
+                    std::runtime_error{"the program declined to run this group"});
             return std::move(*machine);
         }
     };

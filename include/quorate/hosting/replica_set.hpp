@@ -118,9 +118,10 @@ public:
         auto* const r = find(group);
         if (!r) return end_call(op, missing());
         if (r->at != stage::running)
-            return end_call(op, {errc::not_running, "the group's node does not run on this host"});
+            return end_call(op,
+                            {errc::not_running, "the group's replica on this host is not running"});
         if (r->destruction && r->destruction->op)
-            return end_call(op, {errc::change_in_progress, "the group is being destroyed already"});
+            return end_call(op, {errc::change_in_progress, "the group is already being destroyed"});
         auto const status = r->node->status();
         if (auto bad = check_leads(status)) return end_call(op, bad);
         if (!r->destruction) r->destruction = std::make_unique<destruction>();
@@ -336,7 +337,8 @@ private:
                                         transports::printable(m.address), "', is not host:port"})};
         auto const* const r = find(group);
         if (r && (r->intent.must_drop || r->destruction))
-            return {errc::change_in_progress, "the group is being dropped from this host"};
+            return {errc::change_in_progress,
+                    "the group is being dropped from this host; retry later"};
         if (r) return {};
         for (auto const& m : plan.members)
             if (auto bad = refuse_replica(m.id, m.id == host_.options.id
@@ -361,14 +363,14 @@ private:
         auto const seen = std::exchange(r.claimants, claimant_state::unknown);
         if (is_granted) return {};
         auto const text = codecs::concat(
-            {"host ", self.value, " takes part in another creation of this group, begun by host ",
+            {"host ", self.value, " takes part in another creation of this group, started by host ",
              held.hosts.empty() ? self.value : held.hosts.front().id.value});
         if (must_yield(list, held, held.has(self) ? claimant_state::creating : seen))
             return {errc::wrong_cluster, text + "; use that group, or choose another number"};
         for (auto const& h : held.hosts)
             if (h.id != self) host_.over->probe(group, h.id, h.address);
         return {errc::change_in_progress,
-                text + "; if that host is lost for good, drop the empty replica"};
+                text + "; if that host is permanently lost, drop the empty replica"};
     }
     /// Claims the replica for this host's own creation, unless it has the group. Precondition: it
     /// has a plan.
@@ -467,7 +469,7 @@ private:
         BOOST_TRY { f(); }
         BOOST_CATCH(...) {
             return {errc::machine_failed,
-                    codecs::concat({"the replica was not made: ", driver::what_was_thrown()})};
+                    codecs::concat({"could not create the replica: ", driver::what_was_thrown()})};
         }
         BOOST_CATCH_END
         return {};
@@ -475,7 +477,7 @@ private:
     failure make_machine(group_id group, prepared_machine& machine) const {
         auto bad = call_program([&] { machine = host_.maker.prepare(group); });
         if (bad || machine) return bad;
-        return {errc::wrong_group, "the program on this host has declined the group"};
+        return {errc::wrong_group, "the program on this host declined to run the group"};
     }
     void decline(group_id group, replica& r, failure const& why) {
         r.at = stage::stopped;
@@ -619,7 +621,7 @@ private:
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
         end_destruction(
-            r, {errc::outcome_unknown, "the node stopped while its group was being destroyed"});
+            r, {errc::outcome_unknown, "the replica stopped while its group was being destroyed"});
         if (fate == replica_fate::restart && !is_closing_) {
             restart(group, r, last);
         } else {
@@ -678,9 +680,10 @@ private:
     static failure check_leads(node_status const& s) {
         if (s.is_leader()) return {};
         if (s.state != run_state::running)
-            return {errc::not_running, "the group's node does not run on this host"};
-        if (!s.leader) return {errc::no_leader, "destroy: no leader is known here"};
-        return {errc::not_leader, codecs::concat({"destroy: host ", s.leader.value, " leads"})};
+            return {errc::not_running, "the group's replica on this host is not running"};
+        if (!s.leader) return {errc::no_leader, "the group has no known leader; try again soon"};
+        return {errc::not_leader,
+                codecs::concat({"destroy the group at its leader, host ", s.leader.value})};
     }
     /// Calls `step(replica&)` when all that is staged is durable, unless the node has stopped.
     template <class Step>
@@ -740,7 +743,8 @@ private:
         if (!is_only_member(r.node->status()))
             return give_up_destruction(
                 group, r,
-                {errc::membership_changed, "destroy: a member was added meanwhile; try again"});
+                {errc::membership_changed,
+                 "cannot destroy the group: a member was added in the meantime; try again"});
         drop(group, std::move(std::exchange(r.destruction, {})->op));
     }
 

@@ -287,7 +287,7 @@ private:
     }
     failure outcome(log_index entry) const {
         if (failed_ || entry <= waiters_.durable()) return failed_;
-        return {errc::store_io, "a store of a shared log was synced without when_durable"};
+        return {errc::store_io, "a group's log was synced without calling when_durable first"};
     }
 
     // ---- rounds
@@ -313,7 +313,7 @@ private:
     void use_disk(instant now) {
         if (is_stopping_ && disk_.is_short() && !failed_) {
             on_failure_ = {};
-            fail({errc::not_running, "the host was stopped while its log waited for a shortage"});
+            fail({errc::not_running, "the host was stopped while it lacked descriptors or memory"});
             schedule();
         }
         bool const has_work = is_open_ && !failed_ &&
@@ -402,9 +402,9 @@ private:
     }
     static char const* advice(failure const& f) {
         if (f.code == errc::store_foreign) return "; check the host's id, name and directory";
-        if (f.code == errc::store_version) return "; start a newer program";
+        if (f.code == errc::store_version) return "; run a newer program";
         if (f.code == errc::store_corrupt)
-            return "; replace this host by one with a new id and directory";
+            return "; replace this host with one that has a new id and an empty directory";
         return "";
     }
     void end_job(lane which) {
@@ -426,14 +426,13 @@ private:
         auto const now = settings_.clock.now();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(now)) {
-            if (!was_short)
-                tell(events::notice{disk_.shortage() + "; it is tried again until it succeeds"});
+            if (!was_short) tell(events::notice{disk_.shortage() + "; retrying until it succeeds"});
             return schedule();
         }
         auto a = disk_.end(now);
         watch_.end_call(now);
         if (was_short && !a.bad)
-            tell(events::notice{"the shortage has passed, and the log goes on"});
+            tell(events::notice{"the resource shortage is over, and the log works again"});
         tell(events::disk_used{to_string(a.what), now - a.since});
         if (a.what == disk_call::close) return on_closed();
         if (a.bad) fail(std::move(a.bad));
@@ -509,7 +508,7 @@ private:
     /// The context is gone, or the log is closed: drops all that belongs to the context.
     void on_context_gone() {
         is_closed_ = true;
-        if (!failed_) failed_ = {errc::not_running, "the execution context is gone"};
+        if (!failed_) failed_ = {errc::not_running, "the host's execution context was destroyed"};
         link_.cut();
         link_.release();
         alarm_.close();

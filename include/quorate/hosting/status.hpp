@@ -138,7 +138,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         return add(trouble::stopped, [&] { return s.failure ? s.failure.text : "it was stopped"; });
     if (s.stalled.disk || s.stalled.machine)
         return add(trouble::stalled, [&]() -> std::string {
-            return s.stalled.disk ? "the disk hangs" : "the state machine applies nothing";
+            return s.stalled.disk ? "the disk is not responding; check the disk"
+                                  : "the state machine is stuck in a command or query";
         });
     node_id lacking;
     node_id unreachable;
@@ -148,41 +149,41 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         else if (std::ranges::find(r.absent, m.who.id) != r.absent.end()) lacking = m.who.id;
     }
     auto const lacks = [&](char const* advice) {
-        return codecs::concat({"host ", lacking.value, " runs no replica of it; ", advice});
+        return codecs::concat({"host ", lacking.value, " runs no replica of this group; ", advice});
     };
     auto const* const old_address = outdated_address(s);
     auto const has_moved = [&] {
         return codecs::concat({"the group looks for this host at ", *old_address, ", not at ",
                                s.address, "; run 'quoratectl address ", s.id.value,
-                               "', or advertise the former"});
+                               "', or advertise the old address"});
     };
     if (s.leader) {
         if (!lacking && old_address) return add(trouble::degraded, has_moved);
         if (!lacking) return;
         return add(trouble::degraded, [&] {
             return lacks(
-                "see whether its node has stopped there; if that host lost its disk, move the "
+                "check whether the replica has stopped there; if that host lost its disk, move the "
                 "replica to a host with a new id");
         });
     }
     if (lacking && !unreachable)
         return add(trouble::orphan, [&] {
             return lacks(
-                "drop it only if the group was destroyed or has moved, because "
-                "that host may instead have lost its disk");
+                "drop this replica only if the group was destroyed or has moved, because that host "
+                "may instead have lost its disk");
         });
     add(trouble::leaderless, [&]() -> std::string {
         if (s.state != run_state::running)
-            return "its creation or move is not finished; check the links, and repeat the call or "
-                   "drop it";
+            return "the group's creation or move is not finished; check the links between the "
+                   "hosts, then repeat the request or drop this replica";
         if (s.members.empty())
-            return "it has received no entry; check the links, or drop it with force if it is not "
-                   "a member";
-        if (!unreachable) return "it knows no leader";
-        auto text =
-            codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});
+            return "this replica has received no log entry; check the links between the hosts, or "
+                   "drop it with force if it is not a member";
+        if (!unreachable) return "the group has no known leader";
+        auto text = codecs::concat(
+            {"the group has no known leader, and host ", unreachable.value, " is unreachable"});
         if (old_address) text += "; if hosts have moved, give each the new addresses of the others";
-        return lacking ? text + "; " + lacks("it may be an orphan") : text;
+        return lacking ? text + "; " + lacks("this replica may be an orphan") : text;
     });
 }
 

@@ -344,8 +344,8 @@ public:
         machines::version_of<M>() | version_bit | second_version_bit;
     static_assert(!machines::wrapper_uses<M>(level_bit | second_level_bit,
                                              version_bit | second_version_bit),
-                  "sessions: a wrapper inside it must not use bits 8 and 9 of the level or bits 30 "
-                  "and 31 of the snapshot's version");
+                  "sessions: the wrapped machine must not use bits 8 and 9 of the level or bits 30 "
+                  "and 31 of the snapshot version");
     static std::uint32_t level_of(bytes_view bytes) {
         return command::level_of(bytes.empty() ? bytes : bytes.subspan(1));
     }

@@ -67,8 +67,7 @@ template <class Quorum>
 template <class Quorum>
 [[gnu::cold]] std::string to_text(configuration<Quorum> const& c) {
     if (!c.target) return to_text(c.current);
-    return to_text(c.current) + (c.joint ? " and " : ", while what is new catches up for ") +
-           to_text(*c.target);
+    return to_text(c.current) + (c.joint ? " and " : ", changing to ") + to_text(*c.target);
 }
 
 }  // namespace quorate::inline v1::membership

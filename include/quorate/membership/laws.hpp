@@ -40,12 +40,13 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
     };
     auto const count = static_cast<std::size_t>(std::ranges::size(members));
     if (count == 0) return bad("the list of members is empty");
-    if (count > members_max) return bad(codecs::concat({"more than ", members_max, " members"}));
+    if (count > members_max)
+        return bad(codecs::concat({"the list has more than ", members_max, " members"}));
     for (std::size_t i = 0; i < count; ++i) {
         auto const name = std::to_string(members[i].id.value);
-        if (!members[i].id) return bad("a member has id 0");
+        if (!members[i].id) return bad("a member has id 0; ids start at 1");
         if (i != 0 && members[i].id == members[i - 1].id)
-            return bad(codecs::concat({"member ", name, " is named twice"}));
+            return bad(codecs::concat({"member ", name, " is listed twice"}));
         if (members[i].address.empty())
             return bad(codecs::concat({"member ", name, " has no address"}));
         if (members[i].address.size() > address_size_max)
@@ -54,14 +55,14 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
     }
     if (std::ranges::empty(quorum.members())) return bad("the quorum system has no members");
     if (!id_list::make(quorum.members()))
-        return bad("the members of the quorum system must be 1 to 32 unique ids, none zero");
+        return bad("the quorum system must have 1 to 32 members, with unique nonzero ids");
     for (node_id voter : quorum.members())
         if (std::ranges::none_of(members, [&](auto const& m) { return m.id == voter; }))
             return bad(codecs::concat({"voter ", voter.value, " is not in the list of members"}));
     auto const laws = broken_laws<Terms>(quorum);
     if (!laws.empty())
-        return bad(codecs::concat(
-            {"this quorum system must not run a cluster with ", Terms::name, ": ", to_text(laws)}));
+        return bad(codecs::concat({"this quorum system is unsafe with the term policy ",
+                                   Terms::name, ": ", to_text(laws)}));
     return {};
 }
 

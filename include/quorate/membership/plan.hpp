@@ -116,15 +116,15 @@ template <term_policy Terms, class Quorum>
     };
     std::vector<place> places;
     for (member const& m : next.members) places.push_back({m.who.id, m.address});
-    if (auto bad = check_members<Terms>("change", places, next.quorum)) return bad;
+    if (auto bad = check_members<Terms>("membership change", places, next.quorum)) return bad;
 
     auto to = arrive(now, next);
-    if (!to) return refused("change: all member numbers have been given");
+    if (!to) return refused("cannot add a member: all member numbers are used up");
     if (era.level != 0 && !levels::covers(era.level, now.era.level))
-        return refused("change: a level never falls, since commands of it may stand in the log");
+        return refused("cannot lower the level: the log may contain commands that need it");
     bool const rises = !levels::covers(now.era.level, era.level);
     if (rises && !now.era.cluster && !era.cluster)
-        return refused("change: the cluster has no UUID yet, and a level needs one");
+        return refused("cannot raise the level, because the cluster has no UUID yet");
     if (rises) to->era = {now.era.cluster ? now.era.cluster : era.cluster, era.level};
     if (to->current == now.current && to->era == now.era) return plan<Quorum>{};
 
@@ -135,9 +135,9 @@ template <term_policy Terms, class Quorum>
     bool const at_once = !new_voters && broken_laws<Terms>(now.current, to->current).empty();
     if (!at_once && !half.current.decides())
         return refused(
-            "change: without the nodes that come back with another store, the others do not "
-            "decide; while "
-            "the old ones still run, change first to a quorum system without them");
+            "membership change: the other members do not form a quorum without the nodes that are "
+            "being replaced; while the old nodes still run, first change to a quorum system "
+            "without them");
     plan<Quorum> p;
     if (!at_once) {
         half.joint = !new_voters;

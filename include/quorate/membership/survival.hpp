@@ -101,18 +101,20 @@ inline std::string to_text(survival const& s) {
         if (writes != elections)
             out += " (writing: " + any(writes) + ", electing: " + any(elections) + ")";
         if (!works.indispensable.empty())
-            out += "; needs each of " + to_text(s.voters, works.indispensable);
+            out += "; cannot work without any one of " + to_text(s.voters, works.indispensable);
         if (auto const& dead = s.what->dead_partitions; dead && !dead->empty()) {
             auto const side = dead->front();
             out += "; " + std::to_string(dead->size()) +
-                   (dead->size() == 1 ? " partition stops" : " partitions stop") + " it, such as " +
-                   to_text(s.voters, side) + " | " + to_text(s.voters, s.voters.all() - side);
+                   (dead->size() == 1 ? " network partition stops" : " network partitions stop") +
+                   " it, such as " + to_text(s.voters, side) + " | " +
+                   to_text(s.voters, s.voters.all() - side);
         }
     } else {
-        out += "too many voters to say which failures it survives";
+        out += "too many voters to compute which failures it survives";
     }
-    if (!s.zones_survived.empty()) out += "; goes on without " + list(s.zones_survived);
-    if (!s.zones_lost.empty()) out += "; STOPS without " + list(s.zones_lost);
+    if (!s.zones_survived.empty())
+        out += "; any one of these zones may fail: " + list(s.zones_survived);
+    if (!s.zones_lost.empty()) out += "; zones that MUST NOT fail: " + list(s.zones_lost);
     return out;
 }
 
@@ -127,7 +129,7 @@ std::string describe(plan<Quorum> const& p, configuration<Quorum> const& now,
     for (std::size_t i = 0; i < p.steps.size(); ++i)
         out += line("step " + std::to_string(i + 1) + " of " + std::to_string(p.steps.size()),
                     p.steps[i]);
-    return p.steps.empty() ? out + "nothing is to be done\n" : out;
+    return p.steps.empty() ? out + "there is nothing to change\n" : out;
 }
 
 }  // namespace quorate::inline v1::membership

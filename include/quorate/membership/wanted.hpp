@@ -48,7 +48,7 @@ std::variant<plan<Quorum>, failure> make_plan(membership_report<Quorum> const& n
                                               wanted_membership<Quorum> const& wanted) {
     if (now.configuration.target)
         return failure{errc::change_in_progress,
-                       "change: another one is not finished; wait for its end"};
+                       "another membership change is in progress; wait for it to finish"};
     return make_plan<Terms>(now.configuration,
                             name_stores(wanted, now.configuration,
                                         [](node_id id) {

@@ -26,15 +26,15 @@ consteval bool check_contracts() {
                   "policies: terms must have a name, elections_must_meet and next(term, "
                   "member_number) -> term");
     static_assert(boost::asio::execution::is_executor<typename P::executor>::value,
-                  "policies: executor must be a standard executor of Asio");
+                  "policies: executor must be a standard Asio executor");
     static_assert(boost::asio::execution::is_executor<typename P::blocking_executor>::value,
-                  "policies: blocking_executor must be a standard executor of Asio");
+                  "policies: blocking_executor must be a standard Asio executor");
     if constexpr (quorums::lease_holder<quorum_of<P>>)
         static_assert(
             requires { requires P::clock::counts_sleep; },
-            "policies: leased<Q> trusts the clock, which must go on while the machine sleeps: "
-            "write "
-            "using clock = quorate::clocks::boottime, or say counts_sleep = true in your own one");
+            "policies: leased<Q> needs a clock that keeps running while the computer is suspended; "
+            "declare using clock = quorate::clocks::boottime, or set counts_sleep = true in your "
+            "own clock");
     // Warns of a `lease` of the wrong form, since a node without leases never calls this function.
     if constexpr (!quorums::lease_holder<quorum_of<P>>)
         static_cast<void>(&quorums::lease_of<quorum_of<P>>);

@@ -20,39 +20,40 @@ template <class P>
 consteval bool check_policies() {
     static_assert(
         requires { sizeof(P); },
-        "policies: the bundle is declared only; include what defines it, as node/policies.hpp does "
-        "default_policies");
+        "policies: the type is declared but not defined; include its header (for default_policies, "
+        "quorate/node/policies.hpp)");
     static_assert(
         requires { typename P::executor; },
-        "policies: needs a member type executor; name one or derive from default_policies");
+        "policies: needs a member type executor; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::blocking_executor; },
-        "policies: needs a member type blocking_executor, for what may block; name one or "
-        "derive from default_policies");
+        "policies: needs a member type blocking_executor, which runs blocking calls; declare it, "
+        "or derive from default_policies");
     static_assert(
         requires { typename P::quorum; },
-        "policies: needs a member type quorum; name one or derive from default_policies");
+        "policies: needs a member type quorum; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::terms; },
-        "policies: needs a member type terms; name one or derive from default_policies");
+        "policies: needs a member type terms; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::log_store; },
-        "policies: needs a member type log_store; name one or derive from default_policies");
+        "policies: needs a member type log_store; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::snapshot_store; },
-        "policies: needs a member type snapshot_store; name one or derive from default_policies");
+        "policies: needs a member type snapshot_store; declare it, or derive from "
+        "default_policies");
     static_assert(
         requires { typename P::transport; },
-        "policies: needs a member type transport; name one or derive from default_policies");
+        "policies: needs a member type transport; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::clock; },
-        "policies: needs a member type clock; name one or derive from default_policies");
+        "policies: needs a member type clock; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::entropy; },
-        "policies: needs a member type entropy; name one or derive from default_policies");
+        "policies: needs a member type entropy; declare it, or derive from default_policies");
     static_assert(
         requires { typename P::observer; },
-        "policies: needs a member type observer; name one or derive from default_policies");
+        "policies: needs a member type observer; declare it, or derive from default_policies");
 #ifdef QUORATE_SEPARATE_COMPILATION
     return true;
 #else

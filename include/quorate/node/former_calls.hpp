@@ -21,7 +21,7 @@ namespace quorate::inline v1 {
 template <class Node>
 struct former_calls {
     template <class Token, class Self = Node>
-    [[deprecated("write async_bootstrap")]]  //
+    [[deprecated("use async_bootstrap")]]  //
     auto
     async_found(std::vector<first_member> members, typename Self::quorum q, Token&& token) {
         return static_cast<Node&>(*this).async_bootstrap(std::move(members), std::move(q),
@@ -32,7 +32,7 @@ struct former_calls {
     /// as one line. Signature: void(error_code, std::string).
     template <class Token>
     [[deprecated(
-        "write async_wait(until::stopped, token): node_status::failure is the reason")]] auto
+        "use async_wait(until::stopped, token); node_status::failure has the reason")]] auto
     async_wait_stopped(Token&& token) {
         auto& node = static_cast<Node&>(*this);
         auto wait = node.async_wait(until::stopped, boost::asio::deferred);

@@ -33,14 +33,15 @@ inline std::string to_text(lost_quorum_report const& r) {
                    " at " + m.address;
     auto const self = "node " + std::to_string(r.survivor.value);
     auto const last = "entry " + std::to_string(r.last.index.value);
-    auto const alone =
-        "entry " + std::to_string(r.index.value) + ", by which " + self + " is alone, in ";
+    auto const alone = "entry " + std::to_string(r.index.value) + ", which makes " + self +
+                       " the only member, in ";
     auto const cluster = " instead of " + to_text(r.old_cluster) + "\n";
-    return "who decided: " + r.before + "\n" + "missing: " + missing + "\n" + "kept: the log of " +
-           self + ", up to " + last + " of term " + std::to_string(r.last.term.value) +
-           ", also those of its last entries that were never committed\n" +
-           "LOST: whatever the others committed behind " + last +
-           "; clients may have been told of it\n" +
+    return "previous quorum: " + r.before + "\n" + "missing: " + missing + "\n" +
+           "kept: the log of " + self + ", up to " + last + " of term " +
+           std::to_string(r.last.term.value) +
+           ", including any entries at its end that were never committed\n" +
+           "LOST: anything that the other members committed after " + last +
+           "; clients may have seen those writes succeed\n" +
            (r.new_cluster
                 ? "written: " + alone + "the new cluster " + to_text(r.new_cluster) + cluster
                 : "would be written: " + alone + "a new cluster" + cluster);

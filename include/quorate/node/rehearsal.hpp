@@ -69,13 +69,13 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
         return log_index{};
     };
     if (auto const at = first(before.results, now.results))
-        return codecs::concat({"the command at index ", at.value, " has another result"});
+        return codecs::concat({"the command at index ", at.value, " has a different result"});
     if (!has_common) return "the logs have no command in common";
     if (before.snapshot_version != now.snapshot_version) return {};
     auto const at = first(before.states, now.states);
     if (!at) return {};
-    return codecs::concat({"the state behind index ", at.value,
-                           " is another one, though all results up to there are the same"});
+    return codecs::concat({"the state after index ", at.value,
+                           " is different, although all results up to that index are the same"});
 }
 
 }  // namespace quorate::inline v1
@@ -176,7 +176,8 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     while (!bad && t.applied < log.last) {
         entry_runs runs;
         bad = store.read(next(t.applied), 1024, 1U << 20U, runs);
-        if (!bad && runs.empty()) bad = {errc::store_corrupt, "the log ends too early"};
+        if (!bad && runs.empty())
+            bad = {errc::store_corrupt, "the log ends before its last recorded entry"};
         t.runs = {runs.data(), runs.size()};
         while (!bad && t.applied < runs.back().last()) {
             t.last = std::min(runs.back().last(),

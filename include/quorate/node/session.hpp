@@ -126,8 +126,9 @@ namespace quorate::inline v1 {
 /// Not to be used by several threads at once.
 template <class Node>
 class session {
-    static_assert(wrapping_machine<typename Node::machine_type>,
-                  "session: this machine knows no sessions; make it node<sessions<your_machine>>");
+    static_assert(
+        wrapping_machine<typename Node::machine_type>,
+        "session: this state machine does not support sessions; use node<sessions<your_machine>>");
 
 public:
     using command = typename Node::machine_type::wrapped::command;

@@ -22,7 +22,7 @@ enum class start_kind : std::uint8_t {
     bootstrapped,
     joined,
     opened,
-    founded [[deprecated("write bootstrapped")]] = bootstrapped,
+    founded [[deprecated("use bootstrapped")]] = bootstrapped,
 };
 
 /// What a start did. The same command run twice, or on the wiped disk of a joiner, does no harm,

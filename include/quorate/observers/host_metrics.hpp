@@ -13,34 +13,34 @@ namespace quorate::inline v1::observers {
 
 /// What a host's status tells.
 inline void put_host(exposition& out, host_status const& now) {
-    out.begin("gauge", "quorate_host_info", "Who the host is; always 1.");
+    out.begin("gauge", "quorate_host_info", "Always 1; the labels identify the host.");
     out.sample(1, {{"id", std::to_string(now.id.value)},
                    {"address", now.address},
                    {"version", QUORATE_VERSION_STRING}});
     out.gauge("quorate_host_running", "1 if the host is open.", now.state == run_state::running);
-    out.gauge("quorate_host_failed", "1 if the host has stopped by itself.", bool{now.failure});
+    out.gauge("quorate_host_failed", "1 if an error stopped the host.", bool{now.failure});
     out.gauge("quorate_host_full", "1 if the host has reached a limit on its data.", now.is_full);
     out.gauge("quorate_host_disk_hung", "1 if a sync of the shared log hangs.", now.is_disk_hung);
     put_disk(out, now.disk);
     put_certificate(out, now.certificate);
-    out.gauge("quorate_host_groups", "Replicas on this host.", now.groups);
-    out.gauge("quorate_host_groups_leading", "Replicas that lead.", now.leading);
-    out.gauge("quorate_host_groups_resting", "Replicas that rest.", now.resting);
+    out.gauge("quorate_host_groups", "Number of replicas on this host.", now.groups);
+    out.gauge("quorate_host_groups_leading", "Number of replicas that are leaders.", now.leading);
+    out.gauge("quorate_host_groups_resting", "Number of idle (resting) replicas.", now.resting);
     out.begin("gauge", "quorate_host_groups_in_trouble", "Replicas that need attention.");
     out.sample(now.stopped, {{"trouble", to_string(trouble::stopped)}});
     out.sample(now.orphans, {{"trouble", to_string(trouble::orphan)}});
     out.sample(now.stalled, {{"trouble", to_string(trouble::stalled)}});
     out.sample(now.leaderless, {{"trouble", to_string(trouble::leaderless)}});
     out.sample(now.degraded, {{"trouble", to_string(trouble::degraded)}});
-    out.begin("gauge", "quorate_host_link_up", "1 if the link to that host is up.");
+    out.begin("gauge", "quorate_host_link_up", "1 if the connection to the peer host is up.");
     for (link_status const& l : now.links)
         out.sample(l.is_up, {{"peer", std::to_string(l.id.value)}});
-    out.gauge("quorate_host_log_bytes", "The length of the shared log.", now.log.bytes);
-    out.gauge("quorate_host_log_live_bytes", "What the groups still need of the shared log.",
+    out.gauge("quorate_host_log_bytes", "Size of the log that all groups share.", now.log.bytes);
+    out.gauge("quorate_host_log_live_bytes", "Bytes of the shared log that the groups still need.",
               now.log.live_bytes);
-    out.counter("quorate_host_log_moved_bytes_total", "Written again to clean the shared log.",
+    out.counter("quorate_host_log_moved_bytes_total", "Bytes rewritten to clean the shared log.",
                 now.log.moved_bytes);
-    out.counter("quorate_host_log_syncs_total", "Syncs of the shared log.", now.log.syncs);
+    out.counter("quorate_host_log_syncs_total", "Disk syncs of the shared log.", now.log.syncs);
 }
 
 /// All metrics of a host in the text format of Prometheus, version 0.0.4. The counters are those of

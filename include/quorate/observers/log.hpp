@@ -42,7 +42,7 @@ public:
     void on(events::state_changed const& e) { id_ = e.id; }
     void on(events::opening const& e) {
         write(codecs::concat(
-            {"is starting: ", e.opened_bytes, " of ", e.opening_bytes, " bytes are read"}));
+            {"is starting: ", e.opened_bytes, " of ", e.opening_bytes, " bytes read"}));
     }
     void on(events::office_changed const& e) {
         auto text = codecs::concat({to_string(e.role), " in term ", e.term.value});
@@ -68,12 +68,12 @@ public:
         if (notices_.is_new(without_ports(e.text), e.text, now)) write(e.text);
     }
     void on(events::snapshot_made const& e) {
-        write(codecs::concat({"saved the state at index ", e.report.at.index.value, ": ",
+        write(codecs::concat({"saved a snapshot at index ", e.report.at.index.value, ": ",
                               e.report.bytes, " bytes, ", ms(e.report.took), " ms"}));
     }
     void on(events::snapshot_installed const& e) {
-        write(codecs::concat(
-            {"goes on from index ", e.at.index.value, " with a snapshot of node ", e.from.value}));
+        write(codecs::concat({"has caught up, and goes on from index ", e.at.index.value,
+                              " with a snapshot of node ", e.from.value}));
     }
     void on(events::disk_used const& e) {
         if (e.took >= std::chrono::milliseconds{500})

@@ -124,47 +124,47 @@ private:
 };
 
 inline void put_disk(exposition& out, disk_status const& disk) {
-    out.gauge("quorate_disk_available_bytes", "Free space for the log; 0 if unknown.",
+    out.gauge("quorate_disk_available_bytes", "Free bytes on the log's disk; 0 if unknown.",
               disk.available_bytes);
-    out.gauge("quorate_disk_low", "1 if the disk is near its reserve, or has reached it.",
+    out.gauge("quorate_disk_low", "1 if free disk space is close to the reserve, or below it.",
               disk_level::low <= disk.level);
-    out.gauge("quorate_disk_full", "1 if the disk has reached its reserve.",
+    out.gauge("quorate_disk_full", "1 if free disk space has dropped to the reserve.",
               disk_level::full <= disk.level);
 }
 
 inline void put_certificate(exposition& out, certificate_status const& own) {
     out.gauge("quorate_certificate_expiry_timestamp_seconds",
-              "When the node's certificate expires; 0 if it has none.",
+              "Unix time at which the node's peer certificate expires; 0 if it has none.",
               static_cast<std::uint64_t>(own.expires));
-    out.gauge("quorate_certificate_needs_renewal", "1 if that is soon, or has been.",
-              !own.warning.empty());
+    out.gauge("quorate_certificate_needs_renewal",
+              "1 if the peer certificate expires soon or has expired.", !own.warning.empty());
 }
 
 /// The gauges that tell who the node is and what it does.
 inline void put_node(exposition& out, node_status const& now) {
-    out.begin("gauge", "quorate_node_info", "Who the node is; always 1.");
+    out.begin("gauge", "quorate_node_info", "Always 1; the labels identify the node.");
     out.sample(1, {{"id", std::to_string(now.id.value)},
                    {"cluster", to_text(now.cluster)},
                    {"address", now.address},
                    {"version", QUORATE_VERSION_STRING}});
-    out.begin("gauge", "quorate_run_state", "1 for the state that the node is in, otherwise 0.");
+    out.begin("gauge", "quorate_run_state", "1 for the node's current state, otherwise 0.");
     for (auto const s : {run_state::idle, run_state::starting, run_state::waiting,
                          run_state::running, run_state::stopping, run_state::stopped})
         out.sample(s == now.state, {{"state", to_string(s)}});
     // A node that has stopped has its last role in its status, and must not be taken for a leader.
-    out.begin("gauge", "quorate_role", "1 for the role of a node that runs, otherwise 0.");
+    out.begin("gauge", "quorate_role", "1 for the current role of a running node, otherwise 0.");
     for (auto const r : {role::follower, role::pre_candidate, role::candidate, role::leader})
         out.sample(now.state == run_state::running && r == now.role, {{"role", to_string(r)}});
-    out.gauge("quorate_failed", "1 if the node has stopped by itself.", bool{now.failure});
-    out.gauge("quorate_removed", "1 if the node knows that it is no member.", now.removed);
-    out.gauge("quorate_repairs", "1 if the disk has lost entries and the node has no vote.",
+    out.gauge("quorate_failed", "1 if the node stopped because of an error.", bool{now.failure});
+    out.gauge("quorate_removed", "1 if the node was removed from its cluster.", now.removed);
+    out.gauge("quorate_repairs", "1 while the node repairs its damaged log and cannot vote.",
               now.repairs);
     out.gauge("quorate_behind", "1 if the node is far behind in applying the log.", now.behind);
     put_certificate(out, now.certificate);
-    out.gauge("quorate_term", "The term that the node is in.", now.term.value);
-    out.gauge("quorate_leader_id", "The node that leads; 0 if unknown here.", now.leader.value);
-    out.gauge("quorate_members", "Members of the newest configuration.", now.members.size());
-    out.begin("gauge", "quorate_stalled", "1 if this work makes no progress.");
+    out.gauge("quorate_term", "The node's current Raft term.", now.term.value);
+    out.gauge("quorate_leader_id", "Node ID of the leader; 0 if unknown.", now.leader.value);
+    out.gauge("quorate_members", "Number of members of the cluster.", now.members.size());
+    out.begin("gauge", "quorate_stalled", "1 if the disk or state machine makes no progress.");
     out.sample(now.stalled.disk, {{"work", "disk"}});
     out.sample(now.stalled.machine, {{"work", "machine"}});
     put_disk(out, now.disk);
@@ -172,81 +172,84 @@ inline void put_node(exposition& out, node_status const& now) {
 
 /// The gauges of its log, its work and its snapshots.
 inline void put_progress(exposition& out, node_status const& now) {
-    out.gauge("quorate_commit_index", "Entries up to here are committed.", now.commit.value);
-    out.gauge("quorate_applied_index", "Entries up to here are applied.", now.applied.value);
-    out.gauge("quorate_last_index", "The last entry of the log.", now.last_index.value);
-    out.gauge("quorate_base_index", "The log begins behind this entry.", now.base.value);
-    out.gauge("quorate_pending_writes", "Writes without an outcome yet.", now.pending_writes);
-    out.gauge("quorate_pending_write_bytes", "The size of the pending writes.",
+    out.gauge("quorate_commit_index", "Index of the last committed log entry.", now.commit.value);
+    out.gauge("quorate_applied_index", "Index of the last applied log entry.", now.applied.value);
+    out.gauge("quorate_last_index", "Index of the last entry in the log.", now.last_index.value);
+    out.gauge("quorate_base_index", "Index of the last compacted log entry.", now.base.value);
+    out.gauge("quorate_pending_writes", "Number of writes in flight.", now.pending_writes);
+    out.gauge("quorate_pending_write_bytes", "Size of the writes in flight, in bytes.",
               now.pending_write_bytes);
-    out.gauge("quorate_pending_reads", "Reads without an answer yet.", now.pending_reads);
-    out.gauge("quorate_opened_bytes", "What the start has read so far.", now.opened_bytes);
-    out.gauge("quorate_opening_bytes", "What the start has to read.", now.opening_bytes);
+    out.gauge("quorate_pending_reads", "Number of reads in flight.", now.pending_reads);
+    out.gauge("quorate_opened_bytes", "Bytes read so far during startup.", now.opened_bytes);
+    out.gauge("quorate_opening_bytes", "Total bytes to read during startup.", now.opening_bytes);
     auto const& s = now.snapshots;
-    out.gauge("quorate_snapshot_index", "The last entry in the newest snapshot.", s.newest.value);
-    out.gauge("quorate_snapshot_bytes", "The size of the newest snapshot.", s.bytes);
-    out.gauge("quorate_snapshot_failing", "1 if the last try to make or to get a snapshot failed.",
-              bool{s.failure});
-    out.gauge("quorate_snapshot_saved_bytes", "Written of a snapshot that is being made.", s.saved);
+    out.gauge("quorate_snapshot_index", "Last log index in the newest snapshot.", s.newest.value);
+    out.gauge("quorate_snapshot_bytes", "Size of the newest snapshot, in bytes.", s.bytes);
+    out.gauge("quorate_snapshot_failing",
+              "1 if the last attempt to save or receive a snapshot failed.", bool{s.failure});
+    out.gauge("quorate_snapshot_saved_bytes", "Bytes written of the snapshot being saved.",
+              s.saved);
     out.gauge("quorate_snapshot_received_bytes",
-              "Received, and then loaded, of a snapshot that it gets.", s.done);
-    out.gauge("quorate_snapshot_expected_bytes", "Twice the size of the snapshot that it gets.",
-              s.of);
-    out.gauge("quorate_snapshot_receivers", "Nodes that fetch a snapshot from this one.",
-              s.sends.size());
+              "Bytes received plus bytes loaded of the incoming snapshot.", s.done);
+    out.gauge("quorate_snapshot_expected_bytes", "Twice the size of the incoming snapshot.", s.of);
+    out.gauge("quorate_snapshot_receivers",
+              "Number of nodes that are fetching a snapshot from this node.", s.sends.size());
 }
 
 /// What was counted of elections, members and peers.
 inline void put_cluster_counts(exposition& out, metrics::numbers const& n) {
-    out.counter("quorate_campaigns_total", "Elections that this node began.", n.campaigns.value());
+    out.counter("quorate_campaigns_total", "Elections that this node started.",
+                n.campaigns.value());
     out.counter("quorate_elections_won_total", "Elections that this node won.",
                 n.elections_won.value());
     out.begin("counter", "quorate_leader_losses_total",
-              "How often the node lost its leader, or its own office.");
+              "Number of times the node lost its leader or stepped down.");
     using enum events::leader_loss;
     for (auto const& [why, name] :
          {std::pair{silent, "silent"}, std::pair{newer_term, "newer_term"},
           std::pair{no_quorum, "no_quorum"}, std::pair{removed, "removed"}})
         out.sample(n.leader_losses[static_cast<std::size_t>(why)].value(), {{"reason", name}});
     out.counter("quorate_configurations_total",
-                "Configurations that became the newest one in its log.",
+                "Number of times the newest configuration in the node's log changed.",
                 n.configuration_changes.value());
     out.begin("counter", "quorate_membership_changes_total",
-              "Changes of the membership that were asked for here and have ended.");
+              "Number of completed membership changes that were requested at this node.");
     out.sample(n.changes_done.value(), {{"result", "done"}});
     out.sample(n.changes_failed.value(), {{"result", "failed"}});
-    out.counter("quorate_peers_met_total", "Handshakes that succeeded.", n.peers_met.value());
-    out.counter("quorate_peers_lost_total", "Connections that broke.", n.peers_lost.value());
-    out.counter("quorate_peers_refused_total", "Connections that were refused, here or there.",
+    out.counter("quorate_peers_met_total", "Successful handshakes with peers.",
+                n.peers_met.value());
+    out.counter("quorate_peers_lost_total", "Peer connections that were lost.",
+                n.peers_lost.value());
+    out.counter("quorate_peers_refused_total", "Peer connections that either side refused.",
                 n.peers_refused.value());
 }
 
 /// What was counted of the node's own work.
 inline void put_work_counts(exposition& out, metrics::numbers const& n) {
-    out.begin("histogram", "quorate_disk_call_seconds", "How long calls of the log store took.");
+    out.begin("histogram", "quorate_disk_call_seconds", "Duration of the log's disk operations.");
     for (std::size_t i = 0; i < n.disk_use.size(); ++i)
         out.sample(n.disk_use[i], {{"call", metrics::disk_calls[i]}});
     out.begin("counter", "quorate_direct_writes_total",
-              "Syncs that were direct writes, or that the system refused as such.");
+              "Number of log syncs attempted as direct writes (O_DIRECT), by result.");
     out.sample(n.direct_writes_done.value(), {{"result", "done"}});
     out.sample(n.direct_writes_refused.value(), {{"result", "refused"}});
-    out.begin("histogram", "quorate_apply_seconds", "How long it took to apply a batch.");
+    out.begin("histogram", "quorate_apply_seconds", "Time to apply a batch of commands.");
     out.sample(n.applied);
-    out.begin("histogram", "quorate_snapshot_seconds", "How long it took to make a snapshot.");
+    out.begin("histogram", "quorate_snapshot_seconds", "Time to save a snapshot.");
     out.sample(n.snapshots_made);
-    out.counter("quorate_snapshot_written_bytes_total", "The size of all snapshots made.",
+    out.counter("quorate_snapshot_written_bytes_total", "Total size of all saved snapshots.",
                 n.snapshot_bytes.value());
-    out.counter("quorate_snapshots_installed_total",
-                "Snapshots of other nodes that it goes on with.", n.snapshots_installed.value());
+    out.counter("quorate_snapshots_installed_total", "Snapshots installed from other nodes.",
+                n.snapshots_installed.value());
     out.counter("quorate_states_differ_total",
-                "How often this leader saw that members have different states.",
+                "Number of times this node, as the leader, found that members' states differ.",
                 n.states_differ.value());
-    out.begin("counter", "quorate_stalls_total", "How often this work ceased to make progress.");
+    out.begin("counter", "quorate_stalls_total", "Times that the disk or state machine stalled.");
     out.sample(n.disk_stalls.value(), {{"work", "disk"}});
     out.sample(n.machine_stalls.value(), {{"work", "machine"}});
-    out.counter("quorate_rejected_total", "Writes and reads rejected with queue_full.",
+    out.counter("quorate_rejected_total", "Writes and reads rejected because of overload.",
                 n.rejected.value());
-    out.counter("quorate_notices_total", "Lines for a person, as in node_status::text.",
+    out.counter("quorate_notices_total", "Warnings and other notices that the node reported.",
                 n.notices.value());
 }
 

@@ -46,7 +46,7 @@ public:
         auto known = std::ranges::find(kinds_, kind, &entry::kind);
         if (known == kinds_.end() && kinds_.size() >= kinds_max) {
             kind = "others";  // so many that a line for each would fill the log as well
-            line = "there are more lines like these, of other peers";
+            line = "similar messages about other peers are not shown";
             known = std::ranges::find(kinds_, kind, &entry::kind);
         }
         if (known == kinds_.end()) {

@@ -44,10 +44,10 @@ BOOST_AUTO_TEST_CASE(a_lawful_system_is_bootstrapped_with) {
 }
 
 BOOST_AUTO_TEST_CASE(an_unlawful_one_is_refused_with_two_sets) {
-    BOOST_TEST(refusal<sequential_terms>(flexible::of({.commit = 3, .elect = 2}, 1, 2, 3, 4), 4) ==
-               "bootstrap: this quorum system must not run a cluster with sequential_terms: {1, 2} "
-               "elects and {3, 4} "
-               "elects too, and they share no node: two leaders could win one term");
+    BOOST_TEST(
+        refusal<sequential_terms>(flexible::of({.commit = 3, .elect = 2}, 1, 2, 3, 4), 4) ==
+        "bootstrap: this quorum system is unsafe with the term policy sequential_terms: {1, 2} "
+        "elects and {3, 4} elects too, and they share no node: two leaders could win one term");
     BOOST_TEST(contains(refusal<distinct_terms>(counts{4, 2, 2}, 4),
                         "the new leader would miss what was committed"));
     quorate_test::table const exactly_one{0b0001'0110};
@@ -60,7 +60,7 @@ BOOST_AUTO_TEST_CASE(what_nobody_can_decide_is_refused) {
     BOOST_TEST(contains(refusal<sequential_terms>(counts{17, 9, 9}, 17),
                         "more than 16 members and no gates()"));
     BOOST_TEST(
-        contains(refusal<sequential_terms>(counts{33, 17, 17}, 33), "must be 1 to 32 unique ids"));
+        contains(refusal<sequential_terms>(counts{33, 17, 17}, 33), "must have 1 to 32 members"));
     BOOST_TEST(contains(refusal<sequential_terms>(counts{0, 1, 1}, 1), "has no members"));
 }
 

@@ -260,7 +260,7 @@ BOOST_AUTO_TEST_CASE(a_member_that_does_not_answer_is_news_once) {
     BOOST_TEST(news({errc::wrong_cluster, "another cluster"}, 14));            // it answers, but no
     BOOST_TEST(d.list.meet({{{2}, store(2)}, {1}, ours, "b", {}, ""}) == "");  // it only called
     BOOST_TEST(d.list.meet({{{2}, store(2)}, {1}, ours, "b", {}, "b"}) ==
-               "node 2 answers at b");  // that is worth telling
+               "node 2 is now reachable at b");  // that is worth telling
     BOOST_TEST(d.list.meet({{{2}, store(2)}, {1}, ours, "b", {}, "b"}) == "");
     BOOST_TEST(!news(silent, 20));
 }

@@ -185,7 +185,8 @@ BOOST_AUTO_TEST_CASE(a_configuration_that_does_not_decode_stops_the_node_and_is_
     auto shorter = encoded(majority::of(1, 2));
     shorter.pop_back();
     auto const by = [](std::string const& quorum, std::string const& terms) {
-        return ": it decides by \"" + quorum + "\" with \"" + terms + "\"";
+        return ": it uses the quorum system \"" + quorum + "\" with the term policy \"" + terms +
+               "\"";
     };
     struct {
         char const* what;
@@ -204,10 +205,11 @@ BOOST_AUTO_TEST_CASE(a_configuration_that_does_not_decode_stops_the_node_and_is_
         auto const d = describe(append_behind(3, 5, 1), {configuration_at(6, t.payload)});
         BOOST_TEST(d.taken);
         BOOST_TEST((d.fatal.code == errc::configuration_invalid));
-        BOOST_TEST(d.fatal.text ==
-                   "entry 6 is a configuration that this node cannot decode" + t.rules +
-                       "; this node knows \"majority\" with \"sequential_terms\"; start it with "
-                       "the policies of its cluster");
+        BOOST_TEST(
+            d.fatal.text ==
+            "entry 6 is a configuration that this node cannot decode" + t.rules +
+                "; this node supports \"majority\" with the term policy \"sequential_terms\"; run "
+                "a program that is built with the cluster's policies");
         BOOST_TEST(d.entries.configurations.empty());
     }
 }

@@ -116,8 +116,8 @@ BOOST_AUTO_TEST_CASE(a_node_that_was_removed_may_survive_as_the_member_that_it_w
 
 BOOST_AUTO_TEST_CASE(a_node_that_decides_alone_has_lost_no_quorum) {
     BOOST_TEST(refusal(log_of({majority::of(1, 2, 3), majority::of(3)})) ==
-               "recover: node 3 decides alone already, by majority of {3}: no quorum is lost; just "
-               "start it");
+               "recover: node 3 is already a quorum by itself, with majority of {3}: no quorum is "
+               "lost, so start it normally");
 }
 
 BOOST_AUTO_TEST_CASE(both_halves_of_a_joint_configuration_must_let_it_decide_alone) {
@@ -135,13 +135,13 @@ BOOST_AUTO_TEST_CASE(a_node_that_has_not_arrived_does_not_decide_alone) {
     auto log = log_of({majority::of(1), majority::of(3)});
     BOOST_TEST(refusal(log) == "");
     log.joined = {2};
-    BOOST_TEST(refusal(log).starts_with("recover: node 3 decides alone already"));
+    BOOST_TEST(refusal(log).starts_with("recover: node 3 is already a quorum by itself"));
 }
 
 BOOST_AUTO_TEST_CASE(a_configuration_of_another_program_is_refused) {
     std::string const why =
-        "recover: the configuration at log index 2 is not one of this program's quorum system and "
-        "terms";
+        "recover: the configuration at log index 2 uses a quorum system or term policy that this "
+        "program does not support";
     auto other_system = log_of({majority::of(1, 2, 3)});
     auto const two_of_three = flexible::of({.commit = 2, .elect = 2}, 1, 2, 3);
     add(other_system, configuration<flexible>{seated(two_of_three), {}, {20}});
@@ -153,7 +153,8 @@ BOOST_AUTO_TEST_CASE(a_configuration_of_another_program_is_refused) {
 }
 
 BOOST_AUTO_TEST_CASE(a_store_without_a_cluster_or_a_configuration_is_refused) {
-    auto const* const why = "recover: this store belongs to no cluster, or has heard of none yet";
+    auto const* const why =
+        "recover: this node has not joined a cluster yet, so there is nothing to recover";
     BOOST_TEST(refusal(log_of({})) == why);
     auto unbound = log_of({majority::of(1, 2, 3)});
     unbound.identity.cluster = {};
@@ -161,7 +162,7 @@ BOOST_AUTO_TEST_CASE(a_store_without_a_cluster_or_a_configuration_is_refused) {
 }
 
 BOOST_AUTO_TEST_CASE(a_store_that_never_was_a_member_is_refused) {
-    auto const* const why = "recover: no configuration in this log has this store as a member";
+    auto const* const why = "recover: this node was never a member; recover from a member instead";
     BOOST_TEST(refusal(log_of({majority::of(1, 2)})) == why);
     auto wiped = log_of({majority::of(1, 2, 3)});
     wiped.identity.store = {7, 7};
@@ -171,22 +172,23 @@ BOOST_AUTO_TEST_CASE(a_store_that_never_was_a_member_is_refused) {
 BOOST_AUTO_TEST_CASE(a_system_with_other_members_than_the_survivor_is_refused) {
     auto const log = log_of({majority::of(1, 2, 3)});
     for (auto const& other : {majority{}, majority::of(2), majority::of(3, 4)})
-        BOOST_TEST(refusal(log, other) == "recover: give a quorum system of node 3 alone");
+        BOOST_TEST(refusal(log, other) ==
+                   "recover: give a quorum system whose only member is node 3");
 }
 
 BOOST_AUTO_TEST_CASE(a_system_by_which_the_survivor_does_not_decide_is_refused) {
     BOOST_TEST(refusal(log_of({majority::of(1, 2, 3)}), any_rule::on(0b100, 0, 0)) ==
-               "recover: this quorum system must not run a cluster: all members together, {3}, do "
-               "not commit; all members together, {3}, do not elect");
+               "recover: this quorum system is unsafe: all members together, {3}, do not commit; "
+               "all members together, {3}, do not elect");
 }
 
 // Z77: a term that nobody can follow leaves a store that no program can start.
 BOOST_AUTO_TEST_CASE(a_store_without_a_next_term_is_refused) {
     auto log = log_of({majority::of(1, 2, 3)});
     log.ballot.term = {term_max.value - 1};
-    BOOST_TEST(refusal(log).find("no term is left") != std::string::npos);
+    BOOST_TEST(refusal(log).find("the term cannot exceed") != std::string::npos);
     log.ballot.term = {3};  // its newest entry is of term 4
-    BOOST_TEST(refusal(log).find("this store is damaged") != std::string::npos);
+    BOOST_TEST(refusal(log).find("its data is damaged") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

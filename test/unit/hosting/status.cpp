@@ -39,8 +39,8 @@ BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
     hosting::count_replica(all, {{1}, s, {}, {{2}}});
     BOOST_TEST(all.orphans == 0U);
     BOOST_TEST(all.troubles.at(0).text ==
-               "it knows no leader, and host 3 is unreachable; host 2 runs no replica of it; it "
-               "may be an orphan");
+               "the group has no known leader, and host 3 is unreachable; host 2 runs no replica "
+               "of this group; this replica may be an orphan");
 }
 
 // It knows no member to ask, so it never learns that it was removed.
@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(a_replica_without_entries_is_listed_with_advice) {
     s.state = run_state::running;
     hosting::count_replica(all, {{1}, s, {}, {}});
     BOOST_TEST(all.leaderless == 1U);
-    BOOST_TEST(all.troubles.at(0).text.starts_with("it has received no entry"));
+    BOOST_TEST(all.troubles.at(0).text.starts_with("this replica has received no log entry"));
 }
 
 BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {

@@ -55,8 +55,8 @@ member_id node(std::uint64_t id, std::uint64_t store = 1) { return {{id}, {id, s
 BOOST_AUTO_TEST_CASE(members_have_ids_and_addresses) {
     BOOST_TEST(wrong(two) == "");
     BOOST_TEST(wrong({}) == "change: the list of members is empty");
-    BOOST_TEST(wrong({{{0}, "a:1"}, {{1}, "a:1"}}) == "change: a member has id 0");
-    BOOST_TEST(wrong({{{1}, "a:1"}, {{1}, "b:1"}}) == "change: member 1 is named twice");
+    BOOST_TEST(wrong({{{0}, "a:1"}, {{1}, "a:1"}}) == "change: a member has id 0; ids start at 1");
+    BOOST_TEST(wrong({{{1}, "a:1"}, {{1}, "b:1"}}) == "change: member 1 is listed twice");
     BOOST_TEST(wrong({{{1}, ""}, {{2}, "b:1"}}) == "change: member 1 has no address");
     BOOST_TEST(wrong({{{1}, std::string(membership::address_size_max, 'a')}, {{2}, "b"}}) == "");
     BOOST_TEST(wrong({{{1}, std::string(membership::address_size_max + 1, 'a')}, {{2}, "b"}}) !=
@@ -68,8 +68,8 @@ BOOST_AUTO_TEST_CASE(there_is_a_bound_of_members) {
     while (many.size() < membership::members_max) many.push_back({{many.size() + 1}, "a:1"});
     BOOST_TEST(wrong(many) == "");
     many.push_back({{many.size() + 1}, "a:1"});
-    BOOST_TEST(wrong(many) ==
-               "change: more than " + std::to_string(membership::members_max) + " members");
+    BOOST_TEST(wrong(many) == "change: the list has more than " +
+                                  std::to_string(membership::members_max) + " members");
 }
 
 BOOST_AUTO_TEST_CASE(voters_are_members) {
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(the_terms_say_whether_elections_must_meet) {
     auto const fast = flexible::of({.commit = 2, .elect = 1}, 1, 2);
     BOOST_TEST(wrong<distinct_terms>(two, fast) == "");
     BOOST_TEST(wrong<sequential_terms>(two, fast).starts_with(
-        "change: this quorum system must not run a cluster with sequential_terms: "));
+        "change: this quorum system is unsafe with the term policy sequential_terms: "));
 }
 
 // Z57: quorums of such a rule may be disjoint although no set decides with its complement. Each
@@ -91,7 +91,7 @@ BOOST_AUTO_TEST_CASE(a_rule_that_is_not_upward_closed_runs_no_cluster) {
     odd_number const odd{{{1}, {2}, {3}}};
     BOOST_REQUIRE(broken_laws<sequential_terms>(odd).broken().size() == 1U);
     std::vector<named> const three{{{1}, "a:1"}, {{2}, "b:1"}, {{3}, "c:1"}};
-    BOOST_TEST(wrong(three, odd).find("must not run a cluster") != std::string::npos);
+    BOOST_TEST(wrong(three, odd).find("is unsafe") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_wiped_voter_is_another_node_and_a_vacant_seat_is_nobody) {

@@ -242,7 +242,7 @@ BOOST_AUTO_TEST_CASE(a_wiped_node_leaves_a_vacant_seat_before_its_id_comes_back)
     BOOST_TEST((s[0].current.held() == slot_set{0b101}));
     BOOST_TEST((s[1].current.members[1].number == member_number{4}));
     BOOST_TEST(contains(refusal(now, make(majority::of(1, 2, 3), {}, 0b1100)),
-                        "the others do not decide"));
+                        "the other members do not form a quorum"));
 }
 
 BOOST_AUTO_TEST_CASE(a_learner_that_was_wiped_comes_back_at_once) {
@@ -286,7 +286,7 @@ BOOST_AUTO_TEST_CASE(what_breaks_a_law_is_refused_with_the_sets_that_show_it) {
     auto twice = make(majority::of(1, 2, 3));
     twice.members.insert(twice.members.begin() + 1, make_member(1, 1));
     auto const from = start(make(majority::of(1, 2, 3)));
-    BOOST_TEST(contains(refusal(from, twice), "change: member 1 is named twice"));
+    BOOST_TEST(contains(refusal(from, twice), "change: member 1 is listed twice"));
     auto stranger = make(majority::of(1, 2, 3));
     stranger.members.pop_back();
     BOOST_TEST(contains(refusal(from, stranger), "voter 3 is not in the list"));
@@ -305,8 +305,8 @@ BOOST_AUTO_TEST_CASE(numbers_that_were_given_are_never_given_again) {
     now = steps(now, make(majority::of(1, 2, 3))).back();
     BOOST_TEST((now.current.members[2].number == member_number{4}));
     now.next_number = {member_number_max + 1};
-    BOOST_TEST(contains(refusal(now, make(majority::of(1, 2, 3, 4))),
-                        "all member numbers have been given"));
+    BOOST_TEST(
+        contains(refusal(now, make(majority::of(1, 2, 3, 4))), "all member numbers are used up"));
     BOOST_TEST(refusal(now, make(majority::of(1, 2))) == "");
 }
 

@@ -81,9 +81,10 @@ BOOST_AUTO_TEST_CASE(a_vacant_seat_is_nobody_to_lose) {
     BOOST_REQUIRE(s.what.has_value());
     BOOST_TEST(s.voters.size() == 2U);
     BOOST_TEST(s.what->works.failures_survived == 0U);
-    BOOST_TEST(to_text(s).starts_with("survives no failure; needs each of "), to_text(s));
+    BOOST_TEST(to_text(s).starts_with("survives no failure; cannot work without any one of "),
+               to_text(s));
     BOOST_TEST(to_text(vacant) ==
-               "majority of {1, 2, 3}, vacant {2}, while what is new catches up for majority of "
+               "majority of {1, 2, 3}, vacant {2}, changing to majority of "
                "{1, 2, 3}");
 }
 
@@ -100,21 +101,19 @@ BOOST_AUTO_TEST_CASE(a_plan_can_be_read) {
     auto const now = start(make(majority::of(1, 2, 3)));
     auto next = make(majority::of(1, 2, 4));
     next.members.push_back({{{7}, {0, 7}}, "host:1"});
-    BOOST_TEST(describe(plan_of(now, next), now, centres) ==
-               "now: majority of {1, 2, 3}\n"
-               "  survives any 1 failure; goes on without east, west, north\n"
-               "step 1 of 3: majority of {1, 2, 3}, while what is new catches up for majority of "
-               "{1, 2, 4}, learners "
-               "{7}\n"
-               "  survives any 1 failure; goes on without east, west, north\n"
-               "step 2 of 3: majority of {1, 2, 3} and majority of {1, 2, 4}, learners {7}\n"
-               "  survives any 1 failure; 2 partitions stop it, such as {1, 3} | {2, 4}; goes on "
-               "without west, north; "
-               "STOPS without east\n"
-               "step 3 of 3: majority of {1, 2, 4}, learners {7}\n"
-               "  survives any 1 failure; goes on without west, north; STOPS without east\n");
-    BOOST_TEST(describe(plan_of(now, make(majority::of(1, 2, 3))), now) ==
-               "now: majority of {1, 2, 3}\n  survives any 1 failure\nnothing is to be done\n");
+    BOOST_TEST(
+        describe(plan_of(now, next), now, centres) ==
+        "now: majority of {1, 2, 3}\n  survives any 1 failure; any one of these zones may fail: "
+        "east, west, north\nstep 1 of 3: majority of {1, 2, 3}, changing to majority of {1, 2, 4}, "
+        "learners {7}\n  survives any 1 failure; any one of these zones may fail: east, west, "
+        "north\nstep 2 of 3: majority of {1, 2, 3} and majority of {1, 2, 4}, learners {7}\n  "
+        "survives any 1 failure; 2 network partitions stop it, such as {1, 3} | {2, 4}; any one of "
+        "these zones may fail: west, north; zones that MUST NOT fail: east\nstep 3 of 3: majority "
+        "of {1, 2, 4}, learners {7}\n  survives any 1 failure; any one of these zones may fail: "
+        "west, north; zones that MUST NOT fail: east\n");
+    BOOST_TEST(
+        describe(plan_of(now, make(majority::of(1, 2, 3))), now) ==
+        "now: majority of {1, 2, 3}\n  survives any 1 failure\nthere is nothing to change\n");
 }
 
 BOOST_AUTO_TEST_CASE(of_many_voters_the_zones_are_told) {
@@ -130,8 +129,8 @@ BOOST_AUTO_TEST_CASE(of_many_voters_the_zones_are_told) {
     std::vector<membership::zone> const zones{half, {"one", {{17}}}};
     auto const s = survival_of(start(many), zones);
     BOOST_TEST(to_text(s) ==
-               "too many voters to say which failures it survives; goes on without one; STOPS "
-               "without half");
+               "too many voters to compute which failures it survives; any one of these zones may "
+               "fail: one; zones that MUST NOT fail: half");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -82,8 +82,8 @@ auto initiate(Initiation begin, Token& token, Args&&... args) {
                                                       std::forward<Args>(args)...);
     };
     static_assert(fits,
-                  "node: this handler or token does not take what the call completes with, which "
-                  "the compiler shows here as void(error_code, ...)");
+                  "node: this handler or token does not match the call's completion signature, "
+                  "which the compiler shows here as void(error_code, ...)");
     if constexpr (fits)
         return boost::asio::async_initiate<Token, Signature>(std::move(begin), token,
                                                              std::forward<Args>(args)...);
@@ -94,8 +94,8 @@ auto initiate(Initiation begin, Token& token, Args&&... args) {
 template <class Quorum>
 Quorum majority_of(std::vector<first_member> const& members) {
     static_assert(std::constructible_from<Quorum, majority>,
-                  "async_bootstrap: a majority is no value of this node's quorum system; name the "
-                  "sets that decide behind the list of members");
+                  "async_bootstrap: this node's quorum type cannot hold a majority; pass a quorum "
+                  "system after the list of members");
     std::vector<node_id> ids;
     for (auto const& m : members) ids.push_back(m.id);
     if constexpr (std::constructible_from<Quorum, majority>)
@@ -118,8 +118,8 @@ decltype(auto) ask(Query& query, Machine const& machine, log_position const& at)
     static_assert(std::invocable<Query&, Machine const&> ||
                       std::invocable<Query&, Machine const&, log_index> ||
                       std::invocable<Query&, Machine const&, log_position const&>,
-                  "async_read: the query must take the state machine as Machine const&; what "
-                  "changes it is a command, for async_propose");
+                  "async_read: the query must take the state machine as Machine const&; to change "
+                  "the state, pass a command to async_propose");
     if constexpr (std::invocable<Query&, Machine const&>) return query(machine);
     else if constexpr (std::invocable<Query&, Machine const&, log_index>)
         return query(machine, at.at);
@@ -130,9 +130,9 @@ template <class Machine, class Query>
 struct read_signature {
     using value = std::decay_t<decltype(driver::ask<Machine>(std::declval<Query&>(),
                                                              std::declval<Machine const&>(), {}))>;
-    static_assert(
-        std::is_void_v<value> || std::default_initializable<value>,
-        "async_read: what the query gives must be default-initializable, to stand beside an error");
+    static_assert(std::is_void_v<value> || std::default_initializable<value>,
+                  "async_read: the query's result must be default-initializable, because a failed "
+                  "read passes a default value");
     using type = typename propose_signature<value>::type;
 };
 

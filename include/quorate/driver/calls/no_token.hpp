@@ -29,7 +29,7 @@ public:
     static auto initiate(Initiation&& begin, Token&&, Args&&... args) {
         static_assert(std::is_void_v<Token>,
                       "node: this call lacks its last argument, a completion token: a handler, "
-                      "boost::asio::use_awaitable, use_future, or another one of Asio's");
+                      "boost::asio::use_awaitable, use_future, or another Asio token");
         return async_initiate<deferred_t const, Signature>(std::forward<Initiation>(begin),
                                                            deferred, std::forward<Args>(args)...);
     }

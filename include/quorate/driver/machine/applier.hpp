@@ -281,10 +281,9 @@ private:
         if (e.header.kind == entry_kind::command) {
             if (!decode_value(e.payload, next_)) {
                 t.bad = {errc::command_not_decodable,
-                         codecs::concat(
-                             {"entry ", e.header.index.value,
-                              " of the log is no command of this state machine; start the program "
-                              "version that wrote it"})};
+                         codecs::concat({"entry ", e.header.index.value,
+                                         " of the log is not a valid command of this state "
+                                         "machine; start the program version that wrote it"})};
                 taken_ = before;
                 return;
             }

@@ -161,7 +161,8 @@ public:
     machine_position const& position() const { return position_; }
     std::uint64_t payload_bytes() const { return payload_bytes_; }
     failure freeze() {
-        return call_machine([] { return "froze its state"; }, [&] { call_->freeze(room_.get()); });
+        return call_machine([] { return "copied its state for a snapshot (freeze)"; },
+                            [&] { call_->freeze(room_.get()); });
     }
     failure save(writer& out) { return call_->save(room_.get(), out); }
     failure load(reader& in, std::uint32_t version) {

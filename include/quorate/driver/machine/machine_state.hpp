@@ -34,7 +34,7 @@ inline std::string what_was_thrown() {
     } catch (std::exception const& error) {
         return error.what();
     } catch (...) {
-        return "something that is no std::exception";
+        return "an exception that is not a std::exception";
     }
 #endif
 }
@@ -113,8 +113,8 @@ failure check_state_version(std::uint32_t version) {
     constexpr auto newest = machines::version_of<Machine>();
     if (version == newest || (version < newest && loads_older<Machine>)) return {};
     return {errc::store_version,
-            codecs::concat({"its state has version ", version,
-                            ", the machine of this program has snapshot_version ", newest})};
+            codecs::concat({"the saved state has version ", version,
+                            ", but this program's state machine has snapshot_version ", newest})};
 }
 
 /// A snapshot does not name the type of its sessions' results, so both causes are possible.
@@ -122,7 +122,7 @@ failure check_state_version(std::uint32_t version) {
     return {errc::machine_failed,
             codecs::concat({"this program cannot read a state that stores the results of sessions: "
                             "either the result type has changed, which sessions do not allow, or "
-                            "load reads other bytes than save wrote",
+                            "load does not read the same bytes that save wrote",
                             thrown ? "; " : "", thrown.text})};
 }
 

@@ -82,13 +82,15 @@ failure load_state(Source& from, Load load, work_progress& progress) {
     if (f) return f;
     auto const saved = codecs::concat({id.digest.bytes, " bytes that were saved"});
     if (!in.ok())
-        return refuse(errc::machine_failed, codecs::concat({"the machine wants more than the ",
-                                                            saved, ", or takes them for damaged"}));
+        return refuse(errc::machine_failed,
+                      codecs::concat({"the state machine's load reads more than the ", saved,
+                                      ", or rejects them as invalid"}));
     if (in.remaining() != 0)
         return refuse(errc::machine_failed,
-                      codecs::concat({"the machine leaves ", in.remaining(), " of the ", saved}));
+                      codecs::concat({"the state machine's load does not read ", in.remaining(),
+                                      " of the ", saved}));
     if (giver.given.digest() != id.digest)
-        return refuse(errc::store_corrupt, "the chunks do not have its digest");
+        return refuse(errc::store_corrupt, "its content does not match its checksum");
     return {};
 }
 

@@ -92,7 +92,7 @@ private:
         }
         if (have.chunks < what_.digest.chunks || have == what_.digest) return {};
         return {errc::store_corrupt, codecs::concat({"the snapshot of entry ", what_.at.index.value,
-                                                     ": the chunks do not have its digest"})};
+                                                     ": its content does not match its checksum"})};
     }
 
     snapshot_shelf<Policies>& shelf_;

@@ -143,10 +143,11 @@ public:
         typename store_type::source from;
         if (auto f = use([&](store_type& s) { return s.pin(id, from); })) return f;
         if (log && is_foreign(from.head(), *log))
-            return {errc::wrong_cluster,
-                    codecs::concat({"the snapshot of entry ", id.at.index.value, " is of cluster ",
-                                    to_text(from.head().cluster), ", and this node of ",
-                                    to_text(log->identity.cluster)})};
+            return {
+                errc::wrong_cluster,
+                codecs::concat({"the snapshot of entry ", id.at.index.value, " belongs to cluster ",
+                                to_text(from.head().cluster), ", but this node belongs to cluster ",
+                                to_text(log->identity.cluster)})};
         if (log) {
             start_->loaded = from.head().base;
             start_->loaded_payload_bytes = from.head().payload_bytes;
@@ -231,21 +232,23 @@ private:
     }
     /// Whoever changed what the machine saves must not be told to wipe the disks of a cluster.
     static failure none_usable(recovered_log const& log, trouble const& seen) {
-        auto const start = codecs::concat({"the log begins behind entry ", log.base.index.value});
+        auto const start =
+            codecs::concat({"the log is compacted up to entry ", log.base.index.value});
         if (seen.misread && !seen.damaged && !seen.other)
-            return {errc::store_version,
-                    codecs::concat({start,
-                                    ", and the state machine of this program does not read "
-                                    "the snapshot of it: ",
-                                    log.note,
-                                    "; nothing is damaged: start the program that wrote it, or let "
-                                    "load(reader&, version) of the machine read both versions"})};
+            return {
+                errc::store_version,
+                codecs::concat(
+                    {start,
+                     ", and this program's state machine cannot load the snapshot of that entry: ",
+                     log.note,
+                     "; nothing is damaged: start the program that wrote it, or make the state "
+                     "machine's load(reader&, version) read both versions"})};
         return {
             errc::store_corrupt,
-            codecs::concat(
-                {start, ", and there is no snapshot of that entry or a later one that can be used",
-                 log.note.empty() ? "" : ": " + log.note,
-                 "; put the snapshots back, or let this node join anew with an empty disk"})};
+            codecs::concat({start, ", and there is no usable snapshot of that entry or a later one",
+                            log.note.empty() ? "" : ": " + log.note,
+                            "; put the snapshots back, or start this node in join mode with an "
+                            "empty directory and replace the member"})};
     }
     /// The machine has its state already.
     failure go_on(log_index at, std::vector<snapshot_id> const& usable) {
@@ -259,9 +262,10 @@ private:
     /// (rule: node-is-its-store).
     static failure foreign(machine_position const& own, recovered_log const& log) {
         return {errc::store_foreign,
-                codecs::concat({"the state machine has the state of store ", to_text(own.store),
-                                ", and this node's log is store ", to_text(log.identity.store),
-                                "; if the log was lost or wiped, wipe that state, too"})};
+                codecs::concat(
+                    {"the state machine's data belongs to store ", to_text(own.store),
+                     ", but this node's log belongs to store ", to_text(log.identity.store),
+                     "; if the log was lost or deleted, delete the state machine's data too"})};
     }
     /// Removes the parts of which this holds. One that cannot be removed now is tried again.
     template <class Condition>

@@ -312,7 +312,7 @@ private:
         auto const& [what, bad] = unreadable;
         if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
         failure_ = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
-                                              "; another one takes its place"})};
+                                              "; a new snapshot will replace it"})};
         next_try_ = pump_.now();
         says_.notice(failure_.text);
     }
@@ -339,7 +339,7 @@ private:
     void tell_failure(char const* what, failure const& bad, duration pause) {
         failure_ = {bad.code, what + bad.text};
         next_try_ = pump_.now() + pause;
-        says_.notice(failure_.text + "; the next try is in " + in_seconds(pause));
+        says_.notice(failure_.text + "; retrying in " + in_seconds(pause));
     }
     void tell_success() {
         failure_ = {};
@@ -443,11 +443,11 @@ private:
         using std::chrono::ceil, std::chrono::seconds;
         auto const took = std::max<std::uint64_t>(
             1, static_cast<std::uint64_t>(ceil<seconds>(slow->took).count()));
-        says_.notice(codecs::concat(
-            {"node ", slow->who.id.value,
-             " receives a snapshot too slowly, and the log waits no longer: it gets ",
-             slow->done / took, " bytes/s and needs ", slow->of / took, "; the next try is in ",
-             in_seconds(slow->pause)}));
+        says_.notice(codecs::concat({"node ", slow->who.id.value,
+                                     " is receiving a snapshot too slowly, so the log is compacted "
+                                     "without waiting for it: it gets ",
+                                     slow->done / took, " bytes/s and needs ", slow->of / took,
+                                     "; retrying in ", in_seconds(slow->pause)}));
     }
     /// A machine that keeps its state itself may lag behind the snapshots at a start. The log stays
     /// as long as it needs that.

@@ -68,12 +68,12 @@ private:
         }
         auto const place = codecs::concat({" at entry ", p.at.value});
         if (2 < counts.size() && !is_known)
-            return codecs::concat({"the states of nodes ", others, ", ", odd, place, " are ",
-                                   counts.size(), " different ones: see doc/repair.md"});
+            return codecs::concat({"the states of nodes ", others, ", ", odd, place, " differ in ",
+                                   counts.size(), " ways: see doc/repair.md"});
         if (!is_known && p.digests.begin()->second != most->first) std::swap(odd, others);
         if (!is_known)
             return codecs::concat({"the states of nodes ", others, " and ", odd, " differ", place,
-                                   ", and nobody knows which is right: see doc/repair.md"});
+                                   ", and no majority shows which is right: see doc/repair.md"});
         return codecs::concat({"the state of node ", odd, " differs from that of nodes ", others,
                                place, ": see doc/repair.md"});
     }

@@ -46,7 +46,8 @@ public:
     }
     void on(requests::change<quorum>& r, error_code const& why_not) {
         if (why_not)
-            return changes_.refuse(r.op, errc::not_running, "change: " + message_of(why_not));
+            return changes_.refuse(r.op, errc::not_running,
+                                   "membership change: " + message_of(why_not));
         settle();
         auto const now = pump_.now();
         // Nodes at new addresses are asked who they are for so long.

@@ -49,7 +49,7 @@ public:
         assert(pump_.raft());
         if (op_)
             return refuse(op, errc::change_in_progress,
-                          "change: another one was asked for at this node");
+                          "another membership change is in progress; wait for it to finish");
         op_ = std::move(op);
         id_ = id;
         wanted_.get_or_make() = std::move(w);
@@ -85,10 +85,9 @@ public:
         auto text =
             codecs::concat({"the members are ", membership::to_text(*raft.configuration())});
         if (e.why == errc::outcome_unknown)
-            text = "this node leads no more; the next leader finishes the change if its log has it";
+            text = "this node is no longer the leader; the next leader may finish the change";
         if (e.why == errc::catch_up_failed)
-            text =
-                codecs::concat({"node ", e.who.id.value, " did not get hold of the log; ", text});
+            text = codecs::concat({"node ", e.who.id.value, " did not catch up in time; ", text});
         end(e.why, std::move(text), raft.configured_at());
     }
     /// Completes the call that waits, if there is one.
@@ -104,9 +103,9 @@ public:
     bool is_under_way() const { return op_ && !asks_; }
     void cancel(cancellation c) {
         if (!op_ || id_ != c.id) return;
-        if (asks_) return end(errc::cancelled, "change: cancelled before it was appended");
+        if (asks_) return end(errc::cancelled, "the change was cancelled before it started");
         if (c.total) return;
-        end(errc::outcome_unknown, "change: nobody waits for it any more, but it goes on",
+        end(errc::outcome_unknown, "the caller stopped waiting, but the change continues",
             pump_.raft()->configured_at());
     }
     /// The execution context is gone: destroys the handler uncalled.
@@ -155,19 +154,20 @@ private:
     template <class Raft>
     failure check(Raft const& raft) const {
         if (!raft.configuration())
-            return {errc::no_leader, "change: this node knows no configuration yet"};
+            return {errc::no_leader, "this node does not know the members yet; try again soon"};
         if (wanted_->based_on != log_id{} && wanted_->based_on != raft.configuration_id())
             return {errc::membership_changed,
-                    codecs::concat({"change: it was made from the configuration at log index ",
-                                    text(wanted_->based_on), ", but the newest is at ",
-                                    text(raft.configuration_id())})};
+                    codecs::concat(
+                        {"the membership has changed; retry: the request is based on log index ",
+                         text(wanted_->based_on), ", but the newest configuration is at ",
+                         text(raft.configuration_id())})};
         auto const self = raft.self();
         for (wanted_member const& m : wanted_->members)
             if (m.id == self.id && m.store && m.store != self.store)
                 return {errc::configuration_invalid,
-                        codecs::concat({"change: node ", m.id.value,
-                                        " cannot bring in another store under its own id; hand "
-                                        "leadership over first"})};
+                        codecs::concat({"membership change: node ", m.id.value,
+                                        " is the leader and cannot replace itself; transfer the "
+                                        "leadership first"})};
         return {};
     }
     /// The highest level that this member knows; nothing if it has not said so.
@@ -185,25 +185,26 @@ private:
         auto const own = machine_.commands.level;
         if (!levels::covers(own, wanted_->level))
             return {errc::configuration_invalid,
-                    codecs::concat({"change: this program knows level ", levels::text(own),
-                                    " at most, and not ", levels::text(wanted_->level),
-                                    ": start a newer one first"})};
+                    codecs::concat({"cannot raise the level: the leader's program supports level ",
+                                    levels::text(own), " at most, not level ",
+                                    levels::text(wanted_->level), "; upgrade the program first"})};
         // All of these may be in the log.
         auto const least = machine_.level_at_first;
         if (now.era.level == 0 && wanted_->level != 0 && !levels::covers(wanted_->level, least))
             return {errc::configuration_invalid,
-                    codecs::concat({"change: the first level is that of the types so far, ",
-                                    levels::text(least), ", or a higher one"})};
+                    codecs::concat({"cannot set the level: the first level must cover the command "
+                                    "types used so far, so it must be at least ",
+                                    levels::text(least)})};
         if (wanted_->force || levels::covers(now.era.level, wanted_->level)) return {};
         auto const check = [&](membership::member const& m) {
             auto const known = level_of(m.who);
             if (bad || (known && levels::covers(*known, wanted_->level))) return;
-            auto const name = codecs::concat({"change: node ", m.who.id.value});
+            auto const name = codecs::concat({"membership change: node ", m.who.id.value});
             bad = {errc::configuration_invalid,
-                   !known ? name + " is not connected, so nobody knows which level it knows"
-                          : codecs::concat({name, " knows level ", levels::text(*known),
-                                            " at most, and not ", levels::text(wanted_->level),
-                                            ": start a newer program there first"})};
+                   !known ? name + " is not connected, so its level is unknown; start it"
+                          : codecs::concat({name, " supports level ", levels::text(*known),
+                                            " at most, not level ", levels::text(wanted_->level),
+                                            "; upgrade the program on that node first"})};
         };
         now.for_each_member(check);
         std::ranges::for_each(next.members, check);

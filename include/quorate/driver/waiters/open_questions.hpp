@@ -50,8 +50,8 @@ public:
         else if (!q->store || q->store == peer.who.store)
             q->answer = peer.who.store, q->level_most = peer.level_most;
         else
-            q->why = codecs::concat(
-                {"store ", to_text(peer.who.store), " answers there, not ", to_text(q->store)});
+            q->why = codecs::concat({"store ", to_text(peer.who.store),
+                                     " answers there instead of store ", to_text(q->store)});
     }
     /// Who answered under this id; none if nobody was asked, or nobody has answered.
     std::optional<incarnation> store_of(node_id id) const {
@@ -67,9 +67,9 @@ public:
     std::string missing() const {
         auto const q = std::ranges::find_if(all_, [](auto const& each) { return !each.answer; });
         if (q == all_.end()) return "";
-        if (q->refusal == errc::host_full) return "change: " + q->why;
-        return codecs::concat({"change: nobody answers as node ", q->id.value, " at ", q->address,
-                               q->why.empty() ? "" : ": " + q->why});
+        if (q->refusal == errc::host_full) return "membership change: " + q->why;
+        return codecs::concat({"membership change: cannot reach node ", q->id.value, " at ",
+                               q->address, q->why.empty() ? "" : ": " + q->why});
     }
     /// Why the answer for that same node was refused; `ok` if it was not.
     errc refusal() const {

@@ -56,7 +56,8 @@ inline error_code as_error_code(errc e, std::string_view sentence) {
 /// Why a node that has stopped does nothing more: with the reason if it stopped by itself.
 inline error_code not_running(failure const& why) {
     if (!why) return make_error_code(errc::not_running);
-    return as_error_code(errc::not_running, "the node has stopped by itself: " + why.text);
+    return as_error_code(errc::not_running,
+                         "the node has stopped because of an error: " + why.text);
 }
 
 }  // namespace quorate::inline v1::driver

@@ -374,8 +374,9 @@ private:
         for (auto& r : g.reads) r.give_up = until;
     }
     static error_code removed() {
-        return as_error_code(errc::no_leader,
-                             "this node was removed from its cluster: ask a member");
+        return as_error_code(
+            errc::no_leader,
+            "this node was removed from its cluster: send the request to a member");
     }
     void bound(read_waiters::batch_type& batch) {
         while (!batch.empty() && options_.reads_max < reads->size() + batch.size()) {

@@ -133,12 +133,14 @@ BOOST_AUTO_TEST_CASE(a_machine_that_reads_less_or_more_than_was_saved_is_refused
     loader less{9};
     loader more{11};
     loader right{10};
-    auto const at = std::string{"the snapshot at index 10 of term 1: the machine "};
-    BOOST_TEST((loaded(snapshots, id, less) ==
-                failure{errc::machine_failed, at + "leaves 8 of the 80 bytes that were saved"}));
-    BOOST_TEST((loaded(snapshots, id, more) ==
-                failure{errc::machine_failed, at + "wants more than the 80 bytes that were saved, "
-                                                   "or takes them for damaged"}));
+    auto const at = std::string{"the snapshot at index 10 of term 1: the state machine's load "};
+    BOOST_TEST(
+        (loaded(snapshots, id, less) ==
+         failure{errc::machine_failed, at + "does not read 8 of the 80 bytes that were saved"}));
+    BOOST_TEST(
+        (loaded(snapshots, id, more) ==
+         failure{errc::machine_failed,
+                 at + "reads more than the 80 bytes that were saved, or rejects them as invalid"}));
     BOOST_TEST(!loaded(snapshots, id, right));
 }
 
@@ -152,7 +154,7 @@ BOOST_AUTO_TEST_CASE(what_a_machine_throws_is_a_failure) {
     BOOST_TEST(f.text == "the state machine threw while it saved its state: no more");
     auto const id = saved(snapshots, loader{}, 16);
     BOOST_TEST(loaded(snapshots, id, bad).text ==
-               "the state machine threw while it loaded a state: something that is no "
+               "the state machine threw while it loaded a state: an exception that is not a "
                "std::exception");
 }
 
@@ -235,8 +237,8 @@ BOOST_AUTO_TEST_CASE(an_older_version_is_loaded_by_who_knows_it_and_refused_by_o
     of_version_1 old;
     BOOST_TEST((loaded(snapshots, second, old) ==
                 failure{errc::store_version,
-                        "the snapshot at index 10 of term 1: its state has version 2, the machine "
-                        "of this program has snapshot_version 1"}));
+                        "the snapshot at index 10 of term 1: the saved state has version 2, but "
+                        "this program's state machine has snapshot_version 1"}));
     loader without_version;
     BOOST_TEST((loaded(snapshots, first, without_version).code == errc::store_version));
 }
@@ -256,9 +258,9 @@ BOOST_AUTO_TEST_CASE(chunks_of_another_state_are_refused) {
     disk.find(path)->write(end - chunk.size(), chunk.view());
     loader fresh;
     BOOST_TEST(
-        (loaded(store, id, fresh) == failure{errc::store_corrupt,
-                                             "the snapshot at index 10 of term 1: the chunks do "
-                                             "not have its digest"}));
+        (loaded(store, id, fresh) ==
+         failure{errc::store_corrupt,
+                 "the snapshot at index 10 of term 1: its content does not match its checksum"}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

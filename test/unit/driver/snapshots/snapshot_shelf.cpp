@@ -199,7 +199,7 @@ BOOST_FIXTURE_TEST_CASE(a_snapshot_of_another_cluster_is_refused_by_name, shelf_
     keep(20);
     auto const bad = restore({7, 7});
     BOOST_TEST((bad.code == errc::store_corrupt));
-    BOOST_TEST(bad.text.find("the snapshot of entry 20 is of cluster ") != std::string::npos);
+    BOOST_TEST(bad.text.find("the snapshot of entry 20 belongs to cluster ") != std::string::npos);
     BOOST_TEST((shelf.restored().newest == snapshot_id{}));
     BOOST_TEST(!shelf.anew().has_value());
     BOOST_TEST(!restore(sample(20).head.cluster));

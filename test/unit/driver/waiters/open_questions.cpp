@@ -39,12 +39,12 @@ BOOST_AUTO_TEST_CASE(each_is_asked_until_the_right_one_answers) {
     BOOST_TEST((start < all.next() && all.next() < start + std::chrono::seconds{1}));
     all.take({2}, answer(2, {7, 7}, "elsewhere"), fine);  // to an earlier question
     all.take({2}, answer(2, {7, 7}, "b"), {errc::wrong_cluster, "another cluster"});
-    BOOST_TEST(all.missing() == "change: nobody answers as node 2 at b: another cluster");
+    BOOST_TEST(all.missing() == "membership change: cannot reach node 2 at b: another cluster");
     BOOST_TEST((all.refusal() == errc::wrong_cluster));
     all.take({2}, answer(2, {7, 7}, "b"), fine);
     BOOST_TEST((all.store_of({2}) == incarnation{7, 7}));
     all.take({3}, answer(3, {4, 4}, "c"), fine);
-    BOOST_TEST(all.missing().find("answers there, not") != std::string::npos);
+    BOOST_TEST(all.missing().find("answers there instead of") != std::string::npos);
     BOOST_TEST((all.refusal() == errc::ok));
     network.calls.clear();
     all.ask(network, all.next());
