@@ -63,6 +63,11 @@ concept query_of = []<class... Q>(codecs::type_list<Q...>) {
     return (std::same_as<Query, Q> || ...);
 }(typename query_list<M>::type{});
 
+template <class M, class... Query>
+constexpr bool has_codable_answers(codecs::type_list<Query...>) {
+    return (codable<answer_of<M, Query>> && ...);
+}
+
 /// Fails to compile, with the reason, unless `M` has the members that are listed above.
 template <class M>
 consteval bool check_interface() {
@@ -77,6 +82,10 @@ consteval bool check_interface() {
     static_assert(has_answers,
                   "service: each type of `query` needs a member `Answer answer(Query const&) "
                   "const`, which is const and does not return void");
+    if constexpr (has_answers)
+        static_assert(has_codable_answers<M>(typename query_list<M>::type{}),
+                      "service: the return type of an `answer` cannot be encoded; return a type of "
+                      "doc/commands.md, such as std::string instead of std::string_view");
     return has_types && has_answers;
 }
 
