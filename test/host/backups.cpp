@@ -340,7 +340,7 @@ BOOST_FIXTURE_TEST_CASE(a_restore_checks_everything_before_it_writes, fixture) {
     options.directory += "/data";
 
     BOOST_TEST(fails(restore(options_of(1), 1), errc::option_invalid, "is not empty"));
-    BOOST_TEST(fails(restore(options, 8), errc::configuration_invalid, "node 9 alone"));
+    BOOST_TEST(fails(restore(options, 8), errc::configuration_invalid, "only member is node 9"));
     BOOST_TEST(fails(restore<later_numbers>(options), errc::store_version, "group 1: "));
     auto wrong = options;
     wrong.groups_max = 2;

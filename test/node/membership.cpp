@@ -164,7 +164,7 @@ BOOST_AUTO_TEST_CASE(only_one_change_at_a_time_and_only_by_the_leader) {
         [&] { return c[2].status().leader.value == 1U && c[2].status().members.size() == 3U; }));
     auto const at_follower = c.change(2, c.of({1, 2}));
     BOOST_TEST(at_follower.ec == quorate::errc::not_leader);
-    BOOST_TEST(says(at_follower.value.text, "node 1 leads"), at_follower.value.text);
+    BOOST_TEST(says(at_follower.value.text, "node 1 is the leader"), at_follower.value.text);
 }
 
 BOOST_AUTO_TEST_CASE(a_leader_that_removes_itself_hands_over) {
@@ -343,7 +343,7 @@ BOOST_AUTO_TEST_CASE(a_member_that_moved_says_so_until_the_others_look_for_it_th
     w.members[other - 1].address = "node-9";
     BOOST_TEST(!c.change(leader, w).ec);
     BOOST_TEST(
-        c.until([&] { return says(c[other].status().text, "for this node at node-9 now"); }));
+        c.until([&] { return says(c[other].status().text, "now look for this node at node-9"); }));
 }
 
 // Z80: the store that answered last may be gone; its connection need not show it.

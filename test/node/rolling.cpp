@@ -93,8 +93,9 @@ BOOST_AUTO_TEST_CASE(a_node_that_cannot_decode_the_configuration_is_told_so) {
     BOOST_REQUIRE(c.start());
     std::optional<test_node> cannot;
     c.replace(3, cannot);
-    BOOST_TEST(c.refused.find("decides by \"weighted\"") != std::string::npos, c.refused);
-    BOOST_TEST(c.refused.find("knows \"majority\"") != std::string::npos, c.refused);
+    BOOST_TEST(c.refused.find("uses the quorum system \"weighted\"") != std::string::npos,
+               c.refused);
+    BOOST_TEST(c.refused.find("supports \"majority\"") != std::string::npos, c.refused);
     BOOST_TEST(writes(c, c[1]));  // the others go on
 }
 
@@ -103,8 +104,8 @@ BOOST_AUTO_TEST_CASE(a_node_of_another_term_policy_is_told_so) {
     BOOST_REQUIRE(c.start());
     std::optional<other_terms> cannot;
     c.replace(3, cannot);
-    BOOST_TEST(c.refused.find("with \"sequential_terms\"") != std::string::npos, c.refused);
-    BOOST_TEST(c.refused.find("with \"distinct_terms\"") != std::string::npos, c.refused);
+    BOOST_TEST(c.refused.find("term policy \"sequential_terms\"") != std::string::npos, c.refused);
+    BOOST_TEST(c.refused.find("term policy \"distinct_terms\"") != std::string::npos, c.refused);
     BOOST_TEST(writes(c, c[1]));
 }
 
