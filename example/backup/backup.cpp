@@ -42,14 +42,14 @@ asio::awaitable<void> run(counter_node& node, counter_node& second,
     co_await node.async_propose(5);
 
     auto const made = co_await node.async_take_snapshot();  // the node does that by itself, too
-    std::cout << "a snapshot of " << made.bytes << " bytes stands for the log up to entry "
+    std::cout << "a snapshot of " << made.bytes << " bytes covers the log up to entry "
               << made.at.index.value << '\n';
 
     quorate::work_progress progress;  // for who wants to see how far it is, or to end it
     auto backup = co_await quorate::backups::async_take(node);
     check(quorate::backups::write(backup, file, progress));
 
-    std::cout << "by mistake: " << co_await node.async_propose(-1000) << '\n';
+    std::cout << "after a mistaken write: " << co_await node.async_propose(-1000) << '\n';
     co_await node.async_stop();
 
     // The directory of a first node, made of the file. Others join it as they join any cluster.

@@ -238,9 +238,10 @@ int main() try {
     while (copied().size() < taken.size()) std::this_thread::sleep_for(1ms);
 
     bool const is_right = taken == wanted && p.paper() == wanted && copied() == wanted;
-    std::cout << "killed server " << leader << ", which led" << std::endl;
+    std::cout << "killed server " << leader << ", the leader" << std::endl;
     std::cout << taken.size() << " orders and " << p.paper().size() << " bills, "
-              << (is_right ? "none twice" : "WRONG ones") << std::endl;
+              << (is_right ? "no duplicates" : "WRONG: some are missing or duplicated")
+              << std::endl;
     return is_right ? 0 : 1;
 } catch (std::exception const& e) {
     std::cerr << e.what() << std::endl;

@@ -36,8 +36,7 @@ struct tally {  // a machine with a mistake: the snapshot lacks `rounds`
 };
 
 void print(char const* kit, std::vector<std::string> const& findings) {
-    std::cout << kit << ": " << (findings.empty() ? "nothing to complain about" : "findings")
-              << '\n';
+    std::cout << kit << ": " << (findings.empty() ? "no problems found" : "problems found") << '\n';
     for (auto const& finding : findings) std::cout << "    " << finding << '\n';
 }
 

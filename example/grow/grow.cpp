@@ -54,8 +54,8 @@ asio::awaitable<void> grow(counter_node& leader, std::vector<wanted_member> cons
     std::cout << report.text << '\n';
     auto const after = co_await leader.async_membership(asio::use_awaitable);
     for (member_report const& m : after.members)
-        std::cout << "node " << m.what.who.id.value << (m.votes ? " votes" : " learns")
-                  << (m.reachable == reachability::no ? ", does not answer" : "") << ", lags "
+        std::cout << "node " << m.what.who.id.value << (m.votes ? " is a voter" : " is a learner")
+                  << (m.reachable == reachability::no ? ", does not answer" : "") << ", lags by "
                   << after.last_index - m.match << '\n';
 }
 

@@ -42,7 +42,7 @@ struct my_world : quorate::sim::default_subject {
 int main(int argc, char** argv) {
     quorate::sim::campaign c;
     auto const only = quorate::sim::parse_replay(argc == 2 ? argv[1] : "");
-    if (argc > 1 && !only) return std::cerr << "own_machine: no run has this name\n", 2;
+    if (argc > 1 && !only) return std::cerr << "own_machine: pass the name of a failed run\n", 2;
     if (only)
         c.one(*only,
               [](auto const& r) { return quorate::sim::basic_simulation<my_world>{r}.run(); });
@@ -50,10 +50,10 @@ int main(int argc, char** argv) {
     std::cout << describe(c.sum) << "\n";
     bool const enough = only || c.failed || c.passed();
     if (c.failed)
-        std::cout << describe(*c.failed) << "\nagain: " << *argv << " "
+        std::cout << describe(*c.failed) << "\nto replay it: " << *argv << " "
                   << to_string(c.failed->least) << "\n";
     else
-        std::cout << (enough ? "no oracle objects\n"
-                             : "no oracle objects, but the runs did too little to count\n");
+        std::cout << (enough ? "no violation found\n"
+                             : "no violation found, but the runs were too short to prove much\n");
     return enough && !c.failed ? 0 : 1;
 }

@@ -68,11 +68,11 @@ asio::awaitable<void> run(std::list<node<counter, policies>>& nodes) {
 int main() try {
     auto const findings = testing::quorum_suite<sequential_terms>(ours);
     for (auto const& finding : findings) std::cout << "conformance: " << finding << '\n';
-    if (findings.empty()) std::cout << "conformance: nothing to complain about\n";
+    if (findings.empty()) std::cout << "conformance: no problems found\n";
     auto const worth = analyze(ours);
     std::cout << "survives " << worth->works.failures_survived
-              << " failures whichever they are, and " << worth->works.sets_survived[1]
-              << " of 3 single ones\n";
+              << " failures in the worst case, and " << worth->works.sets_survived[1]
+              << " of the 3 single failures\n";
 
     asio::io_context context{1};
     transports::in_process_hub hub;

@@ -2,9 +2,9 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Keeps an index of the words in the key-value server, with redis-py. It follows the changes, and
-goes on where it was after a restart, at any server.
+resumes at any server after a restart.
 
-  index.py PORT,PORT,... FILE                 follows until it is stopped
+  index.py PORT,PORT,... FILE                 updates the index in FILE until it is stopped
   index.py PORT,PORT,... FILE WORD            prints the keys that have this word now"""
 import json
 import os

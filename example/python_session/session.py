@@ -111,7 +111,7 @@ class Session:
                 last = error
             self.servers.append(self.servers.pop(0))
             time.sleep(0.05)
-        raise Unknown(f"no server has answered in time: {last}") from last
+        raise Unknown(f"no server answered in time, so the outcome is unknown: {last}") from last
 
 
 def main() -> None:

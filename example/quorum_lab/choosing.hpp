@@ -37,16 +37,16 @@ inline analysis::strategy_goal goal_of(options const& o, described_nodes const& 
 
 inline outcome check_goal(options const& o, described_nodes const& nodes) {
     if (o.minimize == "raft")
-        return analysis::bad_input("--minimize raft is for search and advise; see also leaders");
+        return analysis::bad_input("--minimize raft needs search or advise; or try leaders");
     if ((o.minimize == "latency" || o.goal.latency_max) && !nodes.has_latencies)
         return analysis::bad_input(
-            "the latency of a strategy needs that of each node: --latency a=1,b=20,...");
+            "the latency of a strategy needs the latency of each node: add --latency a=1,b=20,...");
     return std::nullopt;
 }
 
 inline outcome check_round_trips(described_nodes const& nodes) {
     if (!nodes.where.round_trips.empty()) return std::nullopt;
-    return analysis::bad_input("the figures of Raft need round trips: --latency a:b=1,a:c=80,...");
+    return analysis::bad_input("Raft needs round-trip times: add --latency a:b=1,a:c=80,...");
 }
 
 /// With round trips, the latency under Raft is minimized unless the line says otherwise. `survive`
@@ -79,7 +79,7 @@ public:
         if (auto const billions = p.steps / 1'000'000'000; billions > reported_) {
             reported_ = billions;
             *log_ << "quorum_lab: " << p.systems << " systems tried, "
-                  << (p.best ? "the best has " + significant(*p.best, 4) : "none will do") << '\n';
+                  << (p.best ? "best so far: " + significant(*p.best, 4) : "none fits") << '\n';
         }
         std::chrono::duration<double> const passed = std::chrono::steady_clock::now() - start_;
         return !seconds_ || passed.count() < *seconds_;
@@ -153,7 +153,7 @@ struct chooser {
         if (auto const* bad = std::get_if<analysis::error>(&advised)) return *bad;
         auto const& a = std::get<analysis::advice>(advised);
         printer().demands(asked);
-        printer().outsiders(present, "New nodes, which are not in the present system: ");
+        printer().outsiders(present, "New nodes, which are not in the current system: ");
         if (asked.strategy) not_for_raft();
         else raft_premises();
         printer().advice(a, asked);
@@ -175,14 +175,14 @@ struct chooser {
         if (auto const& pairs = nodes.pairs_left_to_all; !pairs.empty()) {
             out << "No round trip is given for " << pairs.front();
             for (std::size_t i = 1; i < pairs.size(); ++i) out << ", " << pairs[i];
-            out << ". The value of all:all is taken.\n\n";
+            out << ". The value of all:all is used.\n\n";
         }
         if (o.has_reads && !o.lease)
-            out << "--reads changes no latency under Raft: without --lease a read takes as long as "
-                   "a write.\n\n";
+            out << "--reads does not affect the latency under Raft: without --lease a read takes "
+                   "as long as a write.\n\n";
     }
     void not_for_raft() const {
-        out << "The figures of a strategy do not hold under Raft, whose leader asks all "
+        out << "The figures of a strategy do not apply to Raft, whose leader contacts all "
                "nodes.\nFor Raft, "
             << (nodes.where.round_trips.empty() ? "give round trips between nodes or zones, such "
                                                   "as --latency a:b=1,a:c=80,...\n\n"

@@ -51,7 +51,7 @@ public:
             for (auto const id : d.system.members()) add(id);
         for (auto const& [name, value] : o.of_nodes)
             if (auto bad = declare(name, value); !bad.empty()) return wrong(name, bad);
-        if (where_.nodes.empty()) return analysis::bad_input("name the nodes by --nodes or --zone");
+        if (where_.nodes.empty()) return analysis::bad_input("no nodes: give --nodes or --zone");
         if (auto bad = analysis::check(where_)) return *bad;
         std::ranges::sort(where_.nodes, {}, &analysis::node_profile::id);
         for (auto const& node : where_.nodes)
@@ -88,14 +88,14 @@ private:
         if (option == "--nodes" && !value.empty() &&
             value.find_first_not_of("0123456789 ") == value.npos)
             return quorate::service::in_quotes(value) +
-                   " is a lone number, and --nodes takes no count: list all nodes, such as a,b,c "
-                   "or 1,2,3";
+                   " is a single number, but --nodes takes names, not a count: list all nodes, "
+                   "such as a,b,c or 1,2,3";
         std::string zone;
         if (option == "--zone") {
             auto const parts = split_at('=', value);
             if (!parts || parts->first.empty() || parts->first.find_first_of(",:") != value.npos)
                 return quorate::service::in_quotes(value) +
-                       " is no zone with its nodes, such as eu=a,b,c";
+                       " is not a zone with its nodes: write it like eu=a,b,c";
             zone = parts->first;
             value = parts->second;
         }
@@ -104,7 +104,7 @@ private:
             quorate::threshold_tree alone;
             if (quorate::threshold_tree::parse("{" + std::string{name} + "}", names_, alone))
                 return quorate::service::in_quotes(name) +
-                       " is no name of a node: " + std::string{node_names::rule};
+                       " is not a valid node name: " + std::string{node_names::rule};
             auto& node = add(alone.members().front());
             if (!zone.empty() && !node.zone.empty() && node.zone != zone)
                 return node.name + " is in two zones: leave it in one";
@@ -120,7 +120,7 @@ private:
         auto const& nodes = where_.nodes;
         auto const lone = std::ranges::find(nodes, "", &analysis::node_profile::zone);
         if (lone == nodes.end()) return "";
-        auto text = lone->name + " is in no zone: put every node in one, if need be alone";
+        auto text = lone->name + " is in no zone: put every node in a zone, even if alone";
         for (auto const& node : nodes) {
             auto const has_it = [&](design const& d) {
                 return std::ranges::count(d.system.members(), node.id) != 0;
@@ -165,7 +165,7 @@ private:
     }
     static std::string unknown(std::string_view name) {
         return quorate::service::in_quotes(name) +
-               " is no node or zone: name it in a system, --nodes or --zone";
+               " is not a known node or zone: name it in a system, --nodes or --zone";
     }
     // One item of a list: "name=number" or "name:name=number".
     std::string describe(std::string const& option, std::string_view item) {
@@ -173,11 +173,11 @@ private:
         auto const value = parts ? number_of(parts->second) : std::nullopt;
         if (!value && option == "--latency" && item.find(':') != item.npos)
             return quorate::service::in_quotes(item) +
-                   " is no round trip: write two names and milliseconds without sign or unit, such "
-                   "as eu:us=80";
+                   " is not a round trip: write two names and milliseconds without sign or unit, "
+                   "such as eu:us=80";
         if (!value)
             return quorate::service::in_quotes(item) +
-                   " is no name with a number: write it without sign or unit, such as a=2.5" +
+                   " is not NAME=NUMBER: write the number without sign or unit, such as a=2.5" +
                    (option == "--latency" ? ", or a round trip as a:b=80" : " or all=2.5");
         auto const name = parts->first;
         if (auto const ends = split_at(':', name); ends && option == "--latency")
@@ -273,11 +273,11 @@ private:
                        (read_capacities_.contains(i) ? "writes" : "reads") +
                        ": give one to all nodes";
             if (!latencies_.empty() && !latencies_.contains(i))
-                return "--latency: " + name + " has none: give one to all nodes";
+                return "--latency: " + name + " has no latency: give one to all nodes";
             for (std::size_t j = 0; j < where_.nodes.size(); ++j)
                 if (where_.round_trip(i, j) == not_given)
                     return "--latency: the round trip " + pair_name(i, j) +
-                           " is missing: give one for every two nodes or zones";
+                           " is missing: give one for every pair of nodes or zones";
         }
         return "";
     }

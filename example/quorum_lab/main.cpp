@@ -111,7 +111,7 @@ std::optional<lab::design> read(std::string_view text, lab::node_names& names, s
         std::cerr
             << names.text(error.shown.nodes(), error.shown.first()) << " commits and "
             << names.text(error.shown.nodes(), error.shown.second())
-            << " elects, and they share no node: a new leader would miss what was committed\n";
+            << " elects, but they share no node: a new leader would miss what was committed\n";
     else std::cerr << quorate::to_text(error, system) << '\n';
     bool const is_near_name = error.fault == quorate::tree_fault::expected_part ||
                               error.fault == quorate::tree_fault::expected_name ||
@@ -205,13 +205,13 @@ int run(command& c, lab::options const& o) {
     auto const miscounted = [&] {
         if (verb == "search")
             return wrong(
-                "search takes no system: name the nodes by --nodes or --zone, or use advise");
+                "search takes no system: name the nodes with --nodes or --zone, or use advise");
         bool const takes_one =
             verb == "show" || verb == "strategy" || verb == "leaders" || verb == "advise";
         auto const* const wanted = takes_one          ? "one system"
                                    : verb == "change" ? "two systems"
                                                       : "at least one system";
-        return wrong(verb + " takes " + wanted + ", and the line has " +
+        return wrong(verb + " takes " + wanted + ", but got " +
                      (count == 0 ? "none" : std::to_string(count)) +
                      ": write a system in quotes, such as \"majority of (a,b,c)\"");
     };
@@ -243,7 +243,7 @@ int main(int argc, char** argv) {
     command c{*word++, {}, {}, {}};
     if (c.verb == "plot") {
         if (word == o.words.end() || (*word != "load" && *word != "latency"))
-            return wrong("a plot is of load or of latency");
+            return wrong("expected plot load or plot latency");
         c.verb += " " + *word++;
     }
     if (c.verb == "picture" || c.verb.starts_with("plot ")) {

@@ -21,7 +21,7 @@ namespace lab {
 class node_names {
 public:
     static constexpr std::string_view rule =
-        "a name has letters, digits, '_', '-' and '.', or is in brackets, as [::1] is";
+        "use letters, digits, '_', '-' and '.', or put the name in brackets, as in [::1]";
 
     std::optional<quorate::node_id> operator()(std::string_view name) {
         auto const at = std::ranges::find(names_, name);

@@ -65,8 +65,7 @@ public:
     void found(analysis::search_result const& r, analysis::placement const& p) const {
         out_ << r.system.text(*this) << "\nsurvives " << survived(analysis::tolerance_of(p))
              << "\nThe best of " << r.systems << " systems"
-             << (r.is_exhaustive ? ", among which is every tree without weights."
-                                 : " that were tried.")
+             << (r.is_exhaustive ? ", including every tree without weights." : " that were tried.")
              << "\n\n";
     }
 
@@ -74,7 +73,7 @@ public:
         auto const f = analysis::figures_of(p, s);
         out_ << "load: " << number(f.load) << "\ncapacity: " << number(f.capacity)
              << " requests a second\nlatency: " << number(f.latency)
-             << " ms\nnetwork: " << number(f.network) << " nodes a request\n\n";
+             << " ms\nnetwork: " << number(f.network) << " nodes per request\n\n";
         table picks{{"probability"}};
         for (auto const& c : s.reads) picks.row("read " + names(c.quorum), {number(c.probability)});
         for (auto const& c : s.writes)
@@ -120,8 +119,8 @@ public:
         if (!has_capacities) return;
         out_ << "\ncapacity: "
              << number(analysis::raft_capacity(where_, analysis::only(leader.node)))
-             << " requests a second if the leader reads alone, "
-             << number(analysis::raft_capacity(where_, where_.all())) << " if followers read too\n";
+             << " requests a second with leader reads, "
+             << number(analysis::raft_capacity(where_, where_.all())) << " with follower reads\n";
     }
 
     /// The verdict, and the steps with what each survives.
@@ -130,7 +129,7 @@ public:
             auto const figure =
                 asked.strategy ? asked.strategy->minimize : analysis::measure::latency;
             if (figure == analysis::measure::load) return "a load of " + number(v);
-            return figure == analysis::measure::network ? number(v) + " nodes a request"
+            return figure == analysis::measure::network ? number(v) + " nodes per request"
                                                         : "a latency of " + ms(v);
         };
         if (a.steps.size() == 1)
@@ -143,8 +142,8 @@ public:
             out_ << "Change the system: from " << value(*a.value_now) << " to " << value(a.value)
                  << ".\n";
         else
-            out_ << "Change the system: it misses the demands. The new one has " << value(a.value)
-                 << ".\n";
+            out_ << "Change the system: it does not meet the requirements. The new one has "
+                 << value(a.value) << ".\n";
         for (std::size_t i = 0; i < a.steps.size(); ++i) {
             auto const& step = a.steps[i];
             out_ << (i == 0 ? "now" : "step " + std::to_string(i)) << ": ";
@@ -155,7 +154,7 @@ public:
                  << step.copies << (step.copies == 1 ? " node\n" : " nodes\n");
         }
         if (a.steps.size() > 1 && !has_zones())
-            out_ << "No zones were named. If nodes may fail together, name them and ask again.\n";
+            out_ << "No zones were named. If nodes may fail together, name their zones.\n";
     }
 
 private:

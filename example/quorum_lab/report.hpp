@@ -61,18 +61,18 @@ inline void add_rows(table& t, std::vector<quorate::rule_analysis> const& rules,
         };
     row("members in the smallest quorum",
         [](auto const& r, std::size_t) { return std::to_string(r.smallest_quorum); });
-    row("in the largest that needs all its members", [](auto const& r, std::size_t) {
+    row("members in the largest minimal quorum", [](auto const& r, std::size_t) {
         return r.largest_minimal_quorum ? std::to_string(*r.largest_minimal_quorum)
                                         : std::string{"?"};
     });
-    row("failures survived, whichever they are",
+    row("failures survived in the worst case",
         [](auto const& r, std::size_t) { return std::to_string(r.failures_survived); });
     std::size_t most = 0;
     for (auto const& r : rules)
         for (std::size_t f = 0; f < r.sets_survived.size(); ++f)
             if (r.sets_survived[f] != 0) most = std::max(most, f);
     for (std::size_t f = 1; f <= most; ++f)
-        row("  of the sets of " + std::to_string(f) + (f == 1 ? " failure" : " failures"),
+        row("  survived sets of " + std::to_string(f) + (f == 1 ? " failure" : " failures"),
             [f](auto const& r, std::size_t n) {
                 return f > n ? std::string{"-"}
                              : std::to_string(r.sets_survived[f]) + "/" +
@@ -95,14 +95,14 @@ inline void print_laws(std::ostream& out, quorate::law_report const& report,
         };
         if (b.answer == quorate::verdict::no) replace(b.first);
         if (b.answer == quorate::verdict::no) replace(b.second);
-        out << "  broken: " << text << '\n';
+        out << "  violation: " << text << '\n';
     }
 }
 
 template <class Terms>
 void print_own_laws(std::ostream& out, design const& d, node_names const& names) {
     auto const report = quorate::broken_laws<Terms>(d.system);
-    out << "with " << Terms::name << ": " << (report.empty() ? "lawful" : "must not run a cluster")
+    out << "with " << Terms::name << ": " << (report.empty() ? "safe" : "unsafe, do not use it")
         << '\n';
     print_laws(out, report, names);
 }
@@ -121,12 +121,12 @@ inline void print_quorums(std::ostream& out, design const& d, node_names const& 
     auto const print = [&](std::string_view what, quorate::question which) {
         auto const quorums = quorate::minimal_quorums(d.system, which);
         if (!quorums) return;  // more than 16 members have too many
-        out << what << ", without members to spare: " << quorums->size() << '\n';
+        out << "minimal " << what << ": " << quorums->size() << '\n';
         print_sets(out, *quorums, [&](auto set) { return names.text(d.system.members(), set); });
     };
     bool const same = d.system.symmetric();
-    print(same ? "quorums" : "quorums that commit", quorate::question::commits);
-    if (!same) print("quorums that elect", quorate::question::elects);
+    print(same ? "quorums" : "commit quorums", quorate::question::commits);
+    if (!same) print("election quorums", quorate::question::elects);
 }
 
 /// Prints everything about one system.
@@ -135,8 +135,8 @@ inline bool show(std::ostream& out, design const& d, node_names const& names, do
     out << d.system.text(names) << "\n\n";
     auto const a = quorate::analyze(d.system);
     if (!a) {
-        out << "This system is too large to analyze: more than 16 members, and some stand in two "
-               "places.\n";
+        out << "This system is too large to analyze: more than 16 members, and some appear in "
+               "several rules.\n";
         return false;
     }
     table t{{"commits", "elects", "works"}};
@@ -151,13 +151,12 @@ inline bool show(std::ostream& out, design const& d, node_names const& names, do
     auto const needed = a->works.indispensable;
     out << '\n';
     print_quorums(out, d, names);
-    out << "fails if this one node fails: "
-        << (needed.empty() ? "none" : names.text(members, needed)) << '\n';
+    out << "single points of failure: " << (needed.empty() ? "none" : names.text(members, needed))
+        << '\n';
     if (a->dead_partitions) {
         auto const& dead = *a->dead_partitions;
         auto const all = (std::uint64_t{1} << (members.size() - 1)) - 1;
-        out << "partitions into two sides after which neither works: " << dead.size() << " of "
-            << all << '\n';
+        out << "two-way partitions that stop both sides: " << dead.size() << " of " << all << '\n';
         auto const everyone = quorate::slot_set::first(members.size());
         print_sets(out, dead, [&](quorate::slot_set side) {
             return names.text(members, side) + " | " + names.text(members, everyone - side);
@@ -181,8 +180,8 @@ inline bool compare(std::ostream& out, std::vector<design> const& designs, doubl
         auto const a = quorate::analyze(d.system);
         if (!a) {
             out << d.name
-                << " is too large to analyze: more than 16 members, and some stand in two "
-                   "places.\n";
+                << " is too large to analyze: more than 16 members, and some appear in several "
+                   "rules.\n";
             return false;
         }
         heads.push_back(d.name);
@@ -196,8 +195,8 @@ inline bool compare(std::ostream& out, std::vector<design> const& designs, doubl
     }
     table t{heads};
     t.row("members", members);
-    t.row("failures survived by writing, while the leader lives", writes);
-    t.row("failures survived by electing", votes);
+    t.row("failures that writes survive if the leader is up", writes);
+    t.row("failures that elections survive", votes);
     add_rows(t, rules, sizes);
     t.row("available if each node is down " + fixed(100 * down, 2) + " % of the time", available);
     t.print(out);
@@ -212,7 +211,7 @@ void explain_change(std::ostream& out, design const& from, design const& to,
     auto const report = quorate::broken_laws<Terms>(from.system, to.system);
     if (report.empty()) {
         out << "With " << Terms::name
-            << " this is one step: every set that commits or elects before the change meets "
+            << " this is one step: every set that commits or elects before the change intersects "
                "every set\nthat elects or commits after it.\n";
         compare(out, {from, to}, down);
         return;
@@ -223,14 +222,13 @@ void explain_change(std::ostream& out, design const& from, design const& to,
         from.system, to.system);
     auto const product = both ? quorate::threshold_tree::from(*both) : std::nullopt;
     if (!product) {
-        out << "Their product has more than 32 members or cannot be decided: change in smaller "
-               "steps.\n";
+        out << "Their joint quorum has more than 32 members, or is too large to check: change in "
+               "smaller steps.\n";
         return;
     }
-    out << "It goes through the product, in which a set decides iff it decides before and after:\n "
-           " "
+    out << "The change goes through a joint quorum, which needs a quorum of both systems:\n  "
         << product->text(names) << "\n\n";
-    compare(out, {from, {"product", *product}, to}, down);
+    compare(out, {from, {"joint", *product}, to}, down);
 }
 
 }  // namespace lab

@@ -41,7 +41,10 @@ public:
             auto found = std::make_unique<storage>(std::make_shared<folder>(place_, entry.path()));
             auto const bytes = read_record(found->db, stamp_key);
             auto const s = bytes.empty() ? stamp{} : quorate::decode_value<stamp>(bytes);
-            if (!s) throw std::runtime_error{found->files->file() + ": its position is damaged"};
+            if (!s)
+                throw std::runtime_error{
+                    found->files->file() +
+                    " is damaged; delete its directory, and the node rebuilds it"};
             found->files->last_commit = s->commit;
             if (storage_ && s->commit < stamp_.commit) continue;
             place_->commits = s->commit;
@@ -92,7 +95,7 @@ public:
         connection db;
     };
     frozen freeze() const {
-        if (db().in_transaction()) throw std::logic_error{"freeze comes only after a commit"};
+        if (db().in_transaction()) throw std::logic_error{"call freeze only after a commit"};
         frozen f{storage_->files, guard::open(storage_->files->file())};
         f.db.run("BEGIN");
         read_record(f.db, stamp_key);  // the first read fixes what the transaction sees

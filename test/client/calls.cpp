@@ -184,7 +184,7 @@ BOOST_AUTO_TEST_CASE(tls_verifies_the_authority_and_the_host) {
     quorate::client_tls const others{theirs.make("other", "DNS:localhost").authorities};
     for (auto const& wrong : {others, quorate::client_tls{}})
         BOOST_TEST(is(write_error(s.connect({.servers = {s.localhost()}, .tls = wrong})),
-                      errc::certificate_invalid, "is refused"));
+                      errc::certificate_invalid, "was rejected"));
     BOOST_TEST(is(write_error(s.connect()), errc::wrong_version, "TLS"));
 
     served plain;
@@ -203,7 +203,7 @@ BOOST_AUTO_TEST_CASE(a_client_certificate_gives_the_right_of_its_name) {
     options.tls = quorate::client_tls{own.authorities, own.certificate, own.key};
     BOOST_TEST(!write_error(s.connect(options)));
     BOOST_TEST(is(write_error(s.connect({.tls = quorate::client_tls{own.authorities}})),
-                  errc::certificate_invalid, "refuses this client"));
+                  errc::certificate_invalid, "rejected this client"));
     quorate::client_tls const unnamed{own.authorities, files.certificate, files.key};
     BOOST_TEST(is(write_error(s.connect({.tls = unnamed})), errc::not_authenticated, "no line"));
     BOOST_TEST(is(write_error(s.connect({.servers = {s.localhost()}, .tls = options.tls})),

@@ -99,36 +99,34 @@ BOOST_AUTO_TEST_CASE(a_right_store_of_one_file_passes) {
 // (rule: base-keeps-its-configuration)
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     using enum store_flaw;
-    auto const lost = "what a sync covered is gone after the crash: ";
-    auto const never = "the log is in a state that it never was in: ";
+    auto const lost = "synced data was lost in the crash: ";
+    auto const never = "the recovered log matches no earlier state: ";
     BOOST_TEST(contains(found(never_syncs), lost));
     BOOST_TEST(contains(found(forgets_the_directory), lost));
-    BOOST_TEST(contains(found(renames_before_sync),
-                        "what was found and reported by open was not durable: "));
+    BOOST_TEST(contains(found(renames_before_sync), "open reported data that was not durable: "));
     BOOST_TEST(contains(found(checks_no_checksum), never));
     BOOST_TEST(contains(found(skips_bad_records), never));
-    BOOST_TEST(
-        contains(found(refuses_a_torn_tail),
-                 "open: fails: power lost in change 8, kept 0 of 1 unsynced: d/log.1: torn"));
-    BOOST_TEST(contains(found(starts_anew_if_torn), "open: the identity changed over a crash: "));
+    BOOST_TEST(contains(
+        found(refuses_a_torn_tail),
+        "open: fails: power lost in change 8, kept 0 of 1 unsynced changes: d/log.1: torn"));
+    BOOST_TEST(contains(found(starts_anew_if_torn), "open: the identity changed after a crash: "));
     BOOST_TEST(contains(found(denies_failures), lost + std::string{"failure of change "}));
     BOOST_TEST(contains(found(retries_failed_syncs), lost + std::string{"failure of change "}));
     BOOST_TEST(contains(found(forgets_failures),
-                        "sync: a failure was not final: the next sync says it is well: "));
+                        "sync: succeeded after a failure, which must be final: "));
     BOOST_TEST(contains(found(writes_ballots_last), never));
     BOOST_TEST(contains(found(says_durable_too_early), lost));
     BOOST_TEST(contains(found(cuts_ballots_too), never));
-    BOOST_TEST(contains(found(keeps_joined_one_run),
-                        "what was found and reported by open was not durable: "));
+    BOOST_TEST(contains(found(keeps_joined_one_run), "open reported data that was not durable: "));
+    BOOST_TEST(contains(found(counts_no_starts),
+                        "open: the start number did not increase after a crash: "));
     BOOST_TEST(
-        contains(found(counts_no_starts), "open: the start number does not rise over a crash: "));
-    BOOST_TEST(contains(found(keeps_one_configuration),
-                        "what was found and reported by open was not durable: "));
+        contains(found(keeps_one_configuration), "open reported data that was not durable: "));
 }
 
 BOOST_AUTO_TEST_CASE(a_store_that_does_nothing_on_the_disk_passes_no_kit) {
     auto const nothing_on_disk =
-        "files: the store changes nothing on the disk that it is given: without a crash";
+        "files: the store never wrote to the disk that the suite passed to it: without a crash";
     log_stores::memory elsewhere;
     auto const lives_on =
         log_store_crash_suite([&](crash_files) -> log_stores::memory& { return elsewhere; });
@@ -136,13 +134,12 @@ BOOST_AUTO_TEST_CASE(a_store_that_does_nothing_on_the_disk_passes_no_kit) {
     auto const new_each_time =
         log_store_crash_suite([](crash_files) { return log_stores::memory{{}}; });
     BOOST_TEST(contains(text_of(new_each_time), nothing_on_disk));
-    BOOST_TEST(
-        contains(text_of(new_each_time), "script: does not come to its end: without a crash"));
+    BOOST_TEST(contains(text_of(new_each_time), "script: did not run to its end: without a crash"));
 }
 
 BOOST_AUTO_TEST_CASE(a_script_that_does_not_end_as_it_should_is_a_finding) {
     make_small const full{.offset_max = 1000};
-    auto const stuck = "script: does not come to its end: without a crash: no space";
+    auto const stuck = "script: did not run to its end: without a crash: no space";
     BOOST_TEST(contains(text_of(log_store_crash_suite(full)), stuck));
     BOOST_TEST(contains(text_of(log_store_restart_suite(make_small_world{full})), stuck));
 
@@ -172,7 +169,7 @@ BOOST_AUTO_TEST_CASE(a_store_over_something_else_brings_its_own_crash) {
     // A database that answers before it has written.
     for (auto const& finding : log_store_restart_suite(make_small_world{{store_flaw::never_syncs}}))
         lazy += finding + "\n";
-    BOOST_TEST(contains(lazy, "what a sync covered is gone after the crash: a crash behind step "));
+    BOOST_TEST(contains(lazy, "synced data was lost in the crash: a crash after step "));
 }
 
 BOOST_AUTO_TEST_CASE(beyond_the_bound_subsets_are_sampled_and_the_counts_say_so) {

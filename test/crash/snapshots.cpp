@@ -100,11 +100,11 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(never_syncs), "a finished snapshot is gone after the crash: "));
     BOOST_TEST(
         contains(found(forgets_the_directory), "a finished snapshot is gone after the crash: "));
-    BOOST_TEST(contains(found(renames_before_sync),
-                        "open: has a snapshot that is not whole: power lost "));
+    BOOST_TEST(
+        contains(found(renames_before_sync), "open: lists an incomplete snapshot: power lost "));
     BOOST_TEST(contains(found(leaves_the_unfinished),
                         "remove: bytes are left when all snapshots are removed: "));
-    BOOST_TEST(contains(found(removes_nothing), "remove: what was removed is still there: "));
+    BOOST_TEST(contains(found(removes_nothing), "remove: a removed snapshot is still listed: "));
 }
 
 BOOST_AUTO_TEST_CASE(a_draft_that_is_given_up_leaves_nothing_on_the_disk) {

@@ -306,7 +306,7 @@ class Trial:
         before = list(self.writes)
         with timed("backup, which first waits until the stopped host is forgotten"):
             self.ctl("backup backup", [2], 0, f"backup: {self.groups} groups")
-        self.ctl("backup backup", [2], 1, "name a new directory")
+        self.ctl("backup backup", [2], 1, "use a new directory")
         with timed("verify"):
             self.ctl("verify backup", [2], 0, f"whole: {self.groups} groups")
         restored = self.servers[9]

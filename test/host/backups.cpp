@@ -329,7 +329,7 @@ BOOST_FIXTURE_TEST_CASE(a_backup_overwrites_nothing_else, fixture) {
     backup = directory_of(1);
     BOOST_TEST(fails(take(1).bad, errc::option_invalid, "is not empty"));
     backup.clear();
-    BOOST_TEST(fails(take(1).bad, errc::option_invalid, "name a directory"));
+    BOOST_TEST(fails(take(1).bad, errc::option_invalid, "no directory was given"));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_restore_checks_everything_before_it_writes, fixture) {
@@ -379,7 +379,7 @@ BOOST_FIXTURE_TEST_CASE(a_restore_that_is_locked_out_or_interrupted_leaves_no_ho
     {
         log_stores::system_files::file lock;
         BOOST_REQUIRE(!log_stores::system_files{}.lock(directory_of(9) + "/lock", lock));
-        BOOST_TEST(fails(restore(), errc::store_locked, "another one writes there"));
+        BOOST_TEST(fails(restore(), errc::store_locked, "the directory is in use"));
     }
     fs::remove_all(directory_of(9));
 

@@ -1,4 +1,4 @@
-// error: a lease holds for a whole system
+// error: a lease applies to a whole quorum system
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/quorums/joint.hpp>

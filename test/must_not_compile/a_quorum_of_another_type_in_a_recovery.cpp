@@ -1,4 +1,4 @@
-// error: quorum: this value has another type than the quorum system that is needed here
+// error: quorum: this value is not of the quorum system type that the policies name
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate.hpp>

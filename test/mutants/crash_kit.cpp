@@ -39,18 +39,17 @@ BOOST_AUTO_TEST_CASE(the_kit_finds_the_bugs_of_real_logs) {
     BOOST_TEST(contains(found(trust_length_field), "open: fails: "));
     BOOST_TEST(contains(found(recovery_promises_unsynced), "open: fails: "));
     BOOST_TEST(
-        contains(found(meta_and_log_unordered), "the log is in a state that it never was in: "));
+        contains(found(meta_and_log_unordered), "the recovered log matches no earlier state: "));
+    BOOST_TEST(contains(found(fsync_every_n_seconds), "synced data was lost in the crash: "));
     BOOST_TEST(
-        contains(found(fsync_every_n_seconds), "what a sync covered is gone after the crash: "));
-    BOOST_TEST(contains(found(retry_fsync),
-                        "what a sync covered is gone after the crash: failure of change "));
+        contains(found(retry_fsync), "synced data was lost in the crash: failure of change "));
     for (auto const m :
          {short_write_counts, failed_direct_write_counts, direct_write_forgets_its_block})
         BOOST_TEST(found(m) != "");
     BOOST_TEST(contains(found(meta_rewrite_in_place), "open: fails: "));
-    BOOST_TEST(contains(found(truncate_cuts_file), "the log is in a state that it never was in: "));
+    BOOST_TEST(contains(found(truncate_cuts_file), "the recovered log matches no earlier state: "));
     BOOST_TEST(contains(found(cut_tail_not_voided),
-                        "open: the start number does not rise over a crash: "));
+                        "open: the start number did not increase after a crash: "));
     BOOST_TEST(contains(found(removals_in_any_order), "open: fails: "));
     BOOST_TEST(contains(found(recycle_before_reheader), "open: fails: "));
 }

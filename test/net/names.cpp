@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(a_look_up_that_hangs_delays_no_other_peer_and_no_end) {
         BOOST_TEST(exchange(ctx, a, c, 1, 3));
         BOOST_TEST(a.seen.refused.empty());
         BOOST_REQUIRE(run_until(ctx, [&] { return !a.seen.refused.empty(); }));
-        BOOST_TEST(a.seen.refused[0].text.ends_with("its name is still being looked up"));
+        BOOST_TEST(a.seen.refused[0].text.ends_with("has not finished; check the name server"));
     }
     ctx.restart();
     ctx.run();  // ends: nothing is pending any more
@@ -128,8 +128,8 @@ BOOST_AUTO_TEST_CASE(a_name_without_an_address_is_told_to_the_receiver) {
     a.end.connect({2}, "hang.test:1");
     BOOST_REQUIRE(run_until(ctx, [&] { return !a.seen.refused.empty(); }));
     BOOST_TEST((a.seen.refused[0].code == errc::address_invalid));
-    BOOST_TEST(
-        a.seen.refused[0].text.starts_with("node 2 at hang.test:1: the name does not resolve: "));
+    BOOST_TEST(a.seen.refused[0].text.starts_with(
+        "node 2 at hang.test:1: cannot resolve the host name: "));
 }
 
 BOOST_AUTO_TEST_CASE(a_peer_has_one_look_up_at_a_time_and_only_the_last_caller_is_told) {

@@ -218,9 +218,8 @@ BOOST_AUTO_TEST_CASE(hosts_of_different_names_refuse_each_other) {
     host_over<tcp> b{ctx, other};
     replica_over<tcp> replica{ctx, a, 1, 7};
     replica.end.connect({2}, b.at());
-    BOOST_TEST(run_until(ctx, [&] {
-        return says(a.why_down(2), errc::wrong_cluster, "give both hosts the same name");
-    }));
+    BOOST_TEST(run_until(
+        ctx, [&] { return says(a.why_down(2), errc::wrong_cluster, "give both the same name"); }));
     BOOST_TEST(b.links->table().all().empty());
 }
 

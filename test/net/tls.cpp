@@ -179,7 +179,7 @@ BOOST_AUTO_TEST_CASE(connections_end_when_the_authority_of_the_peer_is_removed) 
     tls_test::copy_file(fresh.path("new.crt"), files.authorities);
     BOOST_REQUIRE(!c.load());
     BOOST_TEST(run_until(ctx, [&] { return a.seen.lost.size() == 2; }));
-    BOOST_TEST(is_told(ctx, a.seen, {"node 2 at ", "node-2", "is refused: "}));
+    BOOST_TEST(is_told(ctx, a.seen, {"node 2 at ", "node-2", "was rejected: "}));
     BOOST_TEST(is_told(ctx, b.seen, {"node 1 at " + a.at(), "node-2", "unknown CA"}));
     BOOST_TEST(!a.end.send(heartbeat(1, 2, 1)));
     auto const hi = encode(hello{{}, 1, {1}, identity(2)});
@@ -226,11 +226,11 @@ BOOST_AUTO_TEST_CASE(a_cluster_goes_from_plain_to_tls_one_node_at_a_time) {
     BOOST_TEST(meet(ctx, old, next));
     tls_station last{ctx, identity(2), secure(two)};
     old.end.connect({2}, last.at());
-    BOOST_TEST(is_told(ctx, old.seen, {"comes without TLS, and this node demands it"}));
-    BOOST_TEST(is_told(ctx, last.seen, {"comes without TLS, and this node demands it"}));
+    BOOST_TEST(is_told(ctx, old.seen, {"connected without TLS, which is required"}));
+    BOOST_TEST(is_told(ctx, last.seen, {"connected without TLS, which is required"}));
     last.end.connect({1}, old.at());
-    BOOST_TEST(is_told(ctx, last.seen, {"node 1 at " + old.at(), "when this node speaks TLS"}));
-    BOOST_TEST(is_told(ctx, old.seen, {"it speaks TLS, and this node does not"}));
+    BOOST_TEST(is_told(ctx, last.seen, {"node 1 at " + old.at(), "in the TLS handshake"}));
+    BOOST_TEST(is_told(ctx, old.seen, {"the peer uses TLS, but this node does not"}));
 }
 
 // RFC 8446, 6.1: who only asks may close its direction at once.

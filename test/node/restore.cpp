@@ -164,7 +164,7 @@ BOOST_FIXTURE_TEST_CASE(two_at_once_do_not_disturb_each_other, with_backup) {
         BOOST_REQUIRE(!files.lock(unfinished + ".lock", first));
         auto const bad = restore("9").second;
         BOOST_TEST((bad.code == quorate::errc::store_locked));
-        BOOST_TEST(bad.text.find("another one writes there") != std::string::npos, bad.text);
+        BOOST_TEST(bad.text.find("the directory is in use") != std::string::npos, bad.text);
         BOOST_TEST(std::filesystem::exists(unfinished));
     }
     BOOST_TEST(!restore("9").second);

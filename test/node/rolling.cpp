@@ -93,7 +93,8 @@ BOOST_AUTO_TEST_CASE(a_node_that_cannot_decode_the_configuration_is_told_so) {
     BOOST_REQUIRE(c.start());
     std::optional<test_node> cannot;
     c.replace(3, cannot);
-    BOOST_TEST(c.refused.find("decides by \"weighted\"") != std::string::npos, c.refused);
+    BOOST_TEST(c.refused.find("uses the quorum system \"weighted\"") != std::string::npos,
+               c.refused);
     BOOST_TEST(c.refused.find("knows \"majority\"") != std::string::npos, c.refused);
     BOOST_TEST(writes(c, c[1]));  // the others go on
 }

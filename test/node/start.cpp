@@ -171,7 +171,7 @@ BOOST_AUTO_TEST_CASE(open_needs_a_store) {
     c[1].async_open(open.handler());
     c.settle();
     BOOST_TEST(open.ec == errc::store_not_found);
-    BOOST_TEST(says(open.value.text, "never made"), open.value.text);
+    BOOST_TEST(says(open.value.text, "log store is empty"), open.value.text);
     BOOST_TEST((stopped.value.failure.code == errc::store_not_found));
     BOOST_TEST(stopped.value.failure.text == open.value.text);
 }

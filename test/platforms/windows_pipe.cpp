@@ -58,7 +58,7 @@ BOOST_FIXTURE_TEST_CASE(a_reader_that_ends_is_a_failure, with_backup) {
     close(out);
     auto const bad = backups::write(from, windows_pipe{in, "there"}, progress);
     BOOST_TEST((bad.code == errc::store_io));
-    BOOST_TEST(bad.text == "there: its reader has ended, and has not got all");
+    BOOST_TEST(bad.text == "there: the reader closed the pipe too early");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

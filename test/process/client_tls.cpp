@@ -155,8 +155,9 @@ BOOST_AUTO_TEST_CASE(a_certificate_is_used_once_it_is_valid) {
     ca.make("server", "DNS:localhost,IP:127.0.0.1", 60);
     ca.let_begin("server", 4);
     nodes[1].signal(SIGHUP);
-    BOOST_TEST(eventually([&] { return nodes.logs().find("waits until") != std::string::npos; }),
-               nodes.logs());
+    BOOST_TEST(
+        eventually([&] { return nodes.logs().find("once it becomes valid") != std::string::npos; }),
+        nodes.logs());
     BOOST_TEST(shown() == first);
     BOOST_TEST(eventually([&] { return shown() != first; }));
 }

@@ -232,7 +232,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_done_is_refused_in_one_line) {
     check_fails(c, 1, {"add", "4", c.client_address(1)},
                 "the address of its --peer, not of its --client");
     check_fails(c, 2, {"system", "1 off (1,2,3)"}, "1:3: expected \"of\"");
-    check_fails(c, 1, {"system", "1 of (1,2,3)"}, "and they share no node");
+    check_fails(c, 1, {"system", "1 of (1,2,3)"}, "but they share no node");
     check_fails(c, 1, {"transfer", "9"}, "node 9 does not vote");
     auto const none = run(c, {QUORATE_KV_CTL_BINARY, "remove", "3"});
     BOOST_TEST(none.code == 2);

@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(certificates_that_are_not_valid_yet_are_used_in_time) {
             return c.nodes.field(1, "certificate_warning").find(what) != std::string::npos;
         });
     };
-    BOOST_TEST(says("waits until it is valid"));
+    BOOST_TEST(says("once it becomes valid"));
     BOOST_TEST(expires(1) == old);
     BOOST_TEST(eventually([&] { return expires(1) != old; }), c.nodes.logs());
 

@@ -62,8 +62,8 @@ BOOST_AUTO_TEST_CASE(a_server_gets_back_from_the_others_what_its_disk_has_lost) 
     };
     BOOST_REQUIRE_MESSAGE(eventually(said("has got back what its disk had lost")), nodes.logs());
     BOOST_TEST(
-        said("damaged, though a later segment proves it was synced; this node gets from "
-             "the others what it has lost")());
+        said("damaged on disk after it was synced, as a later segment shows; this node will fetch "
+             "the lost entries from the other members")());
     auto client = nodes.connect(2);
     for (auto const* key : {"k0", "k49", "k99"})
         BOOST_TEST(client.call({"GET", key})->text.size() == 10'000U);

@@ -92,7 +92,7 @@ BOOST_AUTO_TEST_CASE(open_without_a_store_says_that_there_is_none) {
     check_fails(
         run(c, {QUORATE_KV_BINARY, "--id", "1", "--dir", c.path("none"), "--client",
                 c.client_address(1), "--peer", c.peer_address(1)}),
-        {c.path("none"), "there is no store here; to start a new one, give --bootstrap or --join"});
+        {c.path("none"), "no log was found here; to start a new one, give --bootstrap or --join"});
 }
 
 BOOST_AUTO_TEST_CASE(a_directory_in_use_or_of_another_node_is_refused) {

@@ -51,7 +51,8 @@ BOOST_AUTO_TEST_CASE(a_part_of_a_plan_strikes_as_the_whole_did) {
     BOOST_TEST((part.strikes[1].at == whole.strikes[3].at &&
                 part.strikes[1].amount == whole.strikes[3].amount));
     BOOST_TEST(part.network.loss == 0U);
-    BOOST_TEST(describe(part).find("of 1000 messages 0 lost") != std::string::npos, describe(part));
+    BOOST_TEST(describe(part).find("per 1000 messages 0 lost") != std::string::npos,
+               describe(part));
 }
 
 BOOST_AUTO_TEST_CASE(plans_differ_in_size_faults_and_pace) {
@@ -130,7 +131,7 @@ BOOST_AUTO_TEST_CASE(a_run_that_does_not_repeat_is_not_cut_down_and_says_so) {
     BOOST_REQUIRE(c.failed.has_value());
     BOOST_TEST(!c.failed->repeats);
     BOOST_TEST(calls == 2);
-    BOOST_TEST(describe(*c.failed).find("another way the second time") != std::string::npos);
+    BOOST_TEST(describe(*c.failed).find("behaved differently when repeated") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_campaign_that_did_too_little_has_not_passed) {

@@ -67,13 +67,12 @@ BOOST_AUTO_TEST_CASE(a_machine_and_a_quorum_system_of_ones_own_live_in_it) {
 
 BOOST_AUTO_TEST_CASE(a_machine_that_gives_another_result_on_another_node_is_caught) {
     auto const found = violation_of(flawed_counter::flaw::counts_with_all_others);
-    BOOST_TEST(found.find("another result than its place has") != std::string::npos, found);
+    BOOST_TEST(found.find("a result that differs from the model's") != std::string::npos, found);
 }
 
 BOOST_AUTO_TEST_CASE(a_machine_that_becomes_another_on_another_node_is_caught) {
     auto const found = violation_of(flawed_counter::flaw::begins_elsewhere);
-    BOOST_TEST(found.find("its machine saves other bytes than it should") != std::string::npos,
-               found);
+    BOOST_TEST(found.find("its state differs from the expected one") != std::string::npos, found);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

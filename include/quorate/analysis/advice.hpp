@@ -93,17 +93,16 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
     if (auto bad = check(d, asked)) return *std::move(bad);
     if (!broken_laws<Terms>(now).empty())
         return bad_input(
-            "two election quorums of the present system share no node: only a "
-            "cluster with distinct terms can run it");
+            "two election quorums of the current system share no node, so it is safe only with "
+            "distinct terms");
     auto const& present = std::get<placement>(placed);
     auto const today = judge{d, asked, Terms::elections_must_meet}.score_of(present);
     if (asked.strategy && today.shortfall == score::unjudged) {
         auto const why = strategy_program{present, *asked.strategy}.obstacle();
-        return error{
-            fault::too_large,
-            "the present system cannot be compared with others: " +
-                (why ? why->text
-                     : "its best strategy was not found to eight digits; give rounder figures")};
+        return error{fault::too_large, "the current system cannot be compared with others: " +
+                                           (why ? why->text
+                                                : "its best strategy could not be computed to "
+                                                  "eight digits; use rounder input values")};
     }
     advice a{now, today.value, std::nullopt, {}, {}};
     if (today.shortfall == 0) a.value_now = today.value;

@@ -105,9 +105,9 @@ inline error bad_input(std::string text) { return {fault::bad_input, std::move(t
 inline std::optional<error> check_nodes(deployment const& d) {
     if (d.nodes.empty()) return bad_input("there are no nodes: name at least one");
     if (d.nodes.size() > deployment::nodes_max)
-        return error{fault::too_large, std::to_string(d.nodes.size()) +
-                                           " nodes are too many: every set of them is tried, "
-                                           "so name at most 16"};
+        return error{fault::too_large,
+                     std::to_string(d.nodes.size()) +
+                         " nodes are too many, because every subset is examined: name at most 16"};
     double least = d.nodes.front().read_capacity;
     double most = least;
     double clients = 0;
@@ -116,24 +116,24 @@ inline std::optional<error> check_nodes(deployment const& d) {
         auto const bad = [&](char const* what) {
             return bad_input("node " + d.name_of(i) + ": " + what);
         };
-        if (!n.id || d.position_of(n.id) != i) return bad("an id must be unique, and not 0");
+        if (!n.id || d.position_of(n.id) != i) return bad("its ID must be unique, and not 0");
         if (!is_within(n.read_capacity, 1e-3, 1e12) || !is_within(n.write_capacity, 1e-3, 1e12))
             return bad("a capacity must be from 0.001 to 1e12");
         if (!is_within(n.latency, 0, 1e9)) return bad("a latency must be from 0 to 1e9 ms");
-        if (!is_within(n.clients, 0, 1e12)) return bad("its clients must be from 0 to 1e12");
+        if (!is_within(n.clients, 0, 1e12)) return bad("a client weight must be from 0 to 1e12");
         least = std::min({least, n.read_capacity, n.write_capacity});
         most = std::max({most, n.read_capacity, n.write_capacity});
         if (most > 1e6 * least)
-            return bad("no capacity may be more than a million times another one");
+            return bad("capacities must not differ by more than a factor of a million");
         clients += n.clients;
     }
-    if (clients == 0) return bad_input("no node has clients: give some to at least one");
+    if (clients == 0) return bad_input("no node has clients: give one a weight above 0");
     return std::nullopt;
 }
 
 inline std::optional<error> check_reads(deployment const& d) {
     if (d.reads.size() > deployment::mixes_max)
-        return error{fault::too_large, "there are more than 32 read fractions: merge near ones"};
+        return error{fault::too_large, "more than 32 read fractions: merge similar ones"};
     double weight = 0;
     for (auto const& mix : d.reads) {
         if (!is_within(mix.fraction, 0, 1))
@@ -219,7 +219,7 @@ result<placement> place(Q const& q, deployment d) {
         auto const at = d.position_of(id);
         if (at == d.nodes.size() || voters.contains(at))
             return bad_input("member " + std::to_string(id.value) +
-                             " of the quorum system must be one of the nodes, once");
+                             " of the quorum system must appear exactly once among the nodes");
         voters.insert(at);
     }
     quorums::slot_map const seats{q, [&](node_id id) { return d.position_of(id); }};
@@ -228,7 +228,7 @@ result<placement> place(Q const& q, deployment d) {
                 quorums::table_of(q, question::elects, seats, count)};
     if (!p.works(voters) || p.commits[{}] || p.elects[{}])
         return bad_input(
-            "the quorum system must decide with all of its members, and not with none");
+            "the set of all members must be a quorum, and the empty set must not be one");
     return p;
 }
 

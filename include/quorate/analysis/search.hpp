@@ -218,8 +218,8 @@ result<search_result> best_system(deployment const& d, demands const& asked,
         searcher<Watcher>{d, asked, Terms::elections_must_meet, options, watcher}.run();
     if (found) return *found;
     return error{fault::unreachable,
-                 "no quorum system was found that keeps the limits and survives so much: ask for "
-                 "less, or search for longer"};
+                 "no quorum system was found that meets the limits and survives that many "
+                 "failures: relax the requirements, or search longer"};
 }
 
 }  // namespace quorate::inline v1::analysis

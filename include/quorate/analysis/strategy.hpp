@@ -148,11 +148,11 @@ inline result<strategy> best_strategy(placement const& p, strategy_goal const& g
     auto const found = solve(program.minimizing(measures));
     if (found.is == solution::kind::infeasible)
         return error{fault::unreachable,
-                     "no strategy of this quorum system keeps the limits: loosen one of them"};
+                     "no strategy of this quorum system meets the limits: loosen one of them"};
     if (found.is != solution::kind::optimal)
-        return error{
-            fault::too_large,
-            "rounding spoils the answer: loosen a limit, or give numbers that differ less"};
+        return error{fault::too_large,
+                     "rounding errors make the result unreliable: loosen a limit, or use input "
+                     "values that differ less"};
     auto probability = found.variables.begin();
     auto const picked = [&](std::vector<slot_set> const& quorums) {
         std::vector<choice> choices;

@@ -39,7 +39,7 @@ struct strategy_goal {
 inline std::optional<error> check(strategy_goal const& goal) {
     for (auto const& limit : {goal.load_max, goal.latency_max, goal.network_max})
         if (limit && !is_within(*limit, 0, 1e15))
-            return bad_input("a limit of load, latency or network must be from 0 to 1e15");
+            return bad_input("a load, latency or network limit must be from 0 to 1e15");
     return std::nullopt;
 }
 
@@ -113,9 +113,9 @@ public:
     /// Why there is no program, if there is none.
     std::optional<error> obstacle() const {
         if (reads_.empty() || writes_.empty())
-            return error{fault::unreachable, std::string{"no set of nodes is a "} +
+            return error{fault::unreachable, std::string{"no set of nodes remains a "} +
                                                  (reads_.empty() ? "read" : "write") +
-                                                 " quorum without any " +
+                                                 " quorum after losing any " +
                                                  std::to_string(goal_.resilience) +
                                                  " of them: ask for less resilience"};
         auto const rows = mixes_.size() * p_.where.nodes.size() + 5;

@@ -85,9 +85,9 @@ failure write_new_file(std::string const& path, Fill fill) {
     auto const found = std::filesystem::symlink_status(codecs::to_path(target), ec).type();
     failure f;
     if (found == std::filesystem::file_type::none)
-        f = {errc::store_io, path + ": cannot tell whether it exists: " + ec.message()};
+        f = {errc::store_io, path + ": cannot check whether the file exists: " + ec.message()};
     else if (found != std::filesystem::file_type::not_found)
-        f = {errc::option_invalid, path + ": exists already; name a new file"};
+        f = {errc::option_invalid, path + ": the file already exists; choose a new name"};
     if (!f) f = fill(part);
     if (!f) f = files.rename(part, target);
     if (!f) f = files.sync_directory(directory);

@@ -122,7 +122,7 @@ inline failure open_group(std::string const& directory, listed_group const& list
     if (auto f = out.open()) return f;
     if (out.id() == listed.state && out.head().cluster == listed.cluster) return {};
     return {errc::store_corrupt,
-            path + ": this is not the file that the list of groups names; copy the backup again"};
+            path + ": this file does not match the backup's list of groups; copy the backup again"};
 }
 
 /// Writes the backup of many groups. Call `open`, then `add` for each group, then `finish`, one
@@ -134,7 +134,7 @@ public:
     /// files are removed: they lack newer writes. Errors: option_invalid (it has other files, or a
     /// complete backup), store_locked (another writer has it), store_*.
     failure open(std::string const& directory) {
-        if (directory.empty()) return {errc::option_invalid, "backup: name a directory"};
+        if (directory.empty()) return {errc::option_invalid, "backup: no directory was given"};
         if (auto f = files_.make_directory(directory)) return f;
         directory_ = files_.resolve(directory);  // rule: directory-is-fixed
         std::vector<std::string> names;
@@ -197,7 +197,7 @@ private:
         if (other == names.end()) return {};
         return {errc::option_invalid,
                 codecs::concat({"backup: ", directory_, " is not empty: it has ", *other,
-                                "; name a new directory"})};
+                                "; use a new directory"})};
     }
     failure write_list() {
         auto const bytes = group_list::encode(groups_);

@@ -40,7 +40,7 @@ public:
                 std::string const& address) {
         if (auto f = hosting::check_options(options_)) return f;
         auto const directory = target_of(options_.directory);
-        if (directory.empty()) return {errc::option_invalid, "restore: name the host's directory"};
+        if (directory.empty()) return {errc::option_invalid, "restore: no directory was given"};
         bool exists = false;
         if (auto f = check_empty(codecs::from_path(directory), exists)) return f;
         auto [listed, bad] = read_groups(backup_);
@@ -78,7 +78,7 @@ private:
             if (!std::ranges::binary_search(listed, group, {}, &listed_group::group))
                 return {errc::wrong_group,
                         codecs::concat({"restore: ", backup_, " has no group ", group.value,
-                                        "; name only groups of this backup"})};
+                                        "; select only groups that the backup contains"})};
         std::erase_if(listed, [&](listed_group const& g) {
             return !std::ranges::binary_search(wanted, g.group);
         });

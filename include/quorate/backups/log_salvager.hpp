@@ -69,20 +69,21 @@ private:
             return {errc::store_corrupt, "salvage: this log has lost entries; use another member"};
         if (log_.configurations.empty())
             return {errc::configuration_invalid,
-                    "salvage: this log belongs to no cluster yet; use another member"};
+                    "salvage: this node has not joined a cluster yet; use another member"};
         // An older program would offer to skip the acknowledged writes that it does not know.
         auto const level = membership::era_of(log_.configurations.back().payload.view()).level;
         if (auto const known = machine_.traits().commands.level; !levels::covers(known, level))
             return {errc::wrong_policies,
-                    codecs::concat(
-                        {"salvage: the cluster uses ", levels::text(level, " kinds of commands"),
-                         ", and this program knows ", levels::text(known), "; use a newer one"})};
+                    codecs::concat({"salvage: the cluster uses ",
+                                    levels::text(level, " kinds of commands"),
+                                    ", but this program supports only ", levels::text(known),
+                                    "; use a newer program"})};
         // No node has this store, so none accepts what a durable machine commits here.
         if (auto f = machine_.open({~log_.identity.store.high, ~log_.identity.store.low})) return f;
         if (machine_.position().at.index)
             return {errc::option_invalid,
-                    "salvage: the state machine has opened a database that is in use; give it an "
-                    "empty one"};
+                    "salvage: the state machine's database already contains data; give it an empty "
+                    "one"};
         auto [found, bad] = snapshots_.open();
         usable_ = std::move(found.whole);
         core::term_view const held{log_.base, log_.last, log_.terms};
@@ -104,13 +105,13 @@ private:
         }
         if (usable_.empty() && log_.base.index)
             return {why ? why.code : errc::store_corrupt,
-                    codecs::concat({"salvage: no usable snapshot reaches the log", why ? ": " : "",
-                                    why.text, "; use another member"})};
+                    codecs::concat({"salvage: no snapshot covers the compacted log",
+                                    why ? ": " : "", why.text, "; use another member"})};
         turn_.applied = usable_.empty() ? log_index{} : usable_.back().at.index;
         turn_.past = {};
         for (auto const& c : log_.configurations)
             if (c.at.index <= turn_.applied) turn_.past.era = membership::era_of(c.payload.view());
-        return driver::call_machine([] { return "was prepared for the log"; },
+        return driver::call_machine([] { return "was being prepared to replay the log"; },
                                     [&] {
                                         if (usable_.empty()) machine_.renew();
                                         machine_.replace();
@@ -126,7 +127,7 @@ private:
             entry_runs runs;
             bad = store_.read(next(turn_.applied), 1024, 1U << 20U, runs);
             if (!bad && runs.empty())
-                bad = {errc::store_corrupt, "salvage: the log ends too early; use another member"};
+                bad = {errc::store_corrupt, "salvage: the log is incomplete; use another member"};
             for (auto const& entries : runs)
                 for_each_entry(entries, [&](entry_view const& e) {
                     if (!bad) bad = progress_.pass(0);
@@ -183,7 +184,7 @@ private:
         }
         if (unlisted)
             return {errc::machine_failed, codecs::concat({"salvage: ", unlisted->why,
-                                                          "; name the commands to skip: ", all})};
+                                                          "; list the commands to skip: ", all})};
         for (log_index const at : skip)
             if (!has_failed(at))
                 return {errc::option_invalid,

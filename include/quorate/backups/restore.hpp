@@ -93,7 +93,7 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
     auto const before = from.base.configurations.back().payload.view();
     auto const number = membership::next_number_in(before);
     if (!number || member_number_max < number.value)
-        return refuse("the backup has no configuration that can be read, or no number is left");
+        return refuse("the backup's membership is unreadable, or has used all member numbers");
     membership::configuration<Quorum> const first{{alone, {{self, address, number, {}}}},
                                                   std::nullopt,
                                                   {number.value + 1},
@@ -106,7 +106,7 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
         return {restored_node{},
                 {errc::option_invalid,
                  codecs::concat({"restore: skipping ", skip_ahead,
-                                 " ahead would leave too few indexes or terms; choose less"})}};
+                                 " ahead would leave too few indexes or terms; skip fewer"})}};
     log_id const at = *skipped;
     restored_node r{from, {at.term, {}}, self};
     r.head.base = {at, {{at, shared_bytes::copy_of(payload.view())}}};
@@ -202,14 +202,14 @@ inline failure check_empty(std::string const& directory, bool& exists) {
     std::error_code ignored;
     if (std::filesystem::is_symlink(codecs::to_path(directory),
                                     ignored))  // it was resolved as far as it leads
-        return {errc::option_invalid, codecs::concat({"restore: ", directory,
-                                                      " is a link to what is not there: make that "
-                                                      "directory first"})};
+        return {errc::option_invalid,
+                codecs::concat({"restore: ", directory,
+                                " is a broken symbolic link; create its target first"})};
     if (bad) return bad.code == errc::store_not_found ? failure{} : bad;
     auto const something = std::ranges::find_if_not(names, is_nothing);
     if (something == names.end()) return {};
     return {errc::option_invalid, codecs::concat({"restore: ", directory, " is not empty: it has ",
-                                                  *something, "; name a new directory"})};
+                                                  *something, "; use a new directory"})};
 }
 
 /// Moves what was restored to the directory above. The files of the log come last, and the newest
@@ -248,7 +248,7 @@ failure fill_directory(std::string const& directory, Write write) {
     auto const unfinished = codecs::concat({directory, "/", part_directory});
     log_stores::system_files::file lock;
     if (auto f = files.lock(directory + "/lock", lock)) {
-        if (f.code == errc::store_locked) f.text = "restore: another one writes there: " + f.text;
+        if (f.code == errc::store_locked) f.text = "restore: the directory is in use: " + f.text;
         return f;
     }
     bool exists = false;
@@ -273,8 +273,8 @@ failure make_directory(std::string const& directory, Write write) {
     // Another restore would remove what this one writes, and this one would not notice.
     log_stores::system_files::file lock;
     if (auto f = files.lock(unfinished + ".lock", lock)) {
-        if (f.code == errc::store_locked) f.text = "restore: another one writes there: " + f.text;
-        else f.text += "; name an empty directory that is there already, and belongs to this user";
+        if (f.code == errc::store_locked) f.text = "restore: the directory is in use: " + f.text;
+        else f.text += "; choose an existing empty directory that belongs to this user";
         return f;
     }
     std::error_code ignored;
@@ -329,9 +329,10 @@ inline failure check_room(std::filesystem::path directory, std::uint64_t bytes) 
         directory = directory.parent_path();
     auto const room = std::filesystem::space(directory, ec);
     if (ec || bytes <= room.available) return {};
-    return {errc::store_full, codecs::concat({"restore: ", codecs::from_path(directory), " has ",
-                                              std::uint64_t{room.available},
-                                              " bytes left, and the state has ", bytes})};
+    return {errc::store_full,
+            codecs::concat({"restore: ", codecs::from_path(directory), " has ",
+                            std::uint64_t{room.available}, " bytes free, but the backup needs ",
+                            bytes, "; free some space"})};
 }
 
 /// See below. `from` is open, and `name` is for the texts of failures.
@@ -344,8 +345,8 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
     auto const directory = target_of(options.store.directory);
     if (directory.empty() || !options.snapshots.directory.empty())
-        return refuse({errc::option_invalid,
-                       "restore: name the directory of the log, and none for the snapshots"});
+        return refuse(
+            {errc::option_invalid, "restore: set store.directory, and not snapshots.directory"});
     options.store.directory = codecs::from_path(directory);
     bool exists = false;
     if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));

@@ -33,7 +33,7 @@ inline std::string to_text(salvaged const& s) {
            codecs::concat({"salvaged: ", s.state.digest.bytes, " bytes of state, as of entry ",
                            s.state.at.index.value, " of term ", s.state.at.term.value,
                            ", the end of this log\n"}) +
-           "It includes any uncommitted writes, and lacks those that only a later log has.\n";
+           "It includes uncommitted writes, and lacks writes that only other members have.\n";
 }
 
 }  // namespace quorate::inline v1::backups

@@ -37,15 +37,17 @@ public:
     failure open() {
         if (auto f = fill(snapshot_stores::prefix_size)) return f;
         auto const prefix = snapshot_stores::decode_prefix(buffer_);
-        if (!prefix) return damaged("it does not begin like a backup");
+        if (!prefix) return damaged("not a backup, or its header is damaged");
         if (auto f = fill(prefix->size)) return f;
         auto head = snapshot_stores::decode_head(*prefix, buffer_);
         if (!head && prefix->format != snapshot_stores::snapshot_format)
             return {errc::store_version,
                     codecs::concat({from_.name(), ": format version ", prefix->format,
-                                    ", this program knows ", snapshot_stores::snapshot_format})};
+                                    " is not supported (this program reads version ",
+                                    snapshot_stores::snapshot_format,
+                                    "); use the program that wrote it"})};
         if (!head || prefix->format != snapshot_stores::snapshot_format)
-            return damaged("its head is damaged");
+            return damaged("the header is damaged");
         head_ = std::move(*head);
         return {};
     }
@@ -76,7 +78,7 @@ public:
         if (auto f = append(snapshot_stores::foot_size - snapshot_stores::chunk_head_size))
             return f;
         if (snapshot_stores::decode_foot(buffer_) != given.digest())
-            return damaged("its foot is damaged");
+            return damaged("the footer is damaged");
         id_ = {head_.base.at, given.digest()};
         return expect_end();
     }
@@ -91,14 +93,14 @@ private:
         buffer_.resize(have + size);
         std::size_t got = 0;
         if (auto f = from_.read(std::span{buffer_}.subspan(have), got)) return f;
-        return got == size ? failure{} : damaged("it is cut off");
+        return got == size ? failure{} : damaged("the file is truncated");
     }
     /// What follows would be no part of the backup, and a file with such an end is refused, too.
     failure expect_end() {
         buffer_.resize(1);
         std::size_t got = 0;
         if (auto f = from_.read(buffer_, got)) return f;
-        return got == 0 ? failure{} : damaged("more bytes follow behind its end");
+        return got == 0 ? failure{} : damaged("unexpected bytes follow the end of the backup");
     }
     failure damaged(std::string const& why) const {
         return {errc::store_corrupt, codecs::concat({from_.name(), ": ", why})};

@@ -152,9 +152,9 @@ private:
         s.signal.slot().clear();
         if (!check_host()) return release(s);
         if (ec && is_empty(s.group))
-            return retry(
-                s, errc::no_leader,
-                "its creation or move is not finished; call async_drop if it was given up");
+            return retry(s, errc::no_leader,
+                         "the group is still being created or moved; if that was abandoned, drop "
+                         "this replica");
         if (ec) return retry(s, static_cast<errc>(ec.value()), message_of(ec));
         s.state = std::move(state);
         taken_.push_back(&s);
@@ -169,7 +169,7 @@ private:
         auto const pause = pause_before_retry(may_pass ? errc::no_leader : code,
                                               repeatable::counts_once, s.attempts++);
         if (!pause || s.deadline < clock_.now() + *pause) {
-            fail({code, pause ? why + "; repeat the backup, or name the group in `except`" : why},
+            fail({code, pause ? why + "; repeat the backup, or list the group in `except`" : why},
                  s.group);
             return release(s);
         }

@@ -50,12 +50,12 @@ private:
 template <class Make>
 failure load_into_new(Make&& make, trial_state const& s) {
     failure bad;
-    auto const thrown = driver::call_machine([] { return "was constructed for a backup"; },
-                                             [&] {
-                                                 auto machine = make();
-                                                 bad =
-                                                     driver::load_machine(machine, s.in, s.version);
-                                             });
+    auto const thrown =
+        driver::call_machine([] { return "was being constructed to check a backup"; },
+                             [&] {
+                                 auto machine = make();
+                                 bad = driver::load_machine(machine, s.in, s.version);
+                             });
     return thrown ? thrown : bad;
 }
 

@@ -266,7 +266,7 @@ failure disk_log<Files>::repeat(stream_position from, stream_position to) {
         if (stream_.error()) return stream_.error();
         if (bytes.empty())
             return damage_at(stream_, p, next(image_.state.last.index),
-                             "the file became shorter while it was read");
+                             "another program shortened the file while it was being read");
         if (auto f = writer_.write({&bytes, 1}, bytes.size())) return f;
         p = p + bytes.size();
     }
@@ -290,8 +290,8 @@ failure disk_log<Files>::rewrite(log_image& old, work_progress* progress) {
         if (auto f = write_batch()) {
             if (f.code == errc::store_full)
                 f.text +=
-                    "; the log is written anew, since it has format 1, and that needs as much "
-                    "free space as it takes";
+                    "; converting the log from format 1 needs as much free space as the log "
+                    "occupies";
             return f;
         }
         if (progress)

@@ -145,8 +145,8 @@ std::string resolved(std::string path) {
 /// The failure of a store whose files are no longer at their paths.
 inline failure moved_directory(std::string const& directory) {
     return {errc::store_io, directory +
-                                ": the log was moved or removed while the node ran; start the "
-                                "node again with the directory that has the log now"};
+                                ": the log was moved or removed while the node ran; restart the "
+                                "node with the log's current directory"};
 }
 
 /// Warns of optional members of `F::direct_writer` that a log would not use.
@@ -155,8 +155,8 @@ constexpr void warn_of_ignored_writer_members() {
     if constexpr (!direct_files<F> &&
                   !requires { requires !std::same_as<typename Writer::files, F>; })
         QUORATE_WARN_IF_DECLARED(Writer, submit,
-                                 "files: direct_writer is ignored; it must name the policy as "
-                                 "files, and have all that log_stores::direct_files lists");
+                                 "files: direct_writer is ignored; its member type `files` must be "
+                                 "the file policy, and it must satisfy log_stores::direct_files");
     if constexpr (!requires(Writer& w, typename F::file const& lock) { w.keep_locked(lock); })
         QUORATE_WARN_IF_DECLARED(Writer, keep_locked,
                                  "files: keep_locked is ignored; it must be public void "
@@ -194,10 +194,11 @@ constexpr void warn_of_ignored_file_members() {
                                "renamed(std::string)");
     if constexpr (!resolving_files<F> &&
                   !requires { requires !std::same_as<typename F::resolver, F>; })
-        QUORATE_WARN_IF_DECLARED(F, has_moved,
-                                 "files: resolve and has_moved are ignored; they need the policy's "
-                                 "own type as resolver, and public static std::string "
-                                 "resolve(path) and static bool has_moved(file const&)");
+        QUORATE_WARN_IF_DECLARED(
+            F, has_moved,
+            "files: resolve and has_moved are ignored; declare `using resolver` as the policy's "
+            "own type, and public static std::string resolve(path) and static bool has_moved(file "
+            "const&)");
     if constexpr (!measuring_files<F>)
         QUORATE_WARN_IF_PUBLIC(F, free_space,
                                "files: free_space is ignored; it must be public "
@@ -209,13 +210,13 @@ constexpr void warn_of_ignored_file_members() {
 /// Says in our words what a file policy lacks; `wal` calls it.
 template <class F>
 consteval bool check_files() {
-    static_assert(std::copyable<F>, "files: must be a copyable value, a handle to a disk");
+    static_assert(std::copyable<F>, "files: must be copyable; copies share one disk");
     static_assert(
         file_directory<F>,
-        "files: needs make_directory, list, sync_directory, rename and remove -> failure");
-    static_assert(
-        file_bytes<F>,
-        "files: needs a movable F::file and lock, open, write, read, sync and size -> failure");
+        "files: needs make_directory, list, sync_directory, rename and remove, returning failure");
+    static_assert(file_bytes<F>,
+                  "files: needs a movable F::file; lock, open, write, read, sync and size must "
+                  "return failure");
     if constexpr (file_bytes<F>) warn_of_ignored_file_members<F>();
     return true;
 }

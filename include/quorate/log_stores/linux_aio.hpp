@@ -7,7 +7,7 @@
 
 #ifdef __linux__
 namespace quorate::inline v1::log_stores::posix {
-using aio_queue [[deprecated("write uring_queue, of quorate/log_stores/linux_uring.hpp")]] =
+using aio_queue [[deprecated("use uring_queue from quorate/log_stores/linux_uring.hpp")]] =
     uring_queue;
 }  // namespace quorate::inline v1::log_stores::posix
 #endif

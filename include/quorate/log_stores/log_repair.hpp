@@ -143,9 +143,8 @@ template <class Files>
 failure begin_migration(stream_reader<Files> const& stream, log_image& image, found_stream& out) {
     if (image.state.base != log_id{})
         return damage_at(stream, stream.segments().front().base, next(image.state.base.index),
-                         "a log of format 1 begins with its first entry");
-    if (out.note.empty())
-        out.note = "the log had format 1, and was written anew in the present one";
+                         "the first entries of this format 1 log are missing; replace this member");
+    if (out.note.empty()) out.note = "converted the log from format 1 to the current format";
     out.old = std::exchange(image, {});
     image.state = out.old->state;
     image.state.last = {};
@@ -175,7 +174,7 @@ template <class Files>
     }
     auto facts = image.state;
     if (damage) {
-        out.note = damage.text + "; this node gets from the others what it has lost";
+        out.note = damage.text + "; this node will fetch the lost entries from the other members";
         if (auto f = find_facts(stream, found, request, image, std::move(damage), facts)) return f;
     }
     // A log cannot begin with entries whose segments are gone, nor without its first header.

@@ -81,7 +81,7 @@ public:
     void begin_sync() { staged_ = false; }
     failure sync() {
         if (!failed_ && entries_.bytes() > options_.bytes_max)
-            failed_ = {errc::store_full, "bytes_max: the log in memory has outgrown it"};
+            failed_ = {errc::store_full, "the in-memory log is full; raise bytes_max"};
         return failed_;
     }
     void end_sync() {}
@@ -100,13 +100,16 @@ public:
         auto const made = !identity_.node;
         if (failed_) return {{}, failed_};
         if (made && request.mode == open_mode::must_exist)
-            return {{}, {errc::store_not_found, "this store in memory was never made"}};
+            return {{},
+                    {errc::store_not_found,
+                     "the in-memory log store is empty; bootstrap or join a cluster first"}};
         if (made) identity_ = {request.node, request.fresh, {}};
         if (identity_.node != request.node)
-            return {
-                {},
-                {errc::store_foreign, "the store of node " + std::to_string(identity_.node.value) +
-                                          ", not of node " + std::to_string(request.node.value)}};
+            return {{},
+                    {errc::store_foreign,
+                     "this log store belongs to node " + std::to_string(identity_.node.value) +
+                         ", not to node " + std::to_string(request.node.value) +
+                         "; check the node ID"}};
         start_.value += 1;
         auto found = contents();
         found.created = made;

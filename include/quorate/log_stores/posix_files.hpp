@@ -255,12 +255,12 @@ inline failure posix_files::make_directory(std::string const& path) {
 inline failure posix_files::create_directories(std::string const& path) {
     struct ::stat s {};
     if (::stat(path.c_str(), &s) == 0)
-        return S_ISDIR(s.st_mode) ? failure{} : refused(path, "use as a directory", ENOTDIR);
+        return S_ISDIR(s.st_mode) ? failure{} : refused(path, "use it as a directory", ENOTDIR);
     auto const parent = parent_of(path);
-    if (parent == path) return refused(path, "use as a directory", errno);
+    if (parent == path) return refused(path, "use it as a directory", errno);
     if (auto f = create_directories(parent)) return f;
     if (::mkdir(path.c_str(), 0700) != 0 && errno != EEXIST)
-        return refused(path, "make the directory", errno);
+        return refused(path, "create the directory", errno);
     return posix_files{}.sync_directory(parent);
 }
 
@@ -268,7 +268,7 @@ inline failure posix_files::create_directories(std::string const& path) {
 /// made no name there.
 inline failure posix_files::sync_parents(std::string path) {
     struct ::stat below {};
-    if (::stat(path.c_str(), &below) != 0) return refused(path, "use as a directory", errno);
+    if (::stat(path.c_str(), &below) != 0) return refused(path, "use it as a directory", errno);
     while (parent_of(path) != path) {
         path = parent_of(path);
         struct ::stat s {};
@@ -317,7 +317,9 @@ inline failure posix_files::sync_directory(std::string const& path) {
 }
 
 inline failure posix_files::rename(std::string const& from, std::string const& to) {
-    return ::rename(from.c_str(), to.c_str()) == 0 ? failure{} : refused(to, "rename to it", errno);
+    return ::rename(from.c_str(), to.c_str()) == 0
+               ? failure{}
+               : refused(to, "rename a file to this name", errno);
 }
 
 inline failure posix_files::remove(std::string const& path) {
@@ -343,14 +345,13 @@ inline failure posix_files::open_regular(std::string const& path, int flags, cha
     int const careful = flags | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK;
     file f{retried([&] { return ::open(path.c_str(), careful, 0600); }), path};
     if (f.descriptor() < 0 && errno == ELOOP)
-        return {errc::store_io, path + ": is a symbolic link, and must be a regular file"};
+        return {errc::store_io, path + ": is a symbolic link, but must be a regular file"};
     if (f.descriptor() < 0) return not_opened(path, what, errno);
     struct ::stat s {};
-    if (::fstat(f.descriptor(), &s) != 0) return refused(path, "ask for the type", errno);
+    if (::fstat(f.descriptor(), &s) != 0) return refused(path, "get the file type", errno);
     if (!S_ISREG(s.st_mode))
-        return {errc::store_io, path +
-                                    ": is a directory, pipe or device, and must be a regular "
-                                    "file"};
+        return {errc::store_io,
+                path + ": is a directory, pipe or device, but must be a regular file"};
     out = std::move(f);
     return {};
 }
@@ -388,12 +389,15 @@ inline failure posix_files::lock(std::string const& path, file& out) {
     if (int const error = take_lock(f.descriptor())) {
         if (error != EWOULDBLOCK) return refused(path, "lock", error);
         auto const pid = holder(f.descriptor());
-        if (pid == 0) return {errc::store_locked, path + ": held by another process"};
+        if (pid == 0)
+            return {
+                errc::store_locked,
+                path + ": lock held by another process; stop that process, or use another path"};
         auto const* const hint = has_ended(pid)
-                                     ? ", which is in another container, or has ended with a write "
-                                       "that the disk has not finished; try again later"
-                                     : "";
-        return {errc::store_locked, codecs::concat({path, ": held by process ", pid, hint})};
+                                     ? ", which runs in another container, or has exited with a "
+                                       "disk write still in flight; try again later"
+                                     : "; stop that process, or use another path";
+        return {errc::store_locked, codecs::concat({path, ": lock held by process ", pid, hint})};
     }
     // Who held the file may have removed it since this call opened it. Another process would then
     // make a new one, and lock that.
@@ -470,7 +474,7 @@ inline failure posix_files::sync(file& f) {
 
 inline failure posix_files::size(file const& f, std::uint64_t& out) {
     struct ::stat s {};
-    if (::fstat(f.descriptor(), &s) != 0) return refused(f.path(), "ask for the size", errno);
+    if (::fstat(f.descriptor(), &s) != 0) return refused(f.path(), "get the file size", errno);
     out = static_cast<std::uint64_t>(s.st_size);
     return {};
 }

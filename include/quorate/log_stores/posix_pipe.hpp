@@ -53,7 +53,7 @@ public:
                 ::write(descriptor_, bytes.data(), std::min(bytes.size(), posix::call_bytes_max));
             if (n < 0 && errno == EINTR) continue;
             if (n < 0 && errno == EPIPE)
-                return {errc::store_io, name_ + ": its reader has ended, and has not got all"};
+                return {errc::store_io, name_ + ": the reader closed the pipe too early"};
             if (n < 0) return refused("write", errno);
             bytes = bytes.subspan(static_cast<std::size_t>(n));
         }

@@ -206,13 +206,13 @@ private:
     /// Locks the directory and opens the database.
     failure enter(open_mode mode) {
         auto const& path = options_.directory;
-        if (path.empty()) return {errc::option_invalid, "options.store.directory: must be named"};
+        if (path.empty()) return {errc::option_invalid, "options.store.directory: must be set"};
         posix_files files;
         std::vector<std::string> names;
         auto const make = mode == open_mode::create_if_missing;
         if (auto f = make ? files.make_directory(path) : files.list(path, names)) return f;
         if (!make && std::ranges::find(names, "CURRENT") == names.end())
-            return refused(errc::store_not_found, {"there is no store here"});  // and none is made
+            return refused(errc::store_not_found, {"no log was found here"});  // and none is made
         // RocksDB has a lock, too, but its refusal looks like any error of a file.
         if (auto f = files.lock(path + "/quorate.lock", lock_)) return f;
         auto how = options_.database;
@@ -237,13 +237,14 @@ private:
             if (auto f = check(any->status(), "read")) return f;
             if (any->Valid() || request.mode == open_mode::must_exist)
                 return refused(any->Valid() ? errc::store_foreign : errc::store_not_found,
-                               {"a database, but no log of a node"});
+                               {"this RocksDB database contains no Raft log; check the path"});
             owner = {request.node, request.fresh};
         }
         log.identity = {owner.id, owner.store, {}};
         if (owner.id == request.node) return {};
-        return refused(errc::store_foreign, {"the store of node ", owner.id.value, ", not of node ",
-                                             request.node.value});
+        return refused(errc::store_foreign,
+                       {"this data belongs to node ", owner.id.value, ", not to node ",
+                        request.node.value, "; check the node ID and the directory"});
     }
     failure read_entries(work_progress* progress, recovered_log& log) {
         log.last = log.base.index;
@@ -277,8 +278,8 @@ private:
         if (auto f = check(at->status(), "read")) return f;
         auto run = check_run(i, count, shared_bytes::copy_of(all.view()));
         if (!run || (count == 0 && i <= durable_.last))
-            return refused(errc::store_corrupt, {"missing or damaged between log index ", i.value,
-                                                 " and ", i.value + count});
+            return refused(errc::store_corrupt, {"missing or damaged entries between log index ",
+                                                 i.value, " and ", i.value + count});
         if (count != 0) out.push_back(*std::move(run));
         return {};
     }
@@ -291,7 +292,7 @@ private:
         reader in{std::as_bytes(std::span{found})};
         in(value);
         if (!status.ok() || in.done()) return check(status, "read");
-        return refused(errc::store_corrupt, {key, " is damaged"});
+        return refused(errc::store_corrupt, {key, " is damaged; replace this member"});
     }
     failure write(::rocksdb::WriteBatch& batch) {
         // RocksDB would make its next files in another directory (rule: directory-is-fixed).

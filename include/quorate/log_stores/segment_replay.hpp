@@ -97,26 +97,28 @@ failure segment_replay<Files>::check_header(std::size_t k, node_id node,
     if (verdict == segment_verdict::unknown_version)
         return {errc::store_version,
                 codecs::concat({path, ": offset 8: format version ", version,
-                                ", this program knows ", format_version,
-                                "; start the program that wrote it, or replace this "
-                                "node"})};
+                                " is not supported (this program reads version ", format_version,
+                                "); start the program that wrote it, or replace this member"})};
     auto const owner = [](node_id id) {
         return id == owner_host ? "a host of many groups" : codecs::concat({"node ", id.value});
     };
     if (h.begin.state.identity.node != node)
         return {errc::store_foreign,
-                codecs::concat({path, ": the store of ", owner(h.begin.state.identity.node),
-                                ", not of ", owner(node)})};
+                codecs::concat({path, ": this data belongs to ", owner(h.begin.state.identity.node),
+                                ", not to ", owner(node), "; check the ID and the directory"})};
     if (segment_name{h.sequence, h.begin.at} != stream_.segments()[k])
-        return bad("the header is of another segment");
+        return bad("the segment header does not match the file name");
     auto const& s = h.begin.state;
     // replay() trusts the first segment. A log that ends before it begins would be reported as it
     // stands there, and entries that nobody can read would be reported as durable.
     auto const in_order = s.base == s.last || (s.base.index < s.last.index && s.base <= s.last);
-    if (!reached && !in_order) return bad("the log ends before it begins");
+    if (!reached && !in_order) return bad("invalid header: the log ends before it begins");
     if (!reached && h.begin.at == stream_position{} && s.last != log_id{})
-        return bad("the stream begins with a log that is not empty");
-    if (reached && h.begin != *reached) return bad("the segment does not continue the one before");
+        return bad("invalid header: the first segment lists earlier entries");
+    if (reached && h.begin != *reached)
+        return bad(
+            "this segment does not continue the previous one; a file is missing or is from another "
+            "log");
     newest_ = h.begin;
     has_old_format_ = has_old_format_ || version == old_format_version;
     return {};
@@ -139,11 +141,12 @@ failure segment_replay<Files>::read(open_request const& request) {
         auto const is_newest = k + 1 == segments.size();
         end_ = log.run(is_newest ? std::nullopt : std::optional{segments[k + 1].base});
         if (stream_.error()) return stream_.error();
-        if (end_.contradiction) return damage(end_.at, "a record contradicts those before it");
+        if (end_.contradiction)
+            return damage(end_.at, "a record contradicts those before it; replace this member");
         if (is_newest) break;
         // The next segment was made only when everything before its base had been synced.
         if (end_.at != segments[k + 1].base)
-            return damage(end_.at, "damaged, though a later segment proves it was synced");
+            return damage(end_.at, "damaged on disk after it was synced, as a later segment shows");
         checkpoint const reached{end_.at, end_.previous, image_.state};
         if (auto f = check_header(k + 1, request.node, &reached)) return f;
         log.cross();
@@ -161,9 +164,9 @@ template <class Files>
 failure segment_replay<Files>::judge_beginning() const {
     auto const first = stream_.segments().front().base;
     if (first == stream_position{} || !image_.is_hollow()) return {};
-    if (has_rest_) return damage(end_.at, "damaged, or segments before the oldest are missing");
+    if (has_rest_) return damage(end_.at, "damaged, or the oldest segment files are missing");
     return damage_at(stream_, first, next(image_.state.base.index),
-                     "the segments before this one are missing");
+                     "the segment files before this one are missing");
 }
 
 /// What ends the newest segment: a torn tail, which an ordinary crash leaves, or damage to what was
@@ -175,12 +178,13 @@ failure segment_replay<Files>::judge_tail() {
     if (found.witness)
         return damage(
             end_.at,
-            codecs::concat({"damaged, though the batch at offset ",
+            codecs::concat({"damaged on disk after it was synced, as the batch at offset ",
                             segment_header_size + (*found.witness - stream_.segments().back().base),
-                            " proves it was synced"}));
+                            " shows"}));
     has_rest_ = found.garbage;
     if (found.is_torn)
-        note_ = stream_.describe(end_.at) + ": cut a torn tail that was never known to be synced";
+        note_ = stream_.describe(end_.at) +
+                ": dropped an incomplete last write, as is normal after a crash";
     return {};
 }
 

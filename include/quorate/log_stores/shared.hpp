@@ -116,8 +116,9 @@ public:
         if (!image_) return {{}, {errc::store_not_found, "the host does not have this group"}};
         if (request.node != log_->id())
             return {{},
-                    {errc::store_foreign, codecs::concat({"the store of host ", log_->id().value,
-                                                          ", not of node ", request.node.value})}};
+                    {errc::store_foreign,
+                     codecs::concat({"this data belongs to host ", log_->id().value,
+                                     ", not to node ", request.node.value, "; check the ID"})}};
         auto found = image_->log.contents();
         found.identity.node = request.node;
         found.identity.store = image_->store;
@@ -154,8 +155,8 @@ private:
         if (failed_ || bytes <= Log::command_bytes_max) return;
         failed_ = {errc::store_full,
                    codecs::concat({"group ", image_->group.value, " has an entry of ", bytes,
-                                   " bytes, and the log of a host takes at most ",
-                                   Log::command_bytes_max, ": lower entry_bytes_max"})};
+                                   " bytes, but the log of a host accepts at most ",
+                                   Log::command_bytes_max, "; lower entry_bytes_max"})};
     }
     void check_size(log_base const& base) {
         std::size_t bytes = 0;

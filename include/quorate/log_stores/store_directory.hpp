@@ -93,7 +93,7 @@ public:
     failure settle() { return files_.sync_directory(path_); }
 
 private:
-    failure missing() const { return {errc::store_not_found, path_ + ": there is no store here"}; }
+    failure missing() const { return {errc::store_not_found, path_ + ": no log was found here"}; }
     /// Whether the files are those of a host's backup, complete or not (doc/formats/host.md).
     bool holds_host_backup() const {
         bool has_list = false;

@@ -141,10 +141,10 @@ private:
     failure check_options() const {
         if (directory_.empty())
             return {errc::option_invalid,
-                    "the log store needs a directory: name one in options.store.directory"};
+                    "the log store needs a directory: set options.store.directory"};
         if (segment_bytes_ < wal_limits::segment_bytes_min ||
             wal_limits::segment_bytes_max < segment_bytes_)
-            return {errc::option_invalid, "segment_bytes: must be within 8 KiB and 1 TiB"};
+            return {errc::option_invalid, "segment_bytes: must be between 8 KiB and 1 TiB"};
         return {};
     }
 

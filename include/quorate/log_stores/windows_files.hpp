@@ -224,12 +224,12 @@ inline std::string windows_files::to_plain(std::wstring const& full) {
 
 inline failure windows_files::make_directory(std::string const& path) {
     auto const name = to_system(path);
-    if (name.empty()) return windows_error(path, "use as a directory", ::GetLastError());
+    if (name.empty()) return windows_error(path, "use it as a directory", ::GetLastError());
     auto const found = ::GetFileAttributesW(name.c_str());
     if (found != INVALID_FILE_ATTRIBUTES)
         return (found & FILE_ATTRIBUTE_DIRECTORY) != 0
                    ? failure{}
-                   : windows_error(path, "use as a directory", ERROR_DIRECTORY);
+                   : windows_error(path, "use it as a directory", ERROR_DIRECTORY);
     auto const trimmed = path.substr(0, path.find_last_not_of("/\\") + 1);
     auto const slash = trimmed.find_last_of("/\\");
     // That of "C:/data" is "C:/", since "C:" is the present directory there.
@@ -241,7 +241,7 @@ inline failure windows_files::make_directory(std::string const& path) {
     if (auto f = make_directory(parent)) return f;
     auto const error = create_private_directory(trimmed);
     if (error != 0 && error != ERROR_ALREADY_EXISTS)
-        return windows_error(path, "make the directory", error);
+        return windows_error(path, "create the directory", error);
     return sync_directory(parent);
 }
 
@@ -367,7 +367,7 @@ inline failure windows_files::rename(std::string const& from, std::string const&
     auto const name = f.handle() ? to_system(to) : std::wstring{};
     auto error = name.empty() ? ::GetLastError() : give_name(f.handle(), name);
     if (error == ERROR_ACCESS_DENIED) error = replace(f.handle(), to);
-    return error == 0 ? failure{} : windows_error(to, "rename to it", error);
+    return error == 0 ? failure{} : windows_error(to, "rename a file to this name", error);
 }
 
 inline failure windows_files::remove(std::string const& path) {
@@ -378,7 +378,7 @@ inline failure windows_files::remove(std::string const& path) {
     // A directory with files in it would lose its name, and then stay.
     ::DWORD const kind = FILE_ATTRIBUTE_DIRECTORY | FILE_ATTRIBUTE_REPARSE_POINT;
     if ((found.dwFileAttributes & kind) == FILE_ATTRIBUTE_DIRECTORY)
-        return {errc::store_io, path + ": is a directory, and must be a regular file"};
+        return {errc::store_io, path + ": is a directory, but must be a regular file"};
     auto const error = remove(f.handle(), path);
     return error == 0 ? failure{} : windows_error(path, "remove", error);
 }
@@ -407,12 +407,12 @@ inline failure windows_files::open_regular(std::string const& path, ::DWORD acce
     if (!f.handle()) return not_opened(path, what, ::GetLastError());
     ::FILE_ATTRIBUTE_TAG_INFO found{};
     if (!::GetFileInformationByHandleEx(f.handle(), ::FileAttributeTagInfo, &found, sizeof(found)))
-        return windows_error(path, "ask for the type", ::GetLastError());
+        return windows_error(path, "get the file type", ::GetLastError());
     bool const is_reparsed = (found.FileAttributes & FILE_ATTRIBUTE_REPARSE_POINT) != 0;
     if (is_reparsed && IsReparseTagNameSurrogate(found.ReparseTag))
-        return {errc::store_io, path + ": is a symbolic link, and must be a regular file"};
+        return {errc::store_io, path + ": is a symbolic link, but must be a regular file"};
     if ((found.FileAttributes & FILE_ATTRIBUTE_DIRECTORY) != 0)
-        return {errc::store_io, path + ": is a directory, and must be a regular file"};
+        return {errc::store_io, path + ": is a directory, but must be a regular file"};
     // The bytes of such a file are elsewhere, as after a deduplication, and the system finds them.
     if (is_reparsed) f = file{create(path, access, OPEN_EXISTING, 0), path};
     if (!f.handle()) return not_opened(path, what, ::GetLastError());
@@ -458,7 +458,8 @@ inline failure windows_files::lock(std::string const& path, file& out) {
             return windows_error(path, "lock", error);
         auto const who = holder(f.handle());
         return {errc::store_locked,
-                codecs::concat({path, ": held by ", who.empty() ? "another process" : who})};
+                codecs::concat({path, ": lock held by ", who.empty() ? "another process" : who,
+                                "; stop that process, or use another path"})};
     }
     f.is_locked_ = true;
     // Who held the file may have removed it since this call opened it. Another process would then
@@ -560,7 +561,7 @@ inline failure windows_files::sync(file& f) {
 inline failure windows_files::size(file const& f, std::uint64_t& out) {
     ::LARGE_INTEGER found{};
     if (!::GetFileSizeEx(f.handle(), &found))
-        return windows_error(f.path(), "ask for the size", ::GetLastError());
+        return windows_error(f.path(), "get the file size", ::GetLastError());
     out = static_cast<std::uint64_t>(found.QuadPart);
     return {};
 }

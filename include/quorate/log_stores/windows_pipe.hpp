@@ -50,7 +50,7 @@ public:
             if (!::WriteFile(handle_, bytes.data(), size, &n, nullptr)) {
                 auto const error = ::GetLastError();
                 if (error == ERROR_NO_DATA || error == ERROR_BROKEN_PIPE)
-                    return {errc::store_io, name_ + ": its reader has ended, and has not got all"};
+                    return {errc::store_io, name_ + ": the reader closed the pipe too early"};
                 return windows_error(name_, "write", error);
             }
             bytes = bytes.subspan(n);

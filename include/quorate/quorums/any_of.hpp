@@ -38,9 +38,9 @@ struct any_of_head {
 /// message then shows this name, which says what is wrong.
 [[noreturn]] inline void
 systems_may_be_united_only_if_all_commit_quorums_meet_all_election_quorums() {
-    refuse(std::invalid_argument{
-        "quorate: systems may be united only if every commit quorum of one meets every "
-        "election quorum of the others"});
+    refuse(
+        std::invalid_argument{"quorate: any_of requires that every commit quorum of each system "
+                              "intersects every election quorum of the others"});
 }
 
 }  // namespace quorate::inline v1::quorums
@@ -56,7 +56,7 @@ namespace quorate::inline v1 {
 /// all united with the majority of all but x is just the majority of all but x.
 template <quorum_system... Parts>
 class any_of : public quorums::composed_name<quorums::any_of_head, Parts...> {
-    static_assert(sizeof...(Parts) > 1, "any_of: of two systems or more");
+    static_assert(sizeof...(Parts) > 1, "any_of: needs at least two quorum systems");
     using all = quorums::parts<Parts...>;
 
 public:

@@ -178,7 +178,7 @@ constexpr std::uint64_t commit_index_by_definition(Q const& q, Held const& held)
 /// some members is their set.
 template <quorum_rule Q, held_by_slot Held>
 constexpr std::uint64_t commit_index_by_selection(Q const& q, Held const& held) {
-    static_assert(quorum_members_max <= 32, "a weight has one bit for each slot");
+    static_assert(quorum_members_max <= 32, "quorum_members_max must be at most 32");
     auto const count = static_cast<std::size_t>(std::ranges::size(q.members()));
     if (count <= sorted_values_max) return commit_index_by_definition(q, held);
     weighed_value values[quorum_members_max];

@@ -66,8 +66,8 @@ namespace quorate::inline v1::quorums {
 /// message then shows this name, which says what is wrong.
 [[noreturn]] inline void the_commit_and_elect_thresholds_together_must_exceed_the_total() {
     refuse(std::invalid_argument{
-        "quorate: a commit and an elect threshold must each be from 1 to the total, and "
-        "together exceed it, or what was written could be missed"});
+        "quorate: the commit and elect thresholds must each be from 1 to the total, and their sum "
+        "must exceed the total, or a new leader could miss committed writes"});
 }
 
 /// Gives back thresholds that fit; calls the function above for others.

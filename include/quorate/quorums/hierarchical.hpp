@@ -36,9 +36,9 @@ struct hierarchical_head {
 /// Not constexpr, so that a constant expression that calls it does not compile: the compiler's
 /// message then shows this name, which says what is wrong.
 [[noreturn]] inline void groups_must_be_1_to_8_of_members_that_are_all_different() {
-    refuse(std::invalid_argument{
-        "quorate: a hierarchical system has 1 to 8 groups, of at most 32 members that are all "
-        "different"});
+    refuse(
+        std::invalid_argument{"quorate: a hierarchical system needs 1 to 8 groups, with at most 32 "
+                              "members in total and no member listed twice"});
 }
 
 }  // namespace quorate::inline v1::quorums

@@ -32,7 +32,7 @@ namespace quorate::inline v1::quorums {
 /// message then shows this name, which says what is wrong.
 [[noreturn]] inline void a_constant_expression_decides_about_at_most_12_members() {
     refuse(std::length_error{
-        "quorate: in a constant expression quorum systems are decided about up to 12 members"});
+        "quorate: check quorum systems of more than 12 members at run time, not in constexpr"});
 }
 
 /// Can the sets of so many nodes be asked about one by one? A constant expression with more than 12

@@ -45,7 +45,7 @@ namespace quorate::inline v1 {
 /// of {a, b, c, d} does not have.
 template <quorum_system... Parts>
 class joint : public quorums::composed_name<quorums::joint_head, Parts...> {
-    static_assert(sizeof...(Parts) > 1, "joint: of two systems or more");
+    static_assert(sizeof...(Parts) > 1, "joint: needs at least two quorum systems");
     using all = quorums::parts<Parts...>;
 
 public:

@@ -40,7 +40,7 @@ namespace quorate::inline v1 {
 /// sleeps. So the node needs a clock that counts sleep, such as `clocks::boottime`.
 template <encodable_quorum Rule>
 class leased : public quorums::composed_name<quorums::leased_head, Rule> {
-    static_assert(!quorums::lease_holder<Rule>, "leased: the rule holds a lease already");
+    static_assert(!quorums::lease_holder<Rule>, "leased: the inner system already has a lease");
 
 public:
     /// A longer one would keep the next leader from committing for as long.
@@ -52,7 +52,7 @@ public:
     /// would end the lease unnoticed.
     constexpr leased(Rule rule, duration lease) : rule_{std::move(rule)}, lease_{lease} {
         if (!is_lawful(lease))
-            quorums::refuse(std::invalid_argument{"leased: a lease lasts 0 to 10 seconds"});
+            quorums::refuse(std::invalid_argument{"leased: a lease must be 0 to 10 seconds"});
     }
     /// leased<majority>::of(members, 750ms): the inner rule over these members.
     template <quorums::member_list R>

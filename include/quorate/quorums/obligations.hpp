@@ -205,25 +205,26 @@ constexpr bool lawful(Q const& q) {
     auto const apart = [&](std::string_view does, std::string_view and_does, std::string_view so) {
         if (b.answer == verdict::too_large)
             return std::string{"cannot decide whether every set that "}.append(does) +
-                   " meets every set that " + std::string{and_does} +
-                   ": too many members for a system without a closed form";
+                   " intersects every set that " + std::string{and_does} +
+                   ": the system has too many members to check every set; use fewer members";
         return first + " " + std::string{does} + " and " + second + " " + std::string{and_does} +
-               ", and they share no node: " + std::string{so};
+               ", but they share no node: " + std::string{so};
     };
     switch (b.which) {
         case law::pure:
             return first +
-                   " is answered now so, now otherwise: a rule must depend on nothing but the set";
+                   " gets different answers on repeated calls: a rule must depend only on the set";
         case law::blind_to_strangers:
-            return first + " decides otherwise with nodes that are no members";
+            return first + " is judged differently with non-members, which must not count";
         case law::upward_closed:
             if (b.answer == verdict::too_large)
-                return "cannot decide whether a superset of a quorum always is one: more than 16 "
-                       "members and no gates()";
+                return "cannot check that every superset of a quorum is a quorum: a system with "
+                       "more than 16 members needs gates()";
             return first + " " + verb + " but the larger " + second +
-                   " does not: a superset of a quorum must be one";
-        case law::all_commit: return "all members together, " + first + ", do not commit";
-        case law::all_elect: return "all members together, " + first + ", do not elect";
+                   " does not: a superset of a quorum must be a quorum";
+        case law::all_commit: return "all members together, " + first + ", are not a commit quorum";
+        case law::all_elect:
+            return "all members together, " + first + ", are not an election quorum";
         case law::commit_meets_election:
             return apart("commits", "elects", "the new leader would miss what was committed");
         case law::elections_meet:
@@ -256,23 +257,23 @@ namespace quorate::inline v1::quorums {
 // Not constexpr, so that a constant expression that calls one of these does not compile: the
 // compiler's message then shows its name, which says what is wrong.
 [[noreturn]] inline void a_quorum_rule_must_count_no_slots_but_those_of_its_members() {
-    refuse(std::logic_error{"quorate: a quorum rule must count no slots but those of its members"});
+    refuse(std::logic_error{"quorate: a quorum rule must count only the slots of its members"});
 }
 [[noreturn]] inline void
 a_superset_of_a_quorum_must_be_a_quorum_and_nothing_but_the_set_may_matter() {
     refuse(std::logic_error{
-        "quorate: a superset of a quorum must be a quorum, and nothing but the set may matter"});
+        "quorate: a superset of a quorum must be a quorum, and only the set may matter"});
 }
 [[noreturn]] inline void all_members_together_must_commit_and_elect() {
     refuse(std::logic_error{"quorate: all members together must commit and elect"});
 }
 [[noreturn]] inline void every_commit_quorum_must_meet_every_election_quorum_or_commits_are_lost() {
-    refuse(std::logic_error{"quorate: every commit quorum must meet every election quorum"});
+    refuse(std::logic_error{"quorate: every commit quorum must intersect every election quorum"});
 }
 [[noreturn]] inline void
 every_two_election_quorums_must_meet_or_two_leaders_win_one_sequential_term() {
     refuse(std::logic_error{
-        "quorate: every two election quorums must meet, or two leaders win one sequential term"});
+        "quorate: with sequential terms, any two election quorums must intersect"});
 }
 
 }  // namespace quorate::inline v1::quorums
@@ -323,20 +324,20 @@ consteval bool check_fixed_quorum() {
     if constexpr (fixed_quorum<Q>) {
         constexpr auto laws = broken_laws<Terms>(Q{});
         static_assert(!laws.breaks(law::blind_to_strangers),
-                      "quorum_system: its rule counts slots that are not its members'; let it look "
-                      "at set & slot_set::first(members().size()) only");
+                      "quorum_system: the rule counts slots that belong to no member; use only set "
+                      "& slot_set::first(members().size())");
         static_assert(!laws.breaks(law::upward_closed),
-                      "quorum_system: a superset of one of its quorums is no quorum; a rule must "
-                      "not refuse a set for having more members");
+                      "quorum_system: a superset of a quorum is not a quorum; a rule must not "
+                      "reject a set for having more members");
         static_assert(!laws.breaks(law::all_commit) && !laws.breaks(law::all_elect),
-                      "quorum_system: all its members together do not commit or do not elect; let "
-                      "them, or nobody ever decides");
+                      "quorum_system: the set of all members must be a commit quorum and an "
+                      "election quorum, or the cluster can never make progress");
         static_assert(!laws.breaks(law::commit_meets_election),
-                      "quorum_system: a commit quorum and an election quorum of it share no node; "
-                      "let every two meet, or a new leader misses what was committed");
+                      "quorum_system: a commit quorum and an election quorum share no node; make "
+                      "them intersect, or a new leader could miss committed writes");
         static_assert(!laws.breaks(law::elections_meet),
-                      "quorum_system: two election quorums of it share no node, and two leaders "
-                      "could win one sequential term; use distinct_terms or let every two meet");
+                      "quorum_system: two election quorums share no node, so a term could have two "
+                      "leaders; make them intersect, or use distinct_terms");
     }
     return true;
 }

@@ -50,7 +50,7 @@ template <encodable_quorum... Kinds>
 class one_of : public quorums::composed_name<quorums::one_of_head, Kinds...> {
     static_assert((quorum_system<Kinds> && ...), "one_of: each kind must be a quorum system");
     static_assert(((quorums::times_listed<Kinds, Kinds...> == 1) && ...),
-                  "one_of: each kind stands in the list once");
+                  "one_of: each kind must be listed only once");
 
 public:
     /// The default value of the first kind.

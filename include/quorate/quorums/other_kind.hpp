@@ -19,10 +19,10 @@ concept other_kind_than =
 /// Does not compile.
 template <class Given, class Needed>
 constexpr Needed& refuse_kind(Needed& needed) {
-    static_assert(std::same_as<Given, Needed>,
-                  "quorum: this value has another type than the quorum system that is needed here; "
-                  "make one of the type that the policies name, such as Node::quorum::of(members), "
-                  "or change `using quorum` there");
+    static_assert(
+        std::same_as<Given, Needed>,
+        "quorum: this value is not of the quorum system type that the policies name; create it "
+        "with Node::quorum::of(members), or change `using quorum` in the policies");
     return needed;
 }
 

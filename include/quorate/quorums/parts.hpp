@@ -31,7 +31,7 @@ namespace quorate::inline v1::quorums {
 template <quorum_system... Parts>
 class parts {
     static_assert(!(lease_holder<Parts> || ...),
-                  "a lease holds for a whole system: write leased<joint<A, B>>, not "
+                  "a lease applies to a whole quorum system: write leased<joint<A, B>>, not "
                   "joint<leased<A>, B>");
 
 public:

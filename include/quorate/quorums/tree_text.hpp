@@ -360,23 +360,23 @@ inline char const* to_string(tree_fault f) {
         case tree_fault::unknown_name:
             return "unknown member: here a member is a number from 1 or a letter from a to z";
         case tree_fault::member_twice:
-            return "this member stands twice in one list; give it a weight instead";
+            return "this member appears twice in one list; give it a weight instead";
         case tree_fault::zero_weight: return "a weight must not be 0";
         case tree_fault::number_too_large: return "this number is larger than 4294967295";
         case tree_fault::threshold_out_of_reach:
             return "this threshold must be from 1 to the total weight of its list";
         case tree_fault::weights_too_large:
-            return "the weights of this list sum up to more than 65535";
-        case tree_fault::too_deep: return "rules nest deeper than 8";
+            return "the weights of this list add up to more than 65535";
+        case tree_fault::too_deep: return "rules are nested more than 8 levels deep";
         case tree_fault::too_many_gates: return "more than 96 rules and weighted members";
         case tree_fault::too_many_members: return "more than 32 members";
         case tree_fault::idle_member:
-            return "every member must stand in a rule, and every rule have members";
-        case tree_fault::unlawful: return "the system breaks the law of quorums";
+            return "every member must appear in a rule, and every rule must have members";
+        case tree_fault::unlawful:
+            return "every commit quorum must intersect every election quorum";
         case tree_fault::undecidable:
-            return "the system is too large to decide whether every commit quorum meets every "
-                   "election quorum; let no "
-                   "member stand in two places";
+            return "the system is too large to check that every commit quorum intersects every "
+                   "election quorum; list each member only once";
     }
     return "unknown fault";
 }
@@ -396,12 +396,12 @@ inline std::string to_text(tree_error const& error, std::string_view text) {
     if (error.fault == tree_fault::unlawful)
         return out + ": " + to_text(error.shown.nodes(), error.shown.first()) + " commits and " +
                to_text(error.shown.nodes(), error.shown.second()) +
-               " elects, and they share no node";
+               " elects, but they share no node";
     bool const expects =
         tree_fault::expected_rule <= error.fault && error.fault <= tree_fault::expected_end;
     if (!expects && error.fault != tree_fault::unknown_name) return out;
     auto rest = text.substr(error.position);
-    if (rest.empty()) return out + ", found the end";
+    if (rest.empty()) return out + ", found the end of the text";
     rest = rest.substr(0, std::min<std::size_t>(rest.find_first_of(" ,():{}\n"), 20));
     return out + ", found \"" + std::string{rest.empty() ? text.substr(error.position, 1) : rest} +
            "\"";

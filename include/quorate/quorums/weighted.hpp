@@ -34,7 +34,7 @@ struct weight_of {
 /// Not constexpr, so that a constant expression that calls it does not compile: the compiler's
 /// message then shows this name, which says what is wrong.
 [[noreturn]] inline void weights_must_be_positive_and_sum_up_to_at_most_65535() {
-    refuse(std::invalid_argument{"quorate: weights must be positive and sum up to at most 65535"});
+    refuse(std::invalid_argument{"quorate: weights must be positive and add up to at most 65535"});
 }
 
 }  // namespace quorate::inline v1::quorums

@@ -37,10 +37,9 @@ inline std::string describe(finding const& f, std::size_t nodes = 0) {
     auto const out = f.violation + "\n" + story(f.least, nodes);
     if (f.repeats) return out;
     return out +
-           "\nThis run went another way the second time: something depends on more than the seed "
-           "and the "
-           "commands\n(a static variable, the time, an address), so only the whole campaign shows "
-           "it again.";
+           "\nThis run behaved differently when repeated, so only the whole campaign reproduces "
+           "it.\nSomething depends on more than the seed and the commands: a static variable, the "
+           "time or an address.";
 }
 
 /// Runs seeds, one after the other, until an oracle objects. The failing run is then cut down, and

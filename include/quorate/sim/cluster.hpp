@@ -446,7 +446,7 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     auto& h = hosts_[n];
     if (!h.process) return;
     if (auto const much = h.use(oracle_.at(n)).excess(); h.started && !much.empty())
-        oracle_.fail_at(n, "O14: its disk holds " + much);
+        oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);
     network_.process_ended(n);
     if (h.process->writes_in_flight != 0) ++h.disk.direct.crashes;
     // Sometimes the node is destroyed before its executor, sometimes after it: programs do both.
@@ -488,11 +488,11 @@ void basic_cluster<Subject>::check_end() {
     for (std::size_t n = 1; n <= size(); ++n) {
         if (!alive(n) || gave_up(n) || rotten(n)) continue;
         auto const much = hosts_[n].excess_at_rest(oracle_.at(n), status(n), options_);
-        if (!much.empty()) oracle_.fail_at(n, "O14: its disk holds " + much);
+        if (!much.empty()) oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);
         auto now = status(n);
         now.pending_reads -= history_.waiting_at(run_of(n));
         if (auto const held = what_is_held(now); !held.empty())
-            oracle_.fail_at(n, "O12: holds " + held + ", and nobody asks for anything");
+            oracle_.fail_at(n, "O12: still holds " + held + ", although no request is pending");
     }
     for (std::size_t n = 1; n <= size(); ++n) {
         end_process(n);

@@ -60,25 +60,25 @@ public:
                                              whole_.end(), is_extra));
         if (extra <= 3) return {};
         return std::to_string(whole_.size()) + " snapshots, and " + std::to_string(unfinished_) +
-               " that are not whole";
+               " incomplete ones";
     }
 
     /// The same of a node that has had nothing to do for a while.
     std::string excess_at_rest(node_status const& now, cluster_options const& o) const {
-        if (aside_ != 0) return std::to_string(aside_) + " segments for a repair that is over";
+        if (aside_ != 0) return std::to_string(aside_) + " segments of a finished repair";
         auto const base = log_index{shadow_.staged().base};
         // One that is newer came in vain: the log has brought what is in it.
         auto const counted = std::ranges::count_if(
             whole_, [&](snapshot_id const& id) { return id.at.index <= now.snapshots.newest; });
         if (2 <= counted && base < whole_.back().at.index)
-            return "a log from " + number(base) + " on, and its oldest snapshot is of " +
+            return "a log from " + number(base) + " on, but its oldest snapshot covers " +
                    number(whole_.back().at.index);
         auto const grown = shadow_.staged().bytes_between(now.snapshots.newest, now.applied);
         // After one that could not be made comes a pause.
         auto const pauses = now.snapshots.failure.text.starts_with("no snapshot was made");
         auto const most = std::max(o.snapshot_log_bytes, now.snapshots.bytes);
         if (!pauses && most + 5 * (most / 4) <= grown)
-            return std::to_string(grown) + " bytes of the log behind its newest snapshot";
+            return std::to_string(grown) + " bytes of the log after its newest snapshot";
         auto const unused = std::ranges::count_if(
             segments_ | std::views::drop(1),
             [&](segment const& g) { return g.last_before && g.last_before <= base; });

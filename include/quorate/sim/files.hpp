@@ -108,7 +108,7 @@ public:
         if (is_short()) return shortage(path);
         if (dies()) return dead();
         auto const [held, fresh] = disk_->locks_.emplace(path, process_);
-        if (!fresh) return {errc::store_locked, path + ": held by another process"};
+        if (!fresh) return {errc::store_locked, path + ": lock held by another process"};
         out = file{};
         out.body_ = disk_->open_or_create(path);
         out.lock_ = path;
@@ -169,7 +169,7 @@ public:
     }
 
 private:
-    static failure dead() { return {errc::store_io, "this process is dead"}; }
+    static failure dead() { return {errc::store_io, "the simulated process has crashed"}; }
     /// Why nothing becomes durable now, if that is so.
     failure sync_fault(file& f) {
         if (dies()) return dead();

@@ -79,7 +79,7 @@ public:
     }
     void end_write(std::uint64_t number, error_code const& ec, result const& told) {
         auto& o = operations_[number - 1];
-        if (o.end != ending::open) return fail(number, "ended twice");
+        if (o.end != ending::open) return fail(number, "completed twice");
         switch (outcome_of(ec)) {
             case outcome::rejected:
                 o.end = ending::rejected;
@@ -100,7 +100,7 @@ public:
     }
     void end_read(std::uint64_t number, error_code const& ec, place told, answer a) {
         auto& o = operations_[number - 1];
-        if (o.end != ending::open) return fail(number, "ended twice");
+        if (o.end != ending::open) return fail(number, "completed twice");
         o.end = ec ? ending::rejected : ending::applied;
         if (ec) {
             ++totals_.reads_failed;
@@ -129,7 +129,7 @@ public:
             if (o.is_weak && is_apart(o.where->node)) continue;
             fail(i + 1, std::string{o.write ? "(a write" : "(a read"} + " at node " +
                             std::to_string(o.where->node) +
-                            ") never ended, although its node lives");
+                            ") never completed, although its node is running");
         }
     }
     /// How many reads from a position wait there.
@@ -165,10 +165,9 @@ public:
             }
             auto const r = testing::check_linearizable<model>(asked);
             if (r.is == testing::verdict::not_linearizable)
-                fail(r.culprits.empty() ? 0 : numbers[r.culprits.front()],
-                     "fits nowhere: not linearizable");
+                fail(r.culprits.empty() ? 0 : numbers[r.culprits.front()], "is not linearizable");
             if (r.is == testing::verdict::unknown)
-                oracle_.fail("O10: too much at once to judge: is it linearizable?");
+                oracle_.fail("O10: too many concurrent operations to check linearizability");
         }
     }
     /// The state that every node must have at the end, as its machine saves it.
@@ -233,7 +232,7 @@ private:
             auto const number = all[results_.size()];
             if (number == 0 || operations_.size() < number) {
                 oracle_.fail("O10: command " + std::to_string(number) +
-                             " is committed, and nobody asked for it");
+                             " is committed, but no client proposed it");
                 results_.push_back({model_.at().after(number), {}});
             } else {
                 results_.push_back(model_.apply({number, operations_[number - 1].asked},
@@ -243,9 +242,9 @@ private:
     }
     void check_chain(std::uint64_t number, place told) {
         follow();
-        if (told.count > results_.size()) return fail(number, "saw what nobody committed");
+        if (told.count > results_.size()) return fail(number, "saw uncommitted commands");
         if (told.count != 0 && !(results_[told.count - 1].at == told))
-            fail(number, "saw another history");
+            fail(number, "saw a history that differs from the committed one");
     }
     /// Results that have no == are compared by their encoding.
     template <class T>
@@ -258,10 +257,10 @@ private:
         check_chain(number, r.at);
         auto const& all = oracle_.committed_commands();
         if (place == 0 || place > all.size() || all[place - 1] != number)
-            return fail(number, "was acknowledged at a place where it does not stand");
-        if (place <= o.floor) fail(number, "stands before what was known when it began");
+            return fail(number, "was acknowledged with the wrong log position");
+        if (place <= o.floor) fail(number, "is ordered before an already completed operation");
         if (!same(results_[place - 1].told, r.told))
-            fail(number, "was told another result than its place has");
+            fail(number, "returned a result that differs from the model's");
         note(o, place);
     }
     /// A client was told of this place.

@@ -182,7 +182,7 @@ inline std::string describe(node_status const& s) {
            number(s.leader) + "; its log has " + number(s.base) + " to " + number(s.last_index) +
            ", committed to " + number(s.commit) + ", applied to " + number(s.applied) +
            (snapshots.from
-                ? "; receives a snapshot of node " + number(snapshots.from) + ": " +
+                ? "; receiving a snapshot from node " + number(snapshots.from) + ": " +
                       std::to_string(snapshots.done) + " of " + std::to_string(snapshots.of)
                 : "");
 }

@@ -149,7 +149,7 @@ private:
             for (std::size_t b = 1; b <= c_.size(); ++b)
                 if (c_.net().is_cut(a, b)) cut += " " + std::to_string(a) + ">" + std::to_string(b);
         auto text = "O11: " + what + " although nodes " + who + " reach each other" +
-                    (cut.empty() ? "" : "; cut are" + cut);
+                    (cut.empty() ? "" : "; broken links:" + cut);
         for (std::size_t n = 1; n <= c_.size(); ++n)
             if (c_.alive(n))
                 text += "\n  node " + std::to_string(n) + ": " + describe(c_.status(n));
@@ -214,8 +214,8 @@ private:
             c_.run_for(timeout_);
         if (c_.failed() || !prefers_another(c_.leader())) return;
         missed(c_.leader() == 0
-                   ? "nobody leads"
-                   : "a voter of a higher priority than the leader's does not take over");
+                   ? "there is no leader"
+                   : "a voter with a higher priority than the leader does not take over");
     }
 
     /// One try: whether a write succeeds at a node that the leader reaches.
@@ -251,7 +251,7 @@ private:
         auto const there = reach(leader) & judged_ & members(leader);
         if (core_.contains(leader - 1) && !((core_ & members(leader)) - there).empty())
             return false;
-        unequal_ = "a change of the membership has no end";
+        unequal_ = "a membership change never completes";
         if (c_.oracle().configuration_at(leader)->goal || !members(leader).contains(leader - 1))
             return false;
         auto const goal = c_.clients().final_state();
@@ -263,11 +263,11 @@ private:
             bool const has_log = disk.log == log;
             same = has_log && !disk.repairs() && saves(n, goal);
             auto const who = "node " + std::to_string(n);
-            unequal_ = who + (!has_log ? " does not get the leader's log"
-                              : disk.repairs()
-                                  ? " has the leader's log, and does not end its repair"
-                                  : " has the leader's log, but its machine saves other bytes "
-                                    "than it should");
+            unequal_ =
+                who + (!has_log ? " does not get the leader's log"
+                       : disk.repairs()
+                           ? " has the leader's log, but does not finish its repair"
+                           : " has the leader's log, but its state differs from the expected one");
         }
         return same;
     }
@@ -280,7 +280,7 @@ private:
             same = !ec && std::ranges::equal(told.view(), goal.view());
         });
         if (c_.run_while(std::chrono::seconds{20}, [&] { return !waiting; })) return same;
-        missed("a read at a healthy node has no end");
+        missed("a read at a healthy node never completes");
         c_.end_process(n);  // the handler refers to this frame
         return false;
     }
@@ -302,7 +302,7 @@ private:
         if (c_.failed()) return;
         if (c_.leader() != leader) return missed("the leader changes");
         if (auto const now = highest_term(); now != before)
-            return missed("the term moves on from " + std::to_string(before.value) + " to " +
+            return missed("the term rises from " + std::to_string(before.value) + " to " +
                           std::to_string(now.value));
     }
     /// Whether this leader reaches a node to which it would hand over by itself.
@@ -347,7 +347,7 @@ private:
     Cluster& c_;
     duration timeout_;
     slot_set core_;
-    std::string unequal_ = "the nodes do not become equal";
+    std::string unequal_ = "the replicas do not converge";
     slot_set judged_;  ///< all is asked of these; the others may still meet faults
 };
 

@@ -379,7 +379,7 @@ private:
         dest.last_heard = packed;
         auto p = std::move(packed).open();
         if (!p)
-            return oracle_.fail("codec: a parcel from node " + std::to_string(from) +
+            return oracle_.fail("codec: a message from node " + std::to_string(from) +
                                 " does not decode");
         world_.fold((from << 16U) ^ (to << 8U) ^ packed.kind ^ (p->message.term.value << 24U));
         dest.how->on_parcel(dest.endpoint, std::move(*p), c);
@@ -467,7 +467,7 @@ private:
         auto const& dest = ports_[target];
         bool const reachable = answers(node, target);
         auto const why = reachable ? shake_hands(from, dest, id, true)
-                                   : failure{errc::node_not_found, "nobody answers at " + address};
+                                   : failure{errc::node_not_found, "no node answers at " + address};
         auto const who = transports::to_peer(reachable ? dest.self : local_identity{}, address);
         from.how->on_answer(from.endpoint, id, who, why);
     }
@@ -480,11 +480,11 @@ private:
                     "the certificate of node " + std::to_string(one->owner->node) + " has expired"};
         auto const hello = transports::decode_hello(
             transports::encode(transports::hello{{}, from.group, to, from.self, only_asks}));
-        if (!hello) return {errc::frame_corrupt, "a hello does not decode"};
+        if (!hello) return {errc::frame_corrupt, "a handshake does not decode"};
         transports::hello_reply reply{transports::judge(dest.self, dest.group, *hello),
                                       {{}, dest.group, {}, dest.self}};
         auto const answer = transports::decode_hello_reply(transports::encode(reply));
-        if (!answer) return {errc::frame_corrupt, "a hello's answer does not decode"};
+        if (!answer) return {errc::frame_corrupt, "a handshake reply does not decode"};
         return transports::judge_reply(from.self, from.group, to, *answer);
     }
 

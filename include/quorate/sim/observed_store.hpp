@@ -228,7 +228,7 @@ private:
                     return oracle_->fail("recovery: an entry is damaged");
                 for_each_entry(run, [&](entry_view const& e) {
                     if (!(stamp_of(e) == log[e.header.index.value - 1]))
-                        oracle_->fail("recovery: an entry is another");
+                        oracle_->fail("recovery: an entry differs from what was written");
                     i = next(e.header.index);
                 });
             }

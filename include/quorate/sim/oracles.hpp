@@ -83,7 +83,7 @@ inline std::string judge_disks(std::vector<shadow> const& shadows,
         return s.store() == m.store && !s.durable().repairs() && !has_it;
     };
     auto const line = "O5: entry " + std::to_string(committed.size()) +
-                      " is committed, and nodes without it on their disks can elect";
+                      " is committed, but nodes without it on their disks can elect";
     auto const end = [](std::vector<stamp> const& log) {
         return std::pair{log.empty() ? term{} : log.back().term, log.size()};
     };
@@ -99,7 +99,7 @@ inline std::string judge_disks(std::vector<shadow> const& shadows,
                    end(s.durable().log) <= end(mine.log);
         };
         if (known[mine.log[mine.configurations.back() - 1].configuration].now.elects(votes))
-            return "node " + std::to_string(n) + ": " + line + " this one";
+            return "node " + std::to_string(n) + ": " + line + " this node";
     }
     // By the newest configuration they must not, whatever their logs say.
     return newest != 0 && known[newest].now.elects(lacks) ? line : "";
@@ -232,7 +232,7 @@ public:
         // While it repairs its log it may also begin anew behind a snapshot that the log lacks.
         bool const has_better = s.durable().repairs() && !s.durable().has(found.base);
         if (!lost.is_damaged(node) && !has_better)
-            return fail_at(node, "recovery: lost entries of a sound disk: " + s.unexplained(found));
+            return fail_at(node, "recovery: lost entries, disk intact: " + s.unexplained(found));
         if (!s.durable().repairs()) ++repairs.begun;
         lost.keep(identity(node), s.durable().log);
         judge(node, "O6", s.lose(found, std::move(log)));
@@ -323,8 +323,8 @@ public:
             at && at.value <= s.log.size() && s.log[at.value - 1].configuration != 0 &&
             known_[s.log[at.value - 1].configuration] == known_configuration{asked, std::nullopt};
         if (!is_it)
-            fail_at(node, "O9: says that a change is done at " + std::to_string(at.value) +
-                              ", and it is not");
+            fail_at(node, "O9: reports a membership change as complete at " +
+                              std::to_string(at.value) + ", but it is not");
     }
 
     /// O10: no command is committed of which a client was told that it is rejected.
@@ -332,7 +332,7 @@ public:
     void check_commands(Rejected&& is_rejected) {
         for (auto c : commands_.in_order)
             if (is_rejected(c))
-                fail("O10: command " + std::to_string(c) + " was rejected and yet committed");
+                fail("O10: command " + std::to_string(c) + " was rejected, but is committed");
     }
 
     snapshot_counts snapshots;  ///< which the nodes have told of

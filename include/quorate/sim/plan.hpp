@@ -224,27 +224,27 @@ inline std::string describe(plan const& p) {
     auto const& c = p.cluster;
     std::string out =
         std::to_string(c.nodes) + " nodes, " + std::to_string(c.members) +
-        " of them first members, clients " + std::to_string(p.clients) + ", of 1000 messages " +
+        " of them initial members, clients " + std::to_string(p.clients) + ", per 1000 messages " +
         std::to_string(p.network.loss) + " lost, " + std::to_string(p.network.duplicate) +
-        " doubled, " + std::to_string(p.network.straggle) + " late; " +
+        " duplicated, " + std::to_string(p.network.straggle) + " late; " +
         (p.network.bytes_per_ms == 0 ? std::string{}
-                                     : std::to_string(p.network.bytes_per_ms) + " bytes a ms; ") +
-        "delay to " + us(p.network.delay_most) + ", cpu to " + us(c.cpu.most) + ", disk to " +
-        us(c.disk.most) +
-        (c.machine ? ", machine apart to " + us(c.machine->most) : std::string{}) + ", drift to " +
-        std::to_string(c.drift_ppm_most) + " ppm; segments " +
+                                     : std::to_string(p.network.bytes_per_ms) + " bytes per ms; ") +
+        "delay up to " + us(p.network.delay_most) + ", CPU up to " + us(c.cpu.most) +
+        ", disk up to " + us(c.disk.most) +
+        (c.machine ? ", state machine thread up to " + us(c.machine->most) : std::string{}) +
+        ", drift up to " + std::to_string(c.drift_ppm_most) + " ppm; segments " +
         std::to_string(c.segment_bytes >> 10U) + " KiB, log in memory " +
         std::to_string(c.memory_bytes_max >> 10U) + " KiB, snapshots after " +
-        std::to_string(c.snapshot_log_bytes >> 10U) + " KiB, commands to " +
+        std::to_string(c.snapshot_log_bytes >> 10U) + " KiB, commands up to " +
         std::to_string(p.filler_most) + " bytes, " + std::to_string(c.core.message_entries_max) +
-        " entries a message, " + std::to_string(c.core.inflight_messages_max) +
-        " messages under way";
+        " entries per message, " + std::to_string(c.core.inflight_messages_max) +
+        " messages in flight";
     if (c.proposals_max != cluster_options{}.proposals_max)
         out += "; at most " + std::to_string(c.proposals_max) + " proposals of " +
                std::to_string(c.proposal_bytes_max >> 10U) + " KiB, " +
                std::to_string(c.core.pending_reads_max) + " reads, " +
-               std::to_string(c.core.inflight_bytes_max >> 10U) + " KiB under way, " +
-               std::to_string(c.core.message_bytes_max >> 10U) + " a message";
+               std::to_string(c.core.inflight_bytes_max >> 10U) + " KiB in flight, " +
+               std::to_string(c.core.message_bytes_max >> 10U) + " KiB per message";
     if (c.direct_writes) out += "; direct writes";
     if (!c.core.fast_failover) out += "; no fast failover";
     if (!c.has_disk_executor) out += "; no executor for the disk";

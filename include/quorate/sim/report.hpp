@@ -95,7 +95,7 @@ struct report {
         if (clients.acknowledged < 20) return "few writes were acknowledged";
         if (clients.reads < 5) return "few reads were answered";
         if (elections < 2) return "the leader never changed";
-        if (faults == 0) return "no fault struck";
+        if (faults == 0) return "no fault was injected";
         return {};
     }
 
@@ -157,12 +157,12 @@ inline std::string oracle_of(std::string const& violation) {
 inline std::string describe(report const& r) {
     auto const n = [](std::uint64_t v) { return std::to_string(v); };
     auto out =
-        "runs " + n(r.runs) + ", did enough to count " + n(r.counted) + "; events " + n(r.events) +
+        "runs " + n(r.runs) + ", with enough activity " + n(r.counted) + "; events " + n(r.events) +
         ", seconds of virtual time " +
         n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) + "\n  elections " +
         n(r.elections) + ", process kills " + n(r.kills) + ", power losses " + n(r.power_losses) +
         ", connections " + n(r.network.connections) + ", refused " + n(r.network.refused) +
-        "\n  messages sent " + n(r.network.sent) + ", lost " + n(r.network.lost) + ", doubled " +
+        "\n  messages sent " + n(r.network.sent) + ", lost " + n(r.network.lost) + ", duplicated " +
         n(r.network.duplicated) + ", late " + n(r.network.straggled) + "\n  writes acknowledged " +
         n(r.clients.acknowledged) + ", rejected " + n(r.clients.rejected) + ", unknown " +
         n(r.clients.unknown) + "; reads " + n(r.clients.reads) + ", failed " +
@@ -170,7 +170,7 @@ inline std::string describe(report const& r) {
         (r.sessions.tries == 0
              ? ""
              : "; in sessions " + n(r.sessions.writes) + " by " + n(r.sessions.tries) + " tries") +
-        "\n  changes done " + n(r.changes.done) + ", given up " + n(r.changes.given_up) +
+        "\n  changes done " + n(r.changes.done) + ", abandoned " + n(r.changes.given_up) +
         ", unknown " + n(r.changes.unknown) + ", refused " + n(r.changes.refused) +
         "; snapshots made " + n(r.snapshots.made) + ", received " + n(r.snapshots.installed) +
         "\n  damaged logs repaired " + n(r.repairs.ended) + " of " + n(r.repairs.begun) +

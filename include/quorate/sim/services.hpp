@@ -108,8 +108,8 @@ private:
     void take(std::uint64_t command) {
         auto const& all = cluster_.oracle().committed_commands();
         if (seen_ < all.size() && all[seen_] == command) return void(++seen_);
-        cluster_.oracle().fail("O18: a watcher is told command " + std::to_string(command) +
-                               " as number " + std::to_string(seen_ + 1));
+        cluster_.oracle().fail("O18: a watcher wrongly received command " +
+                               std::to_string(command) + " as number " + std::to_string(seen_ + 1));
     }
 
     /// Waits for an office of this node, and for the end of that, again and again.
@@ -119,7 +119,7 @@ private:
             begin_office(n, o);
             auto const over = [this, n, o](error_code why, node_status const&) {
                 if (why) return;
-                if (cluster_.node(n).holds(o)) fail(n, o, "is told to be over, and holds");
+                if (cluster_.node(n).holds(o)) fail(n, o, "is reported over, but is still held");
                 serve(n);
             };
             cluster_.node(n).async_wait(until::over(o), over);
@@ -131,7 +131,7 @@ private:
             // The process may have stood still before it heard the answer.
             if (ec || until <= cluster_.clock_of(n).peek()) return;
             if (o.term < offices_.rbegin()->first)
-                fail(n, o, "is told to be the only one, and there is a later one", "O19: ");
+                fail(n, o, "was reported as exclusive, but a later leader exists", "O19: ");
             alone_.push_back({n, o.term, until, cluster_.clock_of(n)});
         });
     }
@@ -139,23 +139,23 @@ private:
         std::erase_if(alone_, [](promised const& p) { return p.until <= p.clock.peek(); });
         for (promised const& p : alone_)
             if (p.node != n && p.office < o.term)
-                fail(n, o, "begins while another node has told that none does", "O19: ");
+                fail(n, o, "began before the time that another node had promised", "O19: ");
     }
     void begin_office(std::size_t n, office const& o) {
         check_alone(n, o);
         if (cluster_.status(n).applied < o.fence.at)
-            fail(n, o, "begins before all is applied that was committed before it");
+            fail(n, o, "began before all earlier commits were applied");
         auto const [at, is_new] = offices_.try_emplace(o.term, std::pair{n, o.fence});
-        if (!is_new && at->second != std::pair{n, o.fence}) fail(n, o, "is that of another node");
+        if (!is_new && at->second != std::pair{n, o.fence}) fail(n, o, "is held by two nodes");
         auto const next = std::next(at);
         bool const rises =
             (at == offices_.begin() || std::prev(at)->second.second.at < o.fence.at) &&
             (next == offices_.end() || o.fence.at < next->second.second.at);
-        if (!rises) fail(n, o, "has a fence that does not rise from office to office");
+        if (!rises) fail(n, o, "has a fencing token that is out of order");
     }
     void fail(std::size_t n, office const& o, char const* what, char const* law = "O15: ") {
         cluster_.oracle().fail_at(
-            n, law + ("the office of term " + std::to_string(o.term.value)) + " " + what);
+            n, law + ("the leadership of term " + std::to_string(o.term.value)) + " " + what);
     }
 
     /// Until when a node has told that it alone is in office, by its own clock.

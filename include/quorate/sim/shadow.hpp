@@ -101,7 +101,8 @@ public:
             say("O2",
                 testing::laws::term_before_entries(staged_.ballot.term, op.entries.back().term));
         if (op.what == operation::kind::truncate && op.at.value < applied_index_)
-            wrong = "O4: entry " + std::to_string(applied_index_) + " is applied and yet truncated";
+            wrong = "O4: entry " + std::to_string(applied_index_) +
+                    " was truncated after it was applied";
         apply(staged_, op);
         return wrong;
     }
@@ -142,7 +143,7 @@ public:
         applied_index_ = applied_commands_ = 0;
         start_ = found.start;
         store_ = found.identity.store;
-        if (!same_store) return "O6: the store has another identity";
+        if (!same_store) return "O6: the store's identity changed";
         if (!moved)
             return "O6: start number " + std::to_string(found.start.value) + " was used before";
         return known ? "" : unexplained(found);
@@ -190,8 +191,7 @@ public:
     /// What to say of a recovery that no crash explains.
     std::string unexplained(recovered_log const& found) const {
         auto const line = [](std::uint64_t last, term t, log_index joined) {
-            auto const told =
-                joined ? ", told to have caught up at " + std::to_string(joined.value) : "";
+            auto const told = joined ? ", joined at " + std::to_string(joined.value) : "";
             return "entry " + std::to_string(last) + " and ballot term " + std::to_string(t.value) +
                    told;
         };

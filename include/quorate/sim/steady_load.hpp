@@ -39,7 +39,7 @@ public:
     std::string run() {
         cluster_.start_all();
         auto const has_leader = [&] { return cluster_.leader() != 0; };
-        if (!cluster_.run_while(std::chrono::seconds{60}, has_leader)) fail("nobody leads");
+        if (!cluster_.run_while(std::chrono::seconds{60}, has_leader)) fail("there is no leader");
         else load();
         return cluster_.oracle().violation();
     }
@@ -91,7 +91,7 @@ private:
         if (!write_until([&] { return goal <= cluster_.status(follower).applied; }))
             return fail("a restarted node does not apply its log");
         if (!write_until([&] { return !cluster_.status(follower).behind; }))
-            return fail("a restarted node stays behind");
+            return fail("a restarted node never catches up");
         if (!write_until(
                 [&] { return at_leader_.has_reached(goal) && at_follower_.has_reached(goal); }))
             return fail("a watcher does not get the log");

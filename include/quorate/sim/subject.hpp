@@ -48,9 +48,9 @@ concept changing_subject = requires(random& dice, std::vector<node_id> const& id
 template <class S>
 consteval bool check_subject() {
     static_assert(check_state_machine<typename S::machine>());
-    static_assert(
-        std::default_initializable<typename S::machine>,
-        "subject: the machine must be made without arguments, as the oracles run one of their own");
+    static_assert(std::default_initializable<typename S::machine>,
+                  "subject: the machine must be default-constructible, because the simulator runs "
+                  "its own copy");
     static_assert(workload_of<typename S::workload, typename S::machine>,
                   "subject: workload needs static command(sim::random&, std::uint64_t number, "
                   "std::size_t size) -> "

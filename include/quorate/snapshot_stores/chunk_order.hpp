@@ -39,11 +39,13 @@ public:
         auto const name = codecs::concat({"chunk ", c.number});
         auto const& have = digest();
         bool const ended = have.bytes != std::uint64_t{have.chunks} * chunk_bytes_;
-        if (c.number != have.chunks) return codecs::concat({name, " instead of ", have.chunks});
-        if (ended || (promised_ && promised_->chunks <= c.number)) return name + " behind the last";
+        if (c.number != have.chunks)
+            return codecs::concat({"expected chunk ", have.chunks, ", but got ", name});
+        if (ended || (promised_ && promised_->chunks <= c.number))
+            return name + " comes after the last chunk";
         bool const fits = promised_ ? c.bytes.size() == size_of(c.number, *promised_, chunk_bytes_)
                                     : !c.bytes.empty() && c.bytes.size() <= chunk_bytes_;
-        if (!fits) return name + " has a wrong size";
+        if (!fits) return name + " has the wrong size";
         if (codecs::crc32c(0, c.bytes) != c.checksum) return name + " is damaged";
         return {};
     }
@@ -55,8 +57,9 @@ public:
     std::string judge_all() const {
         if (!promised_ || *promised_ == digest()) return {};
         if (digest().chunks < promised_->chunks)
-            return codecs::concat({"has ", digest().chunks, " of ", promised_->chunks, " chunks"});
-        return "does not have the digest that its sender promised";
+            return codecs::concat(
+                {"the snapshot has only ", digest().chunks, " of ", promised_->chunks, " chunks"});
+        return "the snapshot does not match the checksum that its sender announced";
     }
 
 private:

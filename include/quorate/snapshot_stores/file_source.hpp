@@ -45,16 +45,18 @@ failure read_head(Files& files, typename Files::file const& file, std::string co
     std::vector<std::byte> bytes;
     if (auto f = read_part(files, file, 0, prefix_size, bytes)) return f;
     auto const prefix = decode_prefix(bytes);
-    if (!prefix) return damaged("it does not begin like a snapshot");
+    if (!prefix) return damaged("not a snapshot or backup, or its header is damaged");
     if (auto f = read_part(files, file, prefix_size, prefix->size, bytes)) return f;
     auto head = decode_head(*prefix, bytes);
     bool const is_known = prefix->format == snapshot_format;
     // The checksum of a later version begins with another number. So if all else is of this
     // version, the disk has changed the number, and others can repair what is lost.
     if (!head && !is_known)
-        return {errc::store_version, codecs::concat({path, ": format version ", prefix->format,
-                                                     ", this program knows ", snapshot_format})};
-    if (!head || !is_known) return damaged("its head is damaged");
+        return {errc::store_version,
+                codecs::concat({path, ": format version ", prefix->format,
+                                " is not supported (this program reads version ", snapshot_format,
+                                "); use the program that wrote it"})};
+    if (!head || !is_known) return damaged("the header is damaged");
     out = std::move(*head);
     layout = {prefix_size + prefix->size, out.chunk_bytes};
     return {};
@@ -77,16 +79,17 @@ public:
     failure open() {
         if (auto f = files_.open(path_, log_stores::file_mode::read, file_)) return f;
         if (auto f = read_head(files_, file_, path_, head_, layout_)) return f;
-        if (id_.at.index && head_.base.at != id_.at) return damaged("its head is damaged");
+        if (id_.at.index && head_.base.at != id_.at) return damaged("the header is damaged");
         std::uint64_t size = 0;
         if (auto f = files_.size(file_, size)) return f;
         if (!id_.at.index)
             if (auto f = identify(size)) return f;
         auto const foot = layout_.foot_of(id_.digest);
         if (!is_lawful(id_.digest, layout_.chunk_bytes) || size != foot + foot_size)
-            return damaged(codecs::concat({"it has ", size, " bytes, which is a wrong size"}));
+            return damaged(
+                codecs::concat({"the file is truncated or damaged: it has ", size, " bytes"}));
         if (auto f = read_part(files_, file_, foot, foot_size, buffer_)) return f;
-        return decode_foot(buffer_) == id_.digest ? failure{} : damaged("its foot is damaged");
+        return decode_foot(buffer_) == id_.digest ? failure{} : damaged("the footer is damaged");
     }
     void hold(boost::intrusive_ptr<file_pin> pin) { pin_ = std::move(pin); }
 
@@ -106,10 +109,10 @@ public:
 private:
     /// Learns from a foot where the file ends which snapshot this is.
     failure identify(std::uint64_t size) {
-        if (size < foot_size) return damaged("it is cut off");
+        if (size < foot_size) return damaged("the file is truncated");
         if (auto f = read_part(files_, file_, size - foot_size, foot_size, buffer_)) return f;
         auto const digest = decode_foot(buffer_);
-        if (!digest) return damaged("it is cut off, or its foot is damaged");
+        if (!digest) return damaged("the file is truncated, or its footer is damaged");
         id_ = {head_.base.at, *digest};
         return {};
     }

@@ -129,7 +129,7 @@ failure files<Files>::look_around(found_snapshots& found) {
         if (name.ends_with(unfinished_suffix)) {
             auto const path = codecs::concat({directory_, "/", name});
             if (auto f = files_.remove(path)) return f;
-            found.note += path + ": removed, since it was not finished; ";
+            found.note += path + ": removed this incomplete snapshot; ";
         } else if (auto const id = parse_file_name(name)) {
             if (auto f = look_at(*id, found)) return f;
         } else if (auto const begun = parse_file_name(part); begun && name.ends_with(part_suffix)) {
@@ -160,9 +160,9 @@ failure files<Files>::receive(snapshot_head const& head, snapshot_digest const& 
     auto const name = part_name(id);
     draft fresh{files_, codecs::concat({directory_, "/", name}), head, digest};
     if (!is_lawful(digest, head.chunk_bytes))
-        return {errc::store_corrupt, codecs::concat({fresh.path(),
-                                                     ": the promised size and number of chunks "
-                                                     "contradict each other"})};
+        return {errc::store_corrupt,
+                codecs::concat(
+                    {fresh.path(), ": the announced size does not match the number of chunks"})};
     std::vector<std::string> names;
     if (auto f = files_.list(directory_, names)) return f;
     bool const there = std::ranges::find(names, name) != names.end();

@@ -49,7 +49,7 @@ public:
         std::uint32_t chunks() const { return of_->order.digest().chunks; }
         failure write(snapshot_chunk const& c) {
             if (auto const wrong = of_->order.judge(c); !wrong.empty())
-                return {errc::store_corrupt, "snapshot in memory: " + wrong};
+                return {errc::store_corrupt, "in-memory snapshot: " + wrong};
             of_->chunks.push_back({c.checksum, shared_bytes::copy_of(c.bytes)});
             of_->order.add(c);
             return {};
@@ -70,7 +70,7 @@ public:
         snapshot_head const& head() const { return of_->head; }
         failure read(std::uint32_t number, snapshot_chunk& out) {
             if (id_.digest.chunks <= number)
-                return {errc::store_corrupt, "snapshot in memory: there is no such chunk"};
+                return {errc::store_corrupt, "in-memory snapshot: there is no such chunk"};
             auto const& c = of_->chunks[number];
             out = {number, c.checksum, c.bytes.view()};
             return {};
@@ -107,8 +107,7 @@ public:
         snapshot_id const id{head.base.at, digest};
         if (!is_lawful(digest, head.chunk_bytes))
             return {errc::store_corrupt,
-                    "the promised size and number of chunks contradict each "
-                    "other"};
+                    "the snapshot's announced size does not match its number of chunks"};
         auto part = parts_.find(id);
         if (!part || !is_same(part->head, head)) part = new content{head, digest};
         parts_.put(id, part);
@@ -119,7 +118,7 @@ public:
         auto const of = d.of_;
         auto const wrong = of->order.judge_all();
         abandon(d);
-        if (!wrong.empty()) return {{}, {errc::store_corrupt, "snapshot in memory: " + wrong}};
+        if (!wrong.empty()) return {{}, {errc::store_corrupt, "in-memory snapshot: " + wrong}};
         snapshot_id const id{of->head.base.at, of->order.digest()};
         if (!whole_.find(id)) whole_.put(id, of);
         return {id, {}};

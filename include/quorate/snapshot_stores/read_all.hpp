@@ -32,7 +32,7 @@ failure read_all(Source& from, work_progress& progress, Take take = {}) {
     }
     if (given.digest() == id.digest) return {};
     return {errc::store_corrupt, codecs::concat({"the snapshot at index ", id.at.index.value,
-                                                 ": the chunks do not have its digest"})};
+                                                 " is damaged: wrong checksum"})};
 }
 
 }  // namespace quorate::inline v1::snapshot_stores

@@ -171,11 +171,11 @@ private:
             auto const between = copy.now();
             auto const after = clock_.now();
             expect(before <= between && between <= after,
-                   "now: never goes back, and a copy is the same clock");
+                   "now: must never go back, and a copy must be the same clock");
         }
         auto const at = p.now() + step;
-        expect(p.reach(at), "now: goes on when time passes");
-        expect(copy.now() >= at, "now: never goes back, and a copy is the same clock");
+        expect(p.reach(at), "now: must advance when time passes");
+        expect(copy.now() >= at, "now: must never go back, and a copy must be the same clock");
     }
 
     void firing(probe& p) {
@@ -186,18 +186,18 @@ private:
         p.wait(t, at, later);
         p.run();
         expect(later.calls != 0 || !p.context.stopped(),
-               "async_wait: a pending wait is work of the execution context");
+               "async_wait: a pending wait must count as work of the execution context");
         p.reach(at - step);
         p.run();
         p.reach(at);
         expect(later.calls == 0 || !later.early,
-               "async_wait: the handler is not called before its instant");
+               "async_wait: the handler must not be called before its deadline");
         expect(p.run_until([&] { return later.calls != 0; }),
-               "async_wait: the handler is called once its instant is reached");
+               "async_wait: the handler must be called when its deadline is reached");
         check(later, 1);
         p.wait(t, p.now() - 2 * step, past);
         expect(p.run_until([&] { return past.calls != 0; }),
-               "async_wait: an instant in the past is reached at once");
+               "async_wait: a deadline in the past must expire at once");
         p.run();
         check(past, 1);
     }
@@ -214,10 +214,10 @@ private:
         for (std::size_t i = 0; i < 4; ++i) {
             p.reach(at(i));
             expect(p.run_until([&] { return waits[i]->calls != 0; }),
-                   "several timers: each is called in its time");
+                   "several timers: each handler must be called at its deadline");
             for (std::size_t k = 0; k < 4; ++k)
                 expect(waits[k]->calls == 0 || p.now() >= at(k),
-                       "several timers: none is called before its time");
+                       "several timers: no handler may be called before its deadline");
         }
         for (auto const* w : waits) check(*w, 1);
     }
@@ -241,34 +241,34 @@ private:
             p.run();
             expect(stale.calls == before, what);
             expect(stale.handlers == 0,
-                   "a wait that is over: its handler is dropped, exactly once");
+                   "a finished wait: its handler must be destroyed exactly once");
             if (again) {
                 expect(p.run_until([&] { return fresh.calls != 0; }),
-                       "a wait that replaced another: its handler is called");
+                       "a wait that replaced another: its handler must be called");
                 check(fresh, 1);
             }
         }
     }
     void endings(probe& p) {
-        silence(p, "cancel: the handler is never called", [](auto& t, instant, clock_wait&) {
+        silence(p, "cancel: the handler must never run", [](auto& t, instant, clock_wait&) {
             t->cancel();
             return false;
         });
-        silence(p, "destruction: the handler is never called", [](auto& t, instant, clock_wait&) {
+        silence(p, "destruction: the handler must never run", [](auto& t, instant, clock_wait&) {
             t.reset();
             return false;
         });
-        silence(p, "async_wait: replaces the earlier wait",
+        silence(p, "async_wait: must replace the earlier wait",
                 [&](auto& t, instant at, clock_wait& fresh) {
                     p.wait(*t, at + step, fresh);
                     return true;
                 });
-        silence(p, "async_wait: replaces the earlier wait",
+        silence(p, "async_wait: must replace the earlier wait",
                 [&](auto& t, instant at, clock_wait& fresh) {
                     p.wait(*t, at - step, fresh);
                     return true;
                 });
-        silence(p, "cancel: the handler is never called",
+        silence(p, "cancel: the handler must never run",
                 [&](auto& t, instant at, clock_wait& fresh) {
                     t->cancel();
                     t->cancel();
@@ -292,13 +292,13 @@ private:
             }
             p.reach(at);
             expect(p.run_until([&] { return waits[0]->calls + waits[1]->calls != 0; }),
-                   "several timers: each is called in its time");
+                   "several timers: each handler must be called at its deadline");
             p.run();
             expect(waits[0]->calls + waits[1]->calls == 1,
-                   destroy ? "destruction: the handler is never called"
-                           : "cancel: the handler is never called");
+                   destroy ? "destruction: the handler must never run"
+                           : "cancel: the handler must never run");
             expect(waits[0]->handlers + waits[1]->handlers == 0,
-                   "a wait that is over: its handler is dropped, exactly once");
+                   "a finished wait: its handler must be destroyed exactly once");
         }
     }
 
@@ -311,10 +311,10 @@ private:
         p.wait(t, at, first, [&] { p.wait(t, at + step, second); });
         p.reach(at);
         expect(p.run_until([&] { return first.calls != 0; }),
-               "async_wait: the handler is called once its instant is reached");
+               "async_wait: the handler must be called when its deadline is reached");
         p.reach(at + step);
         expect(p.run_until([&] { return second.calls != 0; }),
-               "async_wait: a handler may set its timer again");
+               "async_wait: a handler must be able to set its timer again");
         check(first, 1);
         check(second, 1);
     }
@@ -334,17 +334,17 @@ private:
             p.wait(b, p.now() + std::chrono::hours{24}, *late);
             p.reach(p.now() + step);
         }
-        expect(due->calls + late->calls == 0, "destruction: the handler is never called");
+        expect(due->calls + late->calls == 0, "destruction: the handler must never run");
         expect(due->handlers + late->handlers == 0,
-               "a wait that is over: its handler is dropped, exactly once");
+               "a finished wait: its handler must be destroyed exactly once");
     }
 
     void check(clock_wait const& w, int calls) {
-        expect(w.calls <= calls, "async_wait: the handler is called once");
-        expect(!w.early, "async_wait: the handler is not called before its instant");
-        expect(!w.inside_call, "async_wait: the handler is never called inside the call");
-        expect(!w.off_executor, "async_wait: the handler is called on the executor");
-        expect(w.handlers == 0, "a wait that is over: its handler is dropped, exactly once");
+        expect(w.calls <= calls, "async_wait: the handler must be called only once");
+        expect(!w.early, "async_wait: the handler must not be called before its deadline");
+        expect(!w.inside_call, "async_wait: the handler must not be called inside the call");
+        expect(!w.off_executor, "async_wait: the handler must be called on the executor");
+        expect(w.handlers == 0, "a finished wait: its handler must be destroyed exactly once");
     }
     void expect(bool good, char const* what) {
         if (good || std::ranges::find(findings_, what) != findings_.end()) return;

@@ -52,16 +52,16 @@ public:
 
     void value(T const& v) {
         auto const whole = encode_value(v);
-        expect(encode_value(v) == whole, "encode: the same value gives the same bytes each time");
+        expect(encode_value(v) == whole, "encode: equal values must give equal bytes");
         auto const back = decode(whole);
-        expect(back.has_value(), "decode: takes what encode wrote, all of it");
+        expect(back.has_value(), "decode: must accept and consume all that encode wrote");
         if (!back) return;
         expect(encode_value(*back) == whole,
-               "round trip: the value that comes back encodes to the same bytes");
+               "round trip: the decoded value must encode to the same bytes");
         // std::variant and its like claim to have == even if what they hold has none.
         if constexpr (std::equality_comparable<T> &&
                       (codecs::hooked<T> || codecs::codable_aggregate<T>))
-            expect(*back == v, "round trip: the value comes back");
+            expect(*back == v, "round trip: the decoded value must equal the original");
         cut(whole);
         lengthen(whole);
         alter(whole);
@@ -79,12 +79,12 @@ private:
     void cut(std::vector<std::byte> const& whole) {
         for (std::size_t size = 0; size < whole.size(); ++size)
             expect(!decode({whole.begin(), whole.begin() + static_cast<std::ptrdiff_t>(size)}),
-                   "decode: a part of a value is refused");
+                   "decode: must reject a truncated value");
     }
     void lengthen(std::vector<std::byte> longer) {
         for (std::size_t size = 1; size <= 9; ++size) {
             longer.push_back(size == 1 ? std::byte{} : static_cast<std::byte>(draw()));
-            expect(!decode(longer), "decode: bytes behind a value are refused");
+            expect(!decode(longer), "decode: must reject extra bytes after a value");
         }
     }
     void alter(std::vector<std::byte> const& whole) {
@@ -120,17 +120,17 @@ private:
         auto const again = encode_value(*v);
         auto const back = decode(again);
         expect(back && encode_value(*back) == again,
-               "decode: gives no value that its own encoding does not give back");
+               "decode: every value that it returns must survive a round trip");
     }
     std::optional<T> decode(std::vector<std::byte> const& bytes) try {
         auto const before = meter_();
         auto v = decode_value<T>(bytes);
         auto const bound = scope_.allocated_fixed + bytes.size() * scope_.allocated_per_byte;
         expect(meter_() - before <= bound,
-               "decode: takes no more memory than the bytes that are there justify");
+               "decode: must not allocate more memory than the input's size justifies");
         return v;
     } catch (std::exception const&) {
-        expect(false, "decode: refuses bad bytes and does not throw");
+        expect(false, "decode: must reject invalid bytes without throwing");
         return {};
     }
     void expect(bool good, char const* what) {
@@ -151,7 +151,7 @@ template <class T, class Meter = no_meter>
 std::vector<std::string> codec_suite(std::vector<T> const& values, codec_scope const& scope = {},
                                      Meter meter = {}) {
     static_assert(check_codec<T>());
-    if (values.empty()) return {"values: none were given"};
+    if (values.empty()) return {"values: pass at least one sample value"};
     std::vector<std::string> findings;
     codec_probe<T, Meter> probe{scope, std::move(meter), findings};
     for (auto const& v : values) probe.value(v);

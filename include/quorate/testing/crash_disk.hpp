@@ -149,7 +149,7 @@ public:
     failure lock(std::string const& path, file& out) {
         if (auto f = change()) return f;
         if (!disk_->locks_.insert(path).second)
-            return {errc::store_locked, path + ": held by another process"};
+            return {errc::store_locked, path + ": lock held by another process"};
         disk_->open_or_create(path);
         file f;
         f.disk_ = disk_;
@@ -209,7 +209,7 @@ public:
 
 private:
     bool dead() const { return disk_->dead || generation_ != disk_->generation_; }
-    static failure gone() { return {errc::store_io, "the process is dead"}; }
+    static failure gone() { return {errc::store_io, "the simulated process has crashed"}; }
     failure change() {
         if (dead()) return gone();
         auto const number = disk_->changes++;

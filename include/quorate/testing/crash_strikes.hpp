@@ -125,8 +125,8 @@ public:
         auto const played = trial_.play(d);
         trial_.judge_undisturbed(d, played);
         if (d.changes == 0)
-            trial_.findings.add("files: the store changes nothing on the disk that it is given",
-                                no_crash);
+            trial_.findings.add(
+                "files: the store never wrote to the disk that the suite passed to it", no_crash);
         end(d, played, no_crash);
     }
     /// Power is lost, and every subset of what was not synced is kept in turn.
@@ -229,7 +229,7 @@ private:
             if (kept[i]) list += (list.empty() ? "" : ",") + std::to_string(i);
         trial_.judge(after, played,
                      where + ", kept " + (list.empty() ? "none" : list) + " of " +
-                         std::to_string(kept.size()) + " unsynced");
+                         std::to_string(kept.size()) + " unsynced changes");
     }
 
     Trial& trial_;

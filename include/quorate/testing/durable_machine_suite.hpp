@@ -44,16 +44,16 @@ public:
     void run() {
         {
             auto m = place_.open();
-            expect(m.position() == machine_position{}, "position: none in a new place");
+            expect(m.position() == machine_position{}, "position: must start empty");
             commit(m);  // the first entries of a log are no commands
-            expect_image("commit: a state without a command counts, too");
+            expect_image("commit: must store the position even if no command was applied");
             apply_all(m);
             exchange(m);
             apply_all(m);
         }
         auto const again = place_.open();
-        expect(again.position() == committed_, "position: is there after an orderly end");
-        expect(save(again) == state_, "open: gives the state that was committed last");
+        expect(again.position() == committed_, "position: must survive a clean shutdown");
+        expect(save(again) == state_, "open: must restore the last committed state");
     }
 
 private:
@@ -64,11 +64,11 @@ private:
             decode_value(commands_[i], c);
             static_cast<void>(machines::apply(m, std::move(c), {{1, 1}, {{1}, {1 + i}}}));
             if (i % 3 != 2) {
-                expect_image("apply: a kill before commit leaves the state of the commit before");
+                expect_image("apply: a crash before commit must leave the old state");
                 continue;
             }
             commit(m);
-            expect_image("commit: a kill behind it leaves this state and its position");
+            expect_image("commit: a crash afterwards must leave this state and its position");
         }
         commit(m);
     }
@@ -76,25 +76,25 @@ private:
     void exchange(machine& m) {
         bytes const old = save(m);
         std::optional<machine> other{m.fresh()};
-        expect(other->position() == machine_position{}, "fresh: has no position");
+        expect(other->position() == machine_position{}, "fresh: must have no position");
         reader in{old};
         other->load(in);
-        expect(in.done(), "load: takes what save gave");
-        expect_image("load: a kill before commit leaves the old state");
+        expect(in.done(), "load: must read all that save wrote");
+        expect_image("load: a crash before commit must leave the old state");
         commit(*other);
-        expect_image("commit: a loaded state counts from then on");
+        expect_image("commit: a loaded state must survive a crash once it is committed");
         std::swap(m, *other);
-        expect_image("swap: changes nothing of what a kill leaves");
+        expect_image("swap: must not change the state that a crash leaves");
         other.reset();
-        expect_image("destroy: the old machine takes nothing of the new one along");
-        expect(save(m) == state_, "swap: the loaded state is at work");
+        expect_image("destroy: destroying the old machine must not affect the new machine's data");
+        expect(save(m) == state_, "swap: the machine must have the loaded state afterwards");
     }
 
     void commit(machine& m) {
         committed_ = {{1, 2}, {{3}, {++index_}}};
         state_ = save(m);
         m.commit(committed_);
-        expect(save(m) == state_, "commit: changes no value");
+        expect(save(m) == state_, "commit: must not change the state");
     }
     void expect_image(char const* what) {
         auto const left = place_.image();

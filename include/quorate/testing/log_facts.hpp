@@ -109,10 +109,10 @@ log_facts facts_of(Store& store, recovered_log const& r, failure& error) {
         entry_runs runs;
         error = store.read(i, 5, 3000, runs);
         if (error) return {};
-        if (runs.empty()) return refuse("an entry that open reported is not there to read");
+        if (runs.empty()) return refuse("an entry that open reported cannot be read");
         for (auto const& run : runs) {
             if (run.first != i || !check_run(run.first, run.count, run.bytes))
-                return refuse("entries are read that are not consecutive, whole and unharmed");
+                return refuse("read returned entries that are out of order, incomplete or damaged");
             facts.append(run);
             i = next(run.last());
         }
@@ -121,7 +121,7 @@ log_facts facts_of(Store& store, recovered_log const& r, failure& error) {
     for (auto i = next(r.base.index); i <= r.last; i = next(i)) {
         while (run + 1 < r.terms.size() && r.terms[run + 1].first <= i) ++run;
         if (run >= r.terms.size() || r.terms[run].term != facts.id_at(i).term)
-            return refuse("the terms that open reported are not those of the entries");
+            return refuse("the terms that open reported differ from those of the entries");
     }
     facts.configurations.clear();
     for (auto const& c : r.configurations) facts.note(c.at, c.payload.view());

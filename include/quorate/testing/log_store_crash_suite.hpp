@@ -60,14 +60,14 @@ public:
     }
 
     void judge(crash_history const& h) {
-        if (h.forgot) complain("open: gives another log than was synced before a clean close");
-        if (h.went_on) complain("sync: a failure was not final: the next sync says it is well");
-        auto const k = recover(h, "what a sync covered is gone after the crash");
+        if (h.forgot) complain("open: the log differs from what was synced before a clean close");
+        if (h.went_on) complain("sync: succeeded after a failure, which must be final");
+        auto const k = recover(h, "synced data was lost in the crash");
         if (!k) return;
         crash_history found;
         found.states = {h.states[*k]};
         cut_();
-        if (!recover(found, "what was found and reported by open was not durable")) return;
+        if (!recover(found, "open reported data that was not durable")) return;
         go_on(found, *k < h.records.size() ? h.records[*k] : crash_steps::append(9, 1, 100));
     }
 
@@ -80,11 +80,11 @@ private:
         {
             auto&& store = make_();
             auto const [r, f] = store.open(crash_request_again);
-            if (f) return complain("open: fails when nothing happened since the last time", f.text);
+            if (f) return complain("open: fails although nothing changed since last time", f.text);
             start_ = r.start;
             if (r.last != h.states.back().last())
                 return complain(
-                    "open: gives another log when nothing happened since the last time");
+                    "open: returns a different log although nothing changed since the last open");
             stage(store, lost, h);
             stage(store, crash_steps::ballot(9), h);
             if (!sync_all(store, h, [] { return true; }))
@@ -92,16 +92,16 @@ private:
         }
         cut_();
         for (int again = 0; again < 2; ++again)
-            if (!recover(h, "what was synced in the run after the crash is gone or harmed")) return;
+            if (!recover(h, "data synced in the run after the crash is lost or damaged")) return;
     }
     /// Opens the store and says how many records of the history its log holds.
     std::optional<std::size_t> recover(crash_history const& h, char const* if_lost) {
         auto&& store = make_();
         auto const [r, f] = store.open(crash_request_again);
         if (f) return refuse("open: fails", f.text);
-        if (!(r.start > start_)) complain("open: the start number does not rise over a crash");
+        if (!(r.start > start_)) complain("open: the start number did not increase after a crash");
         if (store_ && *store_ != r.identity.store)
-            complain("open: the identity changed over a crash");
+            complain("open: the identity changed after a crash");
         start_ = r.start;
         store_ = r.identity.store;
         failure error;
@@ -111,7 +111,7 @@ private:
             if (h.states[k] == facts) return k;
         auto const was = std::ranges::find(h.states, facts) != h.states.end();
         return refuse(was || h.states.size() == 1 ? if_lost
-                                                  : "the log is in a state that it never was in");
+                                                  : "the recovered log matches no earlier state");
     }
     void complain(char const* rule, std::string const& more = {}) {
         findings_.add(rule, more.empty() ? where_ : where_ + ": " + more);
@@ -132,7 +132,7 @@ private:
 /// Without any crash the script must come to its end, and must write something.
 inline void judge_script(bool ended, crash_history const& h, crash_findings& findings) {
     if (!ended)
-        findings.add("script: does not come to its end",
+        findings.add("script: did not run to its end",
                      no_crash + (h.stopped ? ": " + h.stopped.text : ""));
     else if (h.records.empty()) findings.add("script: stages nothing", no_crash);
     else if (h.promised != h.records.size())
@@ -217,7 +217,7 @@ std::vector<std::string> log_store_restart_suite(
             make, [] { return true; }, script, h, steps);
         if (steps == script.size()) judge_script(ended, h, findings);
         cut();
-        auto const where = "a crash behind step " + std::to_string(steps);
+        auto const where = "a crash after step " + std::to_string(steps);
         crash_judge<decltype(make), decltype(cut)>{make, cut, h, where, findings}.judge(h);
         if (counts) ++counts->changes, ++counts->power_losses;
     }

@@ -37,7 +37,7 @@ public:
     }
     recovered_log open(open_mode mode = open_mode::create_if_missing) {
         auto [r, f] = store_.open({mode, {3}, {7, 8}});
-        expect(!f, "open: succeeds");
+        expect(!f, "open: must succeed");
         return std::move(r);
     }
     recovered_log reopen() {
@@ -53,7 +53,7 @@ public:
     }
     void sync() {
         store_.begin_sync();
-        expect(!store_.sync(), "sync: succeeds");
+        expect(!store_.sync(), "sync: must succeed");
         store_.end_sync();
     }
     /// The entries from memory, or else from the disk; they are checked.
@@ -63,8 +63,8 @@ public:
         for (auto i = first; i <= last;) {
             entry_runs runs;
             if (store_.load(i, entries_max, bytes_max, runs) == 0) {
-                expect(runs.empty(), "load: gives nothing when it says 0");
-                expect(!store_.read(i, entries_max, bytes_max, runs), "read: succeeds");
+                expect(runs.empty(), "load: must add no entries when it returns 0");
+                expect(!store_.read(i, entries_max, bytes_max, runs), "read: must succeed");
             }
             auto const got = take(i, runs, entries_max, found);
             if (got == 0) return found;
@@ -76,7 +76,7 @@ public:
     std::vector<log_id> read(log_index first, std::uint32_t entries_max, std::uint64_t bytes_max) {
         entry_runs runs;
         std::vector<log_id> found;
-        expect(!store_.read(first, entries_max, bytes_max, runs), "read: succeeds");
+        expect(!store_.read(first, entries_max, bytes_max, runs), "read: must succeed");
         static_cast<void>(take(first, runs, entries_max, found));
         return found;
     }
@@ -89,12 +89,12 @@ private:
         for (auto const& r : runs) {
             auto const whole = check_run(first + count, r.count, r.bytes);
             expect(whole.has_value() && r.first == first + count,
-                   "entries: consecutive, whole and unharmed");
+                   "entries: must be consecutive, complete and intact");
             if (!whole) return count;
             for_each_entry(r, [&](entry_view const& e) { out.push_back(e.header.id()); });
             count += r.count;
         }
-        expect(count <= entries_max, "entries: no more than asked for");
+        expect(count <= entries_max, "entries: must not exceed the requested number");
         return count;
     }
 
@@ -110,28 +110,28 @@ template <class P>
 void identity(P p) {
     p.expect(
         p.store().open({open_mode::must_exist, {3}, {1, 1}}).second.code == errc::store_not_found,
-        "a store that was never made is store_not_found for must_exist");
+        "open: must_exist must fail with store_not_found if the store was never created");
     auto const first = p.open();
     p.expect(first.created && first.start == start_number{1},
-             "a new store is created with start number 1");
+             "a new store must report created, and start number 1");
     p.expect(first.identity == store_identity{{3}, {7, 8}, {}},
-             "a new store has the identity asked for, no cluster");
+             "a new store must have the requested identity, and no cluster");
     p.expect(first.last == log_index{} && first.terms.empty() && first.ballot == ballot{},
-             "a new store is empty");
+             "a new store must be empty");
     p.store().bind_cluster({5, 6});
-    p.expect(p.store().staged(), "staged: true after bind_cluster");
+    p.expect(p.store().staged(), "staged: must be true after bind_cluster");
     p.sync();
-    p.expect(!p.store().staged(), "staged: false after a sync took everything");
+    p.expect(!p.store().staged(), "staged: must be false after everything was synced");
     p.store().close();
     auto const [second, f] = p.store().open({open_mode::create_if_missing, {3}, {9, 9}});
     p.expect(!f && !second.created && second.start == start_number{2},
-             "each opening raises the start number by one");
+             "each open must raise the start number by one");
     p.expect(second.identity == store_identity{{3}, {7, 8}, {5, 6}},
-             "the identity stays what it was");
+             "the identity must be the same after reopening");
     p.store().close();
     p.expect(
         p.store().open({open_mode::must_exist, {4}, {9, 9}}).second.code == errc::store_foreign,
-        "another node's store is store_foreign");
+        "open: must fail with store_foreign on another node's store");
 }
 
 template <class P>
@@ -146,25 +146,24 @@ void ballots(P p) {
     p.store().truncate_after({0});
     p.sync();
     auto const r = p.reopen();
-    p.expect(r.ballot == ballot{{6}, {{4}, {4, 4}}}, "a truncation takes no ballot along");
-    p.expect(r.last == log_index{} && r.terms.empty(), "truncate_after(0) leaves an empty log");
+    p.expect(r.ballot == ballot{{6}, {{4}, {4, 4}}}, "a truncation must keep the ballot");
+    p.expect(r.last == log_index{} && r.terms.empty(), "truncate_after(0) must leave an empty log");
 }
 
 template <class P>
 void joined(P p) {
-    p.expect(p.open().joined == log_index{}, "a new node was told nothing");
+    p.expect(p.open().joined == log_index{}, "a new store must report joined as 0");
     p.append({1}, {1}, 4);
     p.store().save_joined({3});
-    p.expect(p.store().staged(), "staged: true after save_joined");
+    p.expect(p.store().staged(), "staged: must be true after save_joined");
     p.sync();
     p.store().truncate_after({1});
     p.sync();
-    p.expect(p.reopen().joined == log_index{3},
-             "a truncation does not take along where the node joined");
+    p.expect(p.reopen().joined == log_index{3}, "a truncation must keep the index of save_joined");
     p.store().save_joined({1});
     p.sync();
-    p.expect(p.reopen().joined == log_index{1}, "the newest save_joined counts");
-    p.expect(p.reopen().joined == log_index{1}, "every run passes on where the node joined");
+    p.expect(p.reopen().joined == log_index{1}, "open must report the newest save_joined");
+    p.expect(p.reopen().joined == log_index{1}, "save_joined must survive every reopening");
 }
 
 template <class P>
@@ -177,24 +176,24 @@ void entries(P p) {
     p.append({3}, {13}, 200, 100);
     p.sync();
     p.expect(p.fetch({1}, {212}, 7, 1U << 20U).size() == 212,
-             "all entries are found, a few at a time");
-    p.expect(p.read({1}, 1000, 1U << 20U).size() == 212, "all entries are found on the disk");
-    p.expect(p.read({213}, 5, 1000).empty(), "read: nothing and no failure behind the end");
-    p.expect(p.read({0}, 5, 1000).empty(), "read: nothing and no failure before the beginning");
+             "all entries must be readable, a few at a time");
+    p.expect(p.read({1}, 1000, 1U << 20U).size() == 212, "read must return all synced entries");
+    p.expect(p.read({213}, 5, 1000).empty(), "read: must succeed, empty, after the end");
+    p.expect(p.read({0}, 5, 1000).empty(), "read: must succeed, empty, before the start");
     p.expect(p.fetch({20}, {20}, 1, 1).size() == 1,
-             "at least one entry is given even if it is larger than the bound");
-    p.expect(p.read({20}, 100, 300).size() == 2, "read: as many as fit in the bound of bytes");
+             "at least one entry must be returned, even if it exceeds the byte limit");
+    p.expect(p.read({20}, 100, 300).size() == 2, "read: must return all that fit in bytes_max");
     entry_runs runs;
-    p.expect(p.store().load({213}, 5, 1000, runs) == 0, "load: nothing behind the end");
+    p.expect(p.store().load({213}, 5, 1000, runs) == 0, "load: must return 0 after the end");
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {1}}, {{2}, {11}}, {{3}, {13}}};
     p.expect(r.last == log_index{212} && r.terms == terms,
-             "open reports the last index and the runs of terms");
+             "open must report the last index and the runs of terms");
     p.expect(r.configurations.size() == 1 && r.configurations[0].at == log_id{{2}, {11}} &&
                  r.configurations[0].payload.size() == 33,
-             "open reports the configurations");
+             "open must report the configurations");
     p.expect(p.fetch({1}, {212}, 1000, 1U << 20U).size() == 212,
-             "all entries are found after opening");
+             "all entries must be readable after reopening");
 }
 
 template <class P>
@@ -214,19 +213,19 @@ void truncations(P p) {
     };
     // Each entry is read by itself: a longer read from the disk may go on into entries that a
     // staged truncation replaces.
-    p.expect(good(p.fetch({1}, {16}, 1, 1000)), "the newest version is found before it is durable");
+    p.expect(good(p.fetch({1}, {16}, 1, 1000)), "new entries must replace old ones before sync");
     p.sync();
-    p.expect(good(p.fetch({1}, {16}, 4, 1000)), "the newest version is found");
-    p.expect(good(p.read({1}, 100, 100000)), "the newest version is found on the disk");
+    p.expect(good(p.fetch({1}, {16}, 4, 1000)), "new entries must replace old ones");
+    p.expect(good(p.read({1}, 100, 100000)), "read must not return replaced entries");
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {1}}, {{2}, {11}}, {{3}, {14}}};
-    p.expect(r.last == log_index{16} && r.terms == terms, "truncations are remembered");
-    p.expect(good(p.fetch({1}, {16}, 4, 1000)), "the newest version is found after opening");
+    p.expect(r.last == log_index{16} && r.terms == terms, "truncations must survive reopening");
+    p.expect(good(p.fetch({1}, {16}, 4, 1000)), "replaced entries must stay gone after open");
     p.store().truncate_after({2});
     p.append({4}, {3}, 1);
     p.sync();
     p.expect(p.read({2}, 100, 10000) == std::vector<log_id>{{{1}, {2}}, {{4}, {3}}},
-             "a truncation in the next run");
+             "truncate_after must work after reopening");
 }
 
 template <class P>
@@ -244,11 +243,11 @@ void preview(P p) {
     request.preview = [](void* all, entry_view const& e) {
         static_cast<std::vector<log_id>*>(all)->push_back(e.header.id());
     };
-    p.expect(!p.store().open(request).second, "open: succeeds");
+    p.expect(!p.store().open(request).second, "open: must succeed");
     if (passed.empty()) return;
     for (log_id const id : p.read(passed.front().index, 100, 100000))
         p.expect(std::ranges::find(passed, id) != passed.end(),
-                 "open: once it calls the preview, it passes every later entry of the log");
+                 "open: once it calls the preview, it must pass every later entry of the log");
 }
 
 /// Does `open` report these configurations, those of the base in front?
@@ -280,24 +279,24 @@ void compactions(P p) {
     p.sync();
     auto const base = make_base({{1}, {8}});
     p.store().compact_to(base);
-    p.expect(p.store().staged(), "staged: true after compact_to");
+    p.expect(p.store().staged(), "staged: must be true after compact_to");
     entry_runs runs;
-    p.expect(p.store().load({8}, 5, 1000, runs) == 0, "load: nothing of what was compacted");
+    p.expect(p.store().load({8}, 5, 1000, runs) == 0, "load: must return no compacted entries");
     p.sync();
-    p.expect(p.read({8}, 5, 1000).empty(), "read: nothing and no failure of what was compacted");
-    p.expect(p.fetch({9}, {20}, 4, 1000).size() == 12, "what stands behind the base is found");
+    p.expect(p.read({8}, 5, 1000).empty(), "read: must succeed, empty, at a compacted index");
+    p.expect(p.fetch({9}, {20}, 4, 1000).size() == 12, "entries after the base must be readable");
     p.store().compact_to(make_base({{1}, {5}}));
     p.sync();
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {9}}, {{2}, {11}}};
     p.expect(r.base == base.at && r.last == log_index{20} && r.terms == terms,
-             "open reports the newest base, and the terms of the entries behind it");
+             "open must report the newest base, and the terms of the entries after it");
     p.expect(has_configurations(r, base, {{{2}, {11}}}),
-             "open reports the configurations of the base and those behind it");
+             "open must report the configurations of the base and those after it");
     p.expect(r.ballot == vote && r.joined == log_index{4},
-             "a compaction takes along neither the ballot nor where the node joined");
+             "a compaction must keep the ballot and the index of save_joined");
     p.expect(p.fetch({9}, {20}, 4, 1000).size() == 12,
-             "what stands behind the base is found after opening");
+             "entries after the base must be readable after reopening");
     auto const all = make_base({{2}, {20}});
     p.store().compact_to(all);
     p.append({4}, {21}, 2);
@@ -306,11 +305,11 @@ void compactions(P p) {
     auto const empty = p.reopen();
     p.expect(empty.base == all.at && empty.last == log_index{20} && empty.terms.empty() &&
                  has_configurations(empty, all, {}),
-             "a log may be compacted to its last entry");
+             "compact_to must work for the last entry of the log");
     p.append({5}, {21}, 3);
     p.sync();
-    p.expect(p.read({21}, 9, 1000).size() == 3, "a compacted log goes on");
-    p.expect(p.reopen().last == log_index{23}, "a compacted log goes on over a restart");
+    p.expect(p.read({21}, 9, 1000).size() == 3, "append must work after a compaction");
+    p.expect(p.reopen().last == log_index{23}, "appends after compact_to must persist");
 }
 
 template <class P>
@@ -324,30 +323,30 @@ void resets(P p) {
     auto const above = make_base({{3}, {30}});
     p.store().reset_to(above);  // while the sync runs
     p.append({3}, {31}, 2);
-    p.expect(!p.store().sync(), "sync: succeeds");
+    p.expect(!p.store().sync(), "sync: must succeed");
     p.store().end_sync();
     entry_runs runs;
-    p.expect(p.store().load({10}, 5, 1000, runs) == 0, "load: nothing of before a reset");
-    p.expect(p.fetch({31}, {32}, 5, 1000).size() == 2, "what stands behind a reset is found");
+    p.expect(p.store().load({10}, 5, 1000, runs) == 0, "load: must return 0 for reset entries");
+    p.expect(p.fetch({31}, {32}, 5, 1000).size() == 2, "append must work after a reset");
     p.sync();
-    p.expect(p.read({10}, 5, 1000).empty(), "read: nothing and no failure of before a reset");
+    p.expect(p.read({10}, 5, 1000).empty(), "read: must succeed, empty, before a reset point");
     auto const r = p.reopen();
     p.expect(r.base == above.at && r.last == log_index{32} &&
                  r.terms == std::vector<term_run>{{{3}, {31}}} && has_configurations(r, above, {}),
-             "a log may be reset to an entry that it never had");
+             "reset_to must work for an entry that the log never had");
     p.expect(r.ballot == vote && r.joined == log_index{4},
-             "a reset takes along neither the ballot nor where the node joined");
+             "a reset must keep the ballot and the index of save_joined");
     auto const below = make_base({{2}, {7}});
     p.store().reset_to(below);
     p.sync();
     p.append({3}, {8}, 1);
     p.sync();
     p.expect(p.read({31}, 5, 1000).empty() && p.read({8}, 5, 1000).size() == 1,
-             "a log may be reset to an entry before its end");
+             "reset_to must work for an entry before the end of the log");
     auto const last = p.reopen();
     p.expect(
         last.base == below.at && last.last == log_index{8} && has_configurations(last, below, {}),
-        "the newest reset counts");
+        "open must report the newest reset");
 }
 
 template <class P>
@@ -356,16 +355,16 @@ void gathering(P p) {
     p.append({1}, {1}, 1);
     p.store().begin_sync();
     p.append({1}, {2}, 1);  // while the sync runs
-    p.expect(!p.store().sync(), "sync: succeeds");
+    p.expect(!p.store().sync(), "sync: must succeed");
     p.store().end_sync();
-    p.expect(p.store().staged(), "staged: what came during a sync waits for the next");
-    p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2, "what is staged can be loaded");
+    p.expect(p.store().staged(), "staged: must be true after a change during a sync");
+    p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2, "staged entries must be readable");
     p.sync();
     p.store().release({2});
     p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2,
-             "what was released is still found, in memory or on the disk");
+             "released entries must still be readable, from memory or from the disk");
     p.sync();
-    p.expect(p.reopen().last == log_index{2}, "everything synced is found after opening");
+    p.expect(p.reopen().last == log_index{2}, "all synced entries must survive reopening");
 }
 
 }  // namespace log_store_cases

@@ -180,7 +180,7 @@ public:
     failure open(std::string const& path, log_stores::file_mode mode, file_ref& out) {
         auto const creates = mode == log_stores::file_mode::create;
         out = find(path);
-        if (creates && out) return {errc::store_io, path + ": the name is taken"};
+        if (creates && out) return {errc::store_io, path + ": the file already exists"};
         if (creates) out = create(path);
         return out ? failure{} : missing(path);
     }

@@ -61,8 +61,8 @@ std::vector<std::string> observer_suite(O o) {
     tell("overloaded", events::overloaded{1});
     if (heard == 0)
         findings.push_back(
-            "hears nothing: needs a function on(event const&), which can be called, "
-            "for at least one event of quorate/observer.hpp");
+            "the observer handles no event: it needs a public on(event const&) for at least one "
+            "event of quorate/observer.hpp");
     return findings;
 }
 

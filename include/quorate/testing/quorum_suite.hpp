@@ -36,15 +36,15 @@ public:
         : q_{q}, count_{std::ranges::size(q.members())}, random_{seed}, findings_{findings} {}
 
     void members() {
-        expect(0 < count_ && count_ <= quorum_members_max, "members: 1 to 32");
-        expect(id_list::make(q_.members()).has_value(), "members: ids are unique and not zero");
-        expect(std::ranges::equal(q_.members(), q_.members()), "members: the same list each time");
+        expect(0 < count_ && count_ <= quorum_members_max, "members: must return 1 to 32 members");
+        expect(id_list::make(q_.members()).has_value(), "members: IDs must be unique, not 0");
+        expect(std::ranges::equal(q_.members(), q_.members()), "members: must never change");
     }
     void value() {
         Q copy = q_;
-        expect(copy == q_, "value: a copy is equal");
+        expect(copy == q_, "value: a copy must equal the original");
         copy = Q{};
-        expect(Q{} == copy, "value: default values are equal");
+        expect(Q{} == copy, "value: default-constructed values must be equal");
     }
     /// Asks one rule along random chains of growing sets.
     void chains(question which) {
@@ -54,15 +54,15 @@ public:
             while (s != slot_set::first(count_)) {
                 s.insert(static_cast<std::size_t>(draw() % count_));
                 bool const now = quorums::decides(q_, which, s);
-                expect(now || !before, "rule: a superset of a quorum is a quorum");
+                expect(now || !before, "rule: a superset of a quorum must be a quorum");
                 expect(now == quorums::decides(q_, which, s),
-                       "rule: the same answer to the same question");
+                       "rule: the same set must get the same answer each time");
                 auto const strangers = slot_set{draw()} - slot_set::first(count_);
                 expect(now == quorums::decides(q_, which, s | strangers),
-                       "rule: slots without a member do not count");
+                       "rule: slots without a member must not count");
                 before = now;
             }
-            expect(before, "rule: all members together decide");
+            expect(before, "rule: the set of all members must be a quorum");
         }
     }
     /// Checks that the gates that the system describes decide as the system does.
@@ -71,10 +71,10 @@ public:
             auto const tree = q_.gates(which);
             if (!tree) return;
             expect((tree->members() - slot_set::first(count_)).empty(),
-                   "gates: stand over its own slots");
+                   "gates: must use only the slots of the system's members");
             auto const agree = [&](slot_set s) {
                 expect(tree->decides(s) == quorums::decides(q_, which, s),
-                       "gates: decide as the system does");
+                       "gates: must accept the same sets as the system");
             };
             if (count_ > quorums::truth_table::members_max)
                 for (int i = 0; i < 20000; ++i) agree(slot_set{draw() & draw_mask()});
@@ -87,25 +87,25 @@ public:
         quorums::encode_quorum(out, q_);
         reader in{out.view()};
         auto const back = quorums::decode_quorum<Q>(in);
-        expect(back && in.done(), "encoding: what was encoded is decoded, and nothing is left");
+        expect(back && in.done(), "encoding: decoding must accept and consume all encoded bytes");
         if (!back) return;
-        expect(*back == q_, "encoding: the value comes back");
+        expect(*back == q_, "encoding: the decoded value must equal the original");
         expect(std::ranges::equal(back->members(), q_.members()),
-               "encoding: the members keep their slots");
+               "encoding: the members must keep their slots");
         writer again;
         quorums::encode_quorum(again, *back);
         expect(std::ranges::equal(out.view(), again.view()),
-               "encoding: one value has one encoding");
+               "encoding: equal values must encode to the same bytes");
         for (std::size_t size = 0; size < out.size(); ++size) {
             reader part{out.view().first(size)};
             auto const cut = quorums::decode_quorum<Q>(part);
-            expect(!cut || !part.ok(), "encoding: a part of it is refused");
+            expect(!cut || !part.ok(), "encoding: truncated bytes must be rejected");
         }
         garbage({out.view().begin(), out.view().end()});
     }
     void name() {
         expect(quorums::kind_fits(Q::name, kind_of(q_)),
-               "name: the type's name covers the kind of its value");
+               "name: the type's name must cover the kind of its value");
     }
 
 private:
@@ -127,10 +127,10 @@ private:
             writer again;
             quorums::encode_quorum(again, *q);
             expect(std::ranges::equal(again.view(), altered),
-                   "encoding: what altered bytes give encodes to them");
+                   "encoding: a value decoded from altered bytes must encode to those bytes");
             auto const all = slot_set::first(std::ranges::size(q->members()));
             expect(commits(*q, all) && elects(*q, all),
-                   "encoding: what altered bytes give can decide");
+                   "encoding: a value decoded from altered bytes must have a quorum");
         }
     }
     std::uint64_t draw() { return codecs::splitmix64(random_); }

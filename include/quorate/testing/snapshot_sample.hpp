@@ -79,7 +79,7 @@ std::pair<snapshot_id, failure> save_sample(Store& store, snapshot_sample const&
 }
 
 /// How `compare` begins if the store gives other bytes and no failure.
-inline constexpr std::string_view silently_wrong = "other ";
+inline constexpr std::string_view silently_wrong = "wrong ";
 
 /// Reads the snapshot that the store has under the sample's name. Says what is wrong with it; empty
 /// if nothing is.
@@ -87,9 +87,9 @@ template <class Store>
 std::string compare(Store& store, snapshot_sample const& s) {
     auto const id = s.id();
     typename Store::source from;
-    if (auto const f = store.pin(id, from)) return "it cannot be opened: " + f.text;
+    if (auto const f = store.pin(id, from)) return "the snapshot cannot be opened: " + f.text;
     if (from.id() != id || !snapshot_stores::is_same(from.head(), s.head))
-        return "other head than was written";
+        return "wrong head: it differs from what was written";
     // From the last to the first, since a transfer may ask for any.
     for (auto n = s.chunks(); n-- != 0;) {
         snapshot_chunk c;
@@ -97,7 +97,7 @@ std::string compare(Store& store, snapshot_sample const& s) {
         auto const wanted = s.chunk(n);
         if (c.number != n || c.checksum != wanted.checksum ||
             !std::ranges::equal(c.bytes, wanted.bytes))
-            return "other bytes than were written";
+            return "wrong bytes: they differ from what was written";
     }
     return {};
 }

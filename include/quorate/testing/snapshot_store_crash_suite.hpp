@@ -134,7 +134,7 @@ public:
                 (std::ranges::find(found, s.id()) == found.end() ? now.possible : now.certain)
                     .push_back(s);
         if (look(now, "what open reported was not durable") != found)
-            complain("open: has another list when nothing happened since the last time");
+            complain("open: lists different snapshots although nothing changed");
         go_on(now);
     }
 
@@ -154,11 +154,11 @@ private:
                 auto const s = std::ranges::find(*list, id, &snapshot_sample::id);
                 if (s == list->end()) continue;
                 auto const wrong = compare(store, *s);
-                if (!wrong.empty()) complain("open: has a snapshot that is not whole", wrong);
+                if (!wrong.empty()) complain("open: lists an incomplete snapshot", wrong);
                 ++known;
                 break;
             }
-        if (known != found.whole.size()) complain("open: has a snapshot that was never made");
+        if (known != found.whole.size()) complain("open: lists a snapshot that was never written");
         return found.whole;
     }
     /// The store takes a new snapshot and the rest of the one that was sent. Then all are removed,
@@ -186,7 +186,7 @@ private:
             for (auto const& id : *list) static_cast<void>(store.remove(id));
         auto const left = store.open().first;
         if (!left.whole.empty() || !left.parts.empty())
-            complain("remove: what was removed is still there");
+            complain("remove: a removed snapshot is still listed");
     }
     void complain(char const* rule, std::string const& more = {}) {
         findings_.add(rule, more.empty() ? where_ : where_ + ": " + more);
@@ -225,7 +225,7 @@ public:
 
     void judge_undisturbed(crash_disk const& d, snapshot_history const& h) {
         if (h.certain.size() != 2)
-            findings.add("script: does not come to its end", no_crash + (": " + h.stopped));
+            findings.add("script: did not run to its end", no_crash + (": " + h.stopped));
         auto after = d.clone();
         judge(after, h, no_crash);
         bytes_left_ = bytes_on(after);
@@ -249,7 +249,7 @@ public:
                 auto cut = whole.clone();
                 static_cast<void>(cut.remove(path));
                 cut.open_or_create(path)->write(0, bytes_view{whole.bytes(path)}.first(at));
-                judge_damage(cut, s, path + ": cut at byte " + std::to_string(at));
+                judge_damage(cut, s, path + ": truncated at byte " + std::to_string(at));
             }
     }
 
@@ -262,7 +262,7 @@ private:
         if (store.open().second) return;
         auto const wrong = compare(store, s);
         if (wrong.starts_with(silently_wrong))
-            findings.add("read: damage is no failure", where + ": " + wrong);
+            findings.add("read: returned damaged data instead of failing", where + ": " + wrong);
     }
 
     Make& make_;

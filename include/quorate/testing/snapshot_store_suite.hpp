@@ -42,21 +42,21 @@ public:
     }
     found_snapshots open() {
         auto [found, f] = store.open();
-        expect(!f, "open: succeeds");
-        expect(found.whole == store.list(), "open: reports what list has");
+        expect(!f, "open: must succeed");
+        expect(found.whole == store.list(), "open: must report the same snapshots as list");
         return std::move(found);
     }
     void save(snapshot_sample const& s) {
         auto const [id, f] = save_sample(store, s);
-        expect(!f, "finish: succeeds");
-        expect(id == s.id(), "finish: gives the log id and the digest of the chunks");
-        expect(compare(store, s).empty(), "pin, read: give what was written");
+        expect(!f, "finish: must succeed");
+        expect(id == s.id(), "finish: must return the log id and the digest of the chunks");
+        expect(compare(store, s).empty(), "pin, read: must return what was written");
     }
     draft receive(snapshot_sample const& s, std::uint32_t chunks) {
         draft d;
-        expect(!store.receive(s.head, s.id().digest, d), "receive: succeeds");
-        expect(d.chunks() <= chunks, "receive: has no chunk that was never written");
-        expect(!write_chunks(d, s, chunks), "write: takes the next chunk");
+        expect(!store.receive(s.head, s.id().digest, d), "receive: must succeed");
+        expect(d.chunks() <= chunks, "receive: must not report chunks that were never written");
+        expect(!write_chunks(d, s, chunks), "write: must accept the next chunk");
         return d;
     }
     bool has(snapshot_id const& id) {
@@ -76,22 +76,22 @@ namespace snapshot_store_cases {
 
 template <class P>
 void contents(P p) {
-    p.expect(p.open().whole.empty(), "a fresh store is empty");
+    p.expect(p.open().whole.empty(), "a new store must be empty");
     // Newest first: the order of the list is that of the log, not that of the calls.
     std::vector<snapshot_sample> const all{make_sample(40, 250), make_sample(30, 300),
                                            make_sample(20, 1), make_sample(10, 0)};
     for (auto const& s : all) p.save(s);
     auto const found = p.open().whole;
     p.expect(found.size() == all.size() && std::ranges::is_sorted(found),
-             "list: has all snapshots, the newest last");
+             "list: must return all snapshots, the newest last");
     for (auto const& s : all)
-        p.expect(compare(p.store, s).empty(), "a snapshot is the same after opening");
+        p.expect(compare(p.store, s).empty(), "a snapshot must be unchanged after reopening");
     typename P::source from;
     snapshot_chunk c;
     p.expect(!p.store.pin(all[0].id(), from) && from.read(3, c).code == errc::store_corrupt,
-             "read: a chunk behind the last is store_corrupt");
+             "read: a chunk after the last must fail with store_corrupt");
     p.expect(p.store.pin(make_sample(50, 9).id(), from).code == errc::store_not_found,
-             "pin: a snapshot that is not there is store_not_found");
+             "pin: a missing snapshot must fail with store_not_found");
 }
 
 template <class P>
@@ -100,30 +100,29 @@ void drafts(P p) {
     auto const s = make_sample(10, 250);
     typename P::draft d;
     p.expect(!p.store.begin(s.head, d) && snapshot_stores::is_same(d.head(), s.head),
-             "begin: a draft has its head");
+             "begin: the draft must have the given head");
     auto const refuses = [&](snapshot_chunk const& c, char const* what) {
         auto const before = d.chunks();
         p.expect(d.write(c).code == errc::store_corrupt && d.chunks() == before, what);
     };
-    refuses(s.chunk(1), "write: a chunk that is not the next one is store_corrupt");
+    refuses(s.chunk(1), "write: a chunk out of order must fail with store_corrupt");
     auto damaged = s.chunk(0);
     damaged.checksum ^= 1;
-    refuses(damaged, "write: a damaged chunk is store_corrupt");
-    refuses({0, 0, {}}, "write: a chunk without bytes is store_corrupt");
+    refuses(damaged, "write: a damaged chunk must fail with store_corrupt");
+    refuses({0, 0, {}}, "write: an empty chunk must fail with store_corrupt");
     refuses(make_sample(10, 101, 101).chunk(0),
-            "write: a chunk that is too large is "
-            "store_corrupt");
-    p.expect(!write_chunks(d, s, 3), "write: takes the right chunk after a wrong one");
+            "write: an oversized chunk must fail with store_corrupt");
+    p.expect(!write_chunks(d, s, 3), "write: must accept the right chunk after a wrong one");
     auto more = s.chunk(2);
     more.number = 3;
-    refuses(more, "write: nothing follows a chunk that is smaller than the others");
-    p.expect(p.store.list().empty(), "list: has no snapshot before finish");
+    refuses(more, "write: a chunk after a short one must fail with store_corrupt");
+    p.expect(p.store.list().empty(), "list: must not return a snapshot before finish");
     p.store.abandon(d);
-    p.expect(!p.store.begin(s.head, d) && !write_chunks(d, s, 1), "begin: another one succeeds");
+    p.expect(!p.store.begin(s.head, d) && !write_chunks(d, s, 1), "begin: must work after abandon");
     d = {};
     auto const found = p.open();
     p.expect(found.whole.empty() && found.parts.empty(),
-             "open: has nothing of what begin began and nobody finished");
+             "open: must not report an unfinished draft of begin");
     p.save(s);
 }
 
@@ -137,18 +136,18 @@ void pins(P p) {
     {
         typename P::source one;
         typename P::source other;
-        p.expect(!p.store.pin(id, one) && !p.store.pin(id, other), "pin: several at a time");
+        p.expect(!p.store.pin(id, one) && !p.store.pin(id, other), "pin: must allow two readers");
         other = {};
-        p.expect(!p.store.remove(id) && p.has(id), "remove: a pinned snapshot stays");
-        p.expect(compare(p.store, s).empty(), "remove: a pinned snapshot stays whole");
+        p.expect(!p.store.remove(id) && p.has(id), "remove: must keep a pinned snapshot");
+        p.expect(compare(p.store, s).empty(), "remove: must leave a pinned snapshot intact");
         p.save(s);
         p.expect(!p.store.remove(id) && p.has(id),
-                 "remove: a pinned snapshot stays, also if the same state was saved again");
+                 "remove: must keep a pinned snapshot, even if the same state was saved again");
     }
-    p.expect(!p.store.remove(id) && !p.has(id), "remove: removes one that nobody reads");
-    p.expect(!p.store.remove(id), "remove: one that is gone is no failure");
+    p.expect(!p.store.remove(id) && !p.has(id), "remove: must remove an unpinned snapshot");
+    p.expect(!p.store.remove(id), "remove: must succeed if the snapshot is already gone");
     p.expect(p.open().whole == std::vector{make_sample(20, 250).id()},
-             "remove: takes no other one along, and it stays removed");
+             "remove: must be permanent, and must keep the other snapshots");
 }
 
 template <class P>
@@ -157,17 +156,17 @@ void transfers(P p) {
     auto const s = make_sample(10, 450);
     auto const id = s.id();
     static_cast<void>(p.receive(s, 2));
-    p.expect(p.store.list().empty(), "list: has no part of a snapshot");
-    p.expect(p.open().parts == std::vector{id}, "open: reports what was received in part");
+    p.expect(p.store.list().empty(), "list: must not return a partly received snapshot");
+    p.expect(p.open().parts == std::vector{id}, "open: must report a partly received snapshot");
     auto d = p.receive(s, 3);
     p.expect(d.write(s.chunk(2)).code == errc::store_corrupt && d.chunks() == 3,
-             "write: a chunk that came before is store_corrupt");
-    p.expect(!write_chunks(d, s, 5), "receive: goes on where it stopped");
-    p.expect(p.store.finish(d) == std::pair{id, failure{}}, "finish: a received one is whole");
-    p.expect(compare(p.store, s).empty(), "receive: gives what was written");
+             "write: a repeated chunk must fail with store_corrupt");
+    p.expect(!write_chunks(d, s, 5), "receive: must resume where it stopped");
+    p.expect(p.store.finish(d) == std::pair{id, failure{}}, "finish: must work after receive");
+    p.expect(compare(p.store, s).empty(), "receive: the snapshot must contain what was written");
     auto const found = p.open();
     p.expect(found.whole == std::vector{id} && found.parts.empty(),
-             "finish: leaves the snapshot and no part");
+             "finish: must leave the snapshot, and no partial one");
 }
 
 template <class P>
@@ -179,19 +178,20 @@ void bad_transfers(P p) {
     for (auto const& wrong : {snapshot_digest{250, 2, 1}, snapshot_digest{250, 4, 1},
                               snapshot_digest{0, ~0U, 1}, snapshot_digest{~0ULL, 3, 1}})
         p.expect(p.store.receive(s.head, wrong, d).code == errc::store_corrupt,
-                 "receive: sizes that contradict each other are store_corrupt");
+                 "receive: inconsistent sizes must fail with store_corrupt");
     auto const lie = snapshot_digest{250, 3, promised.checksum ^ 1};
     p.expect(!p.store.receive(s.head, lie, d) && !write_chunks(d, s, 3) &&
                  p.store.finish(d).second.code == errc::store_corrupt,
-             "finish: another digest than promised is store_corrupt");
-    p.expect(p.open().parts.empty(), "finish: nothing is left of what does not have its digest");
+             "finish: a digest that differs from the announced one must fail with store_corrupt");
+    p.expect(p.open().parts.empty(), "finish: must discard a snapshot with the wrong digest");
     static_cast<void>(p.receive(s, 1));
-    p.expect(!p.store.remove(s.id()) && p.open().parts.empty(), "remove: removes a part");
+    p.expect(!p.store.remove(s.id()) && p.open().parts.empty(),
+             "remove: must remove a partly received snapshot");
     static_cast<void>(p.receive(s, 2));
     auto other = s;
     other.head.version = 4;
     auto const fresh = p.receive(other, 0);
-    p.expect(fresh.chunks() == 0, "receive: begins anew if the head is another one");
+    p.expect(fresh.chunks() == 0, "receive: must start over if the head differs");
 }
 
 }  // namespace snapshot_store_cases

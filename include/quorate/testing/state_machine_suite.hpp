@@ -58,15 +58,15 @@ public:
         auto m = make_();
         for (std::size_t i = 0; i < commands_.size(); ++i) results_.push_back(apply(m, i));
         auto const end = save(m);
-        expect(save(m) == end, "save: gives the same bytes each time");
+        expect(save(m) == end, "save: must write the same bytes each time");
         auto other = make_();
         saved_.push_back(save(other));
         for (std::size_t i = 0; i < commands_.size(); ++i) {
-            expect(apply(other, i) == results_[i], "apply: two machines give the same results");
+            expect(apply(other, i) == results_[i], "apply: two machines must give equal results");
             saved_.push_back(save(other));
         }
         expect(saved_.back() == end,
-               "save: does not change the state, and equal states give equal bytes");
+               "save: must not change the state, and equal states must give equal bytes");
     }
     /// Several machines at different places of the log at once, some of them destroyed early: they
     /// must not share state.
@@ -80,15 +80,15 @@ public:
             }
             static_cast<void>(apply(b, commands_.size() - 1 - i));
             expect(apply(a, i) == results_[i],
-                   "apply: depends on this machine and its commands, and on no other machine");
+                   "apply: must not depend on static data or on data shared between machines");
             if (i == commands_.size() / 2) {
                 auto moved = std::move(a);
-                expect(save(moved) == saved_[i + 1], "move: takes the state along");
+                expect(save(moved) == saved_[i + 1], "move: must transfer the state");
                 a = std::move(moved);
             }
         }
         expect(save(a) == saved_.back(),
-               "save: depends on this machine and its commands, and on no other machine");
+               "save: must not depend on static data or on data shared between machines");
     }
     /// A machine that is loaded from a snapshot must go on like one that saw every command.
     void snapshots() {
@@ -97,10 +97,10 @@ public:
         for (std::size_t k = 0; k < wanted; ++k) {
             auto const at = wanted == 1 ? count - 1 : k * (count - 1) / (wanted - 1);
             auto m = make_();
-            load_and_go_on(m, at, "load: a fresh machine saves the bytes that it was loaded from");
+            load_and_go_on(m, at, "load: a new machine must save the same bytes that it loaded");
             auto used = make_();
             for (std::size_t i = 0; i < commands_.size(); ++i) static_cast<void>(apply(used, i));
-            load_and_go_on(used, at, "load: replaces the whole state that was there before");
+            load_and_go_on(used, at, "load: must replace the whole previous state");
         }
     }
     /// A large state is saved and loaded in pieces, of which there is one at a time. Here they are
@@ -117,13 +117,13 @@ public:
                    piece_bytes};
         m.save(out);
         out.flush();
-        expect(joined == saved_.back(), "save: writes what it has, and looks at nothing written");
+        expect(joined == saved_.back(), "save: must not inspect the writer's contents");
         slow_giver giver{joined, 0, {}};
         reader in{{&giver, &slow_giver::next, joined.size()}};
         auto other = make_();
         other.load(in);
         expect(in.done() && save(other) == saved_.back(),
-               "load: keeps no view of what it has read, since a state comes in pieces");
+               "load: must not keep views into the reader, because a snapshot arrives in pieces");
     }
     /// A frozen state is saved while the machine goes on. Here a command is applied before the save
     /// and behind each piece of it, so that it shows if the two share anything.
@@ -142,11 +142,11 @@ public:
             out.flush();
             bool const same = taker.joined == saved_[half];
             expect(same,
-                   "freeze: its save writes what the machine's would, whatever is applied "
-                   "meanwhile");
+                   "freeze: the frozen value must save the state at the time of freeze, whatever "
+                   "is applied later");
             if (!same) return;  // what it shares with the machine must not be touched any more
             m.reset();
-            expect(save(still) == saved_[half], "freeze: its value outlives the machine");
+            expect(save(still) == saved_[half], "freeze: its value must outlive the machine");
         }
     }
     /// Commands that are applied by one call must do what they do one by one.
@@ -157,7 +157,7 @@ public:
                 for (std::size_t at = 0; at < commands_.size(); at += size)
                     apply_batch(m, at, std::min(at + size, commands_.size()));
                 expect(save(m) == saved_.back(),
-                       "apply of several commands: leaves the state that they leave one by one");
+                       "apply of several commands: must leave the same state as single calls");
             }
     }
     /// A damaged snapshot must not end the process.
@@ -205,26 +205,26 @@ private:
 
     void load_and_go_on(machine& m, std::size_t at, char const* what) {
         if (!load(m, saved_[at]))
-            return expect(false, "load: reads all that save wrote, and no more");
+            return expect(false, "load: must read all that save wrote, and no more");
         expect(save(m) == saved_[at], what);
         for (auto i = at; i < commands_.size(); ++i)
             expect(apply(m, i) == results_[i],
-                   "load: the machine goes on like one that saw every command");
+                   "load: a loaded machine must behave like one that applied every command");
         expect(save(m) == saved_.back(),
-               "load: the machine goes on like one that saw every command");
+               "load: a loaded machine must behave like one that applied every command");
     }
     void hurt(bytes const& bad) {
         auto m = make_();
         static_cast<void>(load(m, bad));
         if (load(m, saved_.back()))
             expect(save(m) == saved_.back(),
-                   "load: a whole snapshot repairs what a damaged one left");
+                   "load: an intact snapshot must load correctly after a damaged one");
     }
     /// As the log of some cluster may have them, the same for each machine.
     static entry_place place_of(std::size_t i) { return {{1, 1}, {{1 + i / 8}, {1 + 2 * i}}}; }
     bytes apply(machine& m, std::size_t i) try {
         auto c = decode_value<command>(commands_[i]);
-        if (!c) return expect(false, "command: its bytes give it back (see codec_suite)"), bytes{};
+        if (!c) return expect(false, "command: must round-trip (see codec_suite)"), bytes{};
         if constexpr (std::is_void_v<typename machine::result>) {
             machines::apply(m, std::move(*c), place_of(i));
             return {};
@@ -233,7 +233,7 @@ private:
             return encode_value(r);
         }
     } catch (std::exception const&) {
-        expect(false, "apply: does not throw, as no node could go on");
+        expect(false, "apply: must not throw, because that would stop every node");
         return {};
     }
     void apply_batch(machine& m, std::size_t begin, std::size_t end) try {
@@ -249,10 +249,10 @@ private:
             m.apply(commands, std::span{given.data(), given.size()});
             for (std::size_t i = 0; i < given.size(); ++i)
                 expect(encode_value(given[i]) == results_[begin + i],
-                       "apply of several commands: gives each the result that it has alone");
+                       "apply of several commands: must return the same results as single calls");
         }
     } catch (std::exception const&) {
-        expect(false, "apply of several commands: does not throw, as no node could go on");
+        expect(false, "apply of several commands: must not throw, or every node stops");
     }
     template <class Saved>
     bytes save(Saved const& m) {
@@ -265,7 +265,7 @@ private:
         m.load(in);
         return in.done();
     } catch (std::exception const&) {
-        expect(false, "load: damaged bytes end in a failed reader and not in an exception");
+        expect(false, "load: damaged bytes must make the reader fail, not throw an exception");
         return false;
     }
     void expect(bool good, char const* what) {
@@ -289,7 +289,7 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     using machine = decltype(make());
     static_assert(check_state_machine<machine>());
     static_assert(check_codec<Command>());
-    if (commands.empty()) return {"commands: none were given"};
+    if (commands.empty()) return {"commands: pass at least one sample command"};
     std::vector<std::string> findings;
     state_machine_probe<Make> probe{make, commands, scope, findings};
     probe.straight();

@@ -171,31 +171,31 @@ public:
         boost::asio::io_context ctx;
         probe a{ctx, make_options_(), probe::identity(1), wait_max_};
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        expect(!a.send(b, messages::timeout_now{}), "send: false without a link");
-        expect(!a.listen() && !b.listen(), "listen: succeeds");
-        expect(!a.address().empty(), "local_address: says where it listens");
+        expect(!a.send(b, messages::timeout_now{}), "send: must return false without a connection");
+        expect(!a.listen() && !b.listen(), "listen: must succeed");
+        expect(!a.address().empty(), "local_address: must return the listening address");
         a.connect(b);
         b.connect(a);
-        expect(a.deliver(b, messages::heartbeat{{1}, 2, {3}}), "send: arrives");
+        expect(a.deliver(b, messages::heartbeat{{1}, 2, {3}}), "send: the message must arrive");
         expect(b.deliver(a, messages::append_reply{{1}, 2, {3}, true, {4}, {}}),
-               "send: arrives the other way");
+               "send: the message must arrive in the other direction too");
         if (b.record.parcels.empty() || a.record.parcels.empty()) return;
         expect(b.record.parcels[0].message.from == probe::identity(1).self,
-               "on_parcel: the sender's pair");
+               "on_parcel: must report the sender's ID and store");
         expect(b.record.parcels[0].message.body ==
                    decltype(message::body){messages::heartbeat{{1}, 2, {3}}},
-               "on_parcel: the message as it was sent");
+               "on_parcel: must deliver the message unchanged");
         expect(b.record.clusters[0] == probe::identity(1).cluster,
-               "on_parcel: the sender's cluster");
-        expect(has_peer(a, 2) && has_peer(b, 1), "on_peer: both sides meet");
+               "on_parcel: must report the sender's cluster");
+        expect(has_peer(a, 2) && has_peer(b, 1), "on_peer: must be called on both sides");
         expect(!a.record.called_inside && !b.record.called_inside,
-               "receiver: never called inside a call");
+               "receiver: must not be called inside a call to the transport");
         expect(a.record.lost.empty() && a.record.refused.empty(),
-               "receiver: no loss without a reason");
+               "receiver: must not get on_lost or on_refused for a healthy connection");
         a.close();
         expect(b.run_until([&] { return !b.record.lost.empty(); }),
-               "on_lost: a peer that closes is lost");
-        expect(!a.record.called_after_close, "close: the receiver is not called any more");
+               "on_lost: must be called when a peer closes");
+        expect(!a.record.called_after_close, "close: the receiver must not be called afterwards");
     }
 
     /// One endpoint dials another one, and then loses the connection.
@@ -208,7 +208,7 @@ public:
         if (!a.deliver(b, messages::heartbeat{{1}, 2, {3}})) return;
         b.close();
         expect(a.run_until([&] { return !a.record.lost.empty(); }) && a.record.lost[0].dialled,
-               "on_lost: who had dialled");
+               "on_lost: must set `dialled` on the side that connected");
     }
 
     /// Checks what each endpoint learns of the other one, and that `disconnect` ends both
@@ -217,35 +217,37 @@ public:
         boost::asio::io_context ctx;
         probe a{ctx, make_options_(), probe::identity(1), wait_max_};
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        expect(!a.listen() && !b.listen(), "listen: succeeds");
+        expect(!a.listen() && !b.listen(), "listen: must succeed");
         b.introduce({"majority"}, {{5}, {9}});
         b.connect(a);
         expect(a.run_until([&] { return !a.record.peers.empty() && !b.record.peers.empty(); }),
-               "on_peer: both sides meet");
+               "on_peer: must be called on both sides");
         if (a.record.peers.empty() || b.record.peers.empty()) return;
         expect(b.record.peers[0].configuration == probe::identity(1).configuration,
-               "on_peer: the peer's configuration, as it was when it began to listen");
+               "on_peer: must report the configuration that the peer passed to listen");
         expect(a.record.peers[0].configuration == log_id{{5}, {9}},
-               "on_peer: the peer's configuration, as it was set last");
+               "on_peer: must report the configuration that the peer set last");
         expect(a.record.peers[0].address == b.address() && b.record.peers[0].address == a.address(),
-               "on_peer: the address that the peer tells");
-        expect(b.record.peers[0].answered_at == a.address(), "on_peer: where it was dialled");
-        expect(a.record.peers[0].answered_at.empty(), "on_peer: nowhere, if it dialled");
+               "on_peer: must report the address that the peer advertises");
+        expect(b.record.peers[0].answered_at == a.address(),
+               "on_peer: answered_at must be the address that was dialled");
+        expect(a.record.peers[0].answered_at.empty(),
+               "on_peer: answered_at must be empty if incoming");
         a.connect(b);
         auto const answers = [&](peer_identity const& p) { return p.answered_at == b.address(); };
         expect(a.run_until([&] { return std::ranges::any_of(a.record.peers, answers); }),
-               "on_peer: also if the other side had dialled before");
+               "on_peer: must be called after connect, even if the other side connected first");
         expect(a.deliver(b, messages::timeout_now{}) && b.deliver(a, messages::timeout_now{}),
-               "send: arrives");
+               "send: the message must arrive");
         auto const met = a.record.peers.size();
         a.disconnect(b);
-        expect(!a.send(b, messages::timeout_now{}), "disconnect: no link remains");
+        expect(!a.send(b, messages::timeout_now{}), "disconnect: send must fail afterwards");
         expect(b.run_until([&] { return !b.record.lost.empty() && met < a.record.peers.size(); }),
-               "disconnect: the other side notices, and may dial again");
+               "disconnect: the other side must get on_lost, and be able to reconnect");
         expect(!std::ranges::any_of(a.record.peers.begin() + static_cast<std::ptrdiff_t>(met),
                                     a.record.peers.end(), answers),
-               "disconnect: it is not dialled any more");
-        expect(a.record.lost.empty(), "disconnect: who asked for it is not told");
+               "disconnect: the peer must not be dialled again");
+        expect(a.record.lost.empty(), "disconnect: the caller must not get on_lost");
     }
 
     /// Checks that a question is answered, and that no connection comes of it or ends by it.
@@ -253,64 +255,66 @@ public:
         boost::asio::io_context ctx;
         probe a{ctx, make_options_(), probe::identity(1), wait_max_};
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        expect(!a.listen() && !b.listen(), "listen: succeeds");
+        expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
-        expect(a.deliver(b, messages::timeout_now{}), "send: arrives");
+        expect(a.deliver(b, messages::timeout_now{}), "send: the message must arrive");
         auto const met = a.record.peers.size() + b.record.peers.size();
         a.ask(2, b.address());
-        expect(a.run_until([&] { return a.record.answers.size() == 1; }), "ask: is answered");
+        expect(a.run_until([&] { return a.record.answers.size() == 1; }),
+               "ask: must lead to on_answer");
         a.ask(3, b.address());
         if (!a.run_until([&] { return a.record.answers.size() == 2; }))
-            return expect(false, "ask: also if the answer is no");
+            return expect(false, "ask: must lead to on_answer even if the peer refuses");
         auto const& [peer, why] = a.record.answers[0];
         expect(why == errc::ok && peer.who == probe::identity(2).self &&
                    peer.answered_at == b.address(),
-               "on_answer: who answers, and where");
+               "on_answer: must report the peer's identity and address");
         expect(a.record.answers[1].second == errc::wrong_identity,
-               "on_answer: that another node answers there");
+               "on_answer: must report wrong_identity if another node answers");
         expect(a.deliver(b, messages::timeout_now{}) && b.record.lost.empty() &&
                    a.record.lost.empty() && met == a.record.peers.size() + b.record.peers.size(),
-               "ask: touches no connection");
+               "ask: must not affect existing connections");
     }
 
     void bytes_beside() {
         boost::asio::io_context ctx;
         probe a{ctx, make_options_(), probe::identity(1), wait_max_};
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        expect(!a.listen() && !b.listen(), "listen: succeeds");
+        expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
         entry_runs const runs{{{5}, 1, sealed(5, 100)}, {{6}, 1, sealed(6, 70000)}};
         if (!a.deliver(b, messages::forward{1}, {}, pattern(3000)) ||
             !a.deliver(b, messages::chunk_reply{}, {}, pattern(9000)) ||
             !a.deliver(b, messages::append{{1}, 1, {{4}, {4}}, 2, {}}, runs))
-            return expect(false, "send: what has bytes beside it arrives");
+            return expect(false, "send: a message with a body or entries must arrive");
         expect(same(b.record.parcels[0].body, pattern(3000)) &&
                    same(b.record.parcels[1].body, pattern(9000)),
-               "on_parcel: the body as it was sent");
+               "on_parcel: must deliver the body unchanged");
         std::vector<std::byte> got;
         for (auto const& run : b.record.parcels[2].entries)
             got.insert(got.end(), run.bytes.view().begin(), run.bytes.view().end());
         std::vector<std::byte> sent;
         for (auto const& run : runs)
             sent.insert(sent.end(), run.bytes.view().begin(), run.bytes.view().end());
-        expect(got == sent, "on_parcel: the entries as they were sent");
+        expect(got == sent, "on_parcel: must deliver the entries unchanged");
     }
 
     void bound() {
         boost::asio::io_context ctx;
         probe a{ctx, make_options_(), probe::identity(1), wait_max_};
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        expect(!a.listen() && !b.listen(), "listen: succeeds");
+        expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
-        expect(a.run_until([&] { return a.send(b, messages::timeout_now{}); }), "send: is taken");
+        expect(a.run_until([&] { return a.send(b, messages::timeout_now{}); }),
+               "send: must accept a message once connected");
         std::uint64_t taken = 0;
         auto const body = pattern(4096);
         while (taken < 1'000'000 && a.send(b, messages::forward{taken}, {}, body)) ++taken;
-        expect(taken < 1'000'000, "send: says false once its queue is full");
+        expect(taken < 1'000'000, "send: must return false once its queue is full");
         a.flush();
         expect(a.run_until([&] { return b.record.parcels.size() == taken + 1; }),
-               "send: what was taken arrives");
-        expect(a.deliver(b, messages::timeout_now{}), "send: takes more once some has left");
+               "send: every accepted message must arrive");
+        expect(a.deliver(b, messages::timeout_now{}), "send: must work again once it has room");
     }
 
     /// Checks that two endpoints refuse each other. `kinds`: the kinds of quorum system by which
@@ -320,18 +324,19 @@ public:
         probe a{ctx, make_options_(), probe::identity(1), wait_max_};
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
         probe c{ctx, make_options_(), other, wait_max_};
-        expect(!a.listen() && !b.listen() && !c.listen(), "listen: succeeds");
+        expect(!a.listen() && !b.listen() && !c.listen(), "listen: must succeed");
         if (!kinds.empty()) c.introduce(std::move(kinds), {{5}, {9}});
         c.connect(a);
         auto const told = [&](probe const& p) {
             return !p.record.refused.empty() && p.record.refused[0] == expected;
         };
         expect(c.run_until([&] { return !a.record.refused.empty() && !c.record.refused.empty(); }),
-               "on_refused: both sides are told");
-        expect(told(a) && told(c), "on_refused: with the error of the difference");
-        expect(!c.send(a, messages::timeout_now{}) && a.record.peers.empty(), "refusal: no link");
+               "on_refused: must be called on both sides");
+        expect(told(a) && told(c), "on_refused: must report the error code of the mismatch");
+        expect(!c.send(a, messages::timeout_now{}) && a.record.peers.empty(),
+               "refusal: a refused peer must not be connected");
         b.connect(a);
-        expect(b.deliver(a, messages::timeout_now{}), "refusal: others are served");
+        expect(b.deliver(a, messages::timeout_now{}), "refusal: must not affect other peers");
     }
 
 private:

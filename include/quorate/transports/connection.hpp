@@ -129,7 +129,7 @@ public:
         if (found_peer_down_) return fail({});
         if (!reply)
             return fail({code == errc::ok ? errc::frame_corrupt : code,
-                         codecs::concat({name(), ": the answer is no handshake of quorate"})});
+                         codecs::concat({name(), ": invalid handshake; is that a peer port?"})});
         if (auto bad = judge_reply(self, group, expected_, *reply))
             return fail(bad.code == errc::certificate_invalid ? named(std::move(bad)) : bad);
         peer_ = to_peer(reply->identity.sender, place_);
@@ -138,7 +138,9 @@ public:
     }
     /// The other side has nothing to say once it has answered.
     action spoken_to() {
-        return fail({errc::frame_corrupt, codecs::concat({name(), ": it sent bytes unasked"})});
+        return fail(
+            {errc::frame_corrupt,
+             codecs::concat({name(), ": the peer sent unexpected data; check its program"})});
     }
 
     // ---- accepted
@@ -150,8 +152,12 @@ public:
                    std::uint64_t group, failure forged = {}) {
         if (code == errc::not_running) return fail({});  // no byte came: a port check
         if (code != errc::ok)
-            return fail({code, place_ + ": these bytes are no handshake of quorate"});
-        if (!h) return fail({errc::frame_corrupt, place_ + ": the handshake does not decode"});
+            return fail({code, place_ + ": invalid handshake; is a client using the peer port?"});
+        if (!h)
+            return fail(
+                {errc::frame_corrupt,
+                 place_ +
+                     ": received a malformed handshake; check which program connects from there"});
         peer_ = to_peer(h->sender);
         why_ = forged ? named(std::move(forged)) : judge(self, group, *h);
         only_asked_ = h->only_asks;
@@ -164,21 +170,30 @@ public:
         if (of_host ? m.from.id != peer_.who.id : m.from != peer_.who)
             return {
                 errc::frame_corrupt,
-                codecs::concat({name(), ": a message from another node than the handshake named"})};
+                codecs::concat(
+                    {name(),
+                     ": a message's sender differs from the handshake; check the peer's program"})};
         if (lane_of(m) != carries_)
-            return {errc::frame_corrupt,
-                    codecs::concat({name(), ": a message that has another connection"})};
+            return {
+                errc::frame_corrupt,
+                codecs::concat(
+                    {name(),
+                     ": received a message on the wrong connection; check the peer's program"})};
         return {};
     }
     /// The peer was bound to a cluster since; `own` is this node's.
     failure bind_peer(std::optional<cluster_id> c, cluster_id own) {
         if (!c || peer_.cluster)
             return {errc::frame_corrupt,
-                    codecs::concat({name(), ": it is bound to a cluster already"})};
+                    codecs::concat(
+                        {name(),
+                         ": the peer sent an invalid or second cluster ID; check its program"})};
         peer_.cluster = *c;
         if (!own || own == *c) return {};
-        return {errc::wrong_cluster, codecs::concat({name(), " was bound to cluster ", to_text(*c),
-                                                     ", this node belongs to ", to_text(own)})};
+        return {errc::wrong_cluster,
+                codecs::concat({name(), " has joined cluster ", to_text(*c),
+                                ", but this node belongs to cluster ", to_text(own),
+                                "; check the member addresses"})};
     }
 
     // ---- either
@@ -205,10 +220,10 @@ public:
     action late() {
         if (at_ == stage::greeting || at_ == stage::replying)
             why_ = {errc::frame_corrupt,
-                    codecs::concat({name(), ": no handshake within the time for it"})};
+                    codecs::concat({name(), ": the handshake timed out; check the network"})};
         if (at_ == stage::connecting)
             why_ = {errc::node_not_found,
-                    codecs::concat({name(), " does not answer: no connection in time"})};
+                    codecs::concat({name(), " does not answer: the connection attempt timed out"})};
         return on(event::late);
     }
     void close() { at_ = stage::over; }

@@ -90,8 +90,8 @@ inline failure check_decodes(local_identity const& reader, local_identity const&
     for (std::string const& kind : decider.quorum_kinds)
         if (!quorums::kind_fits(reader.quorum, kind))
             return {errc::wrong_quorum,
-                    codecs::concat({name_of(decider), " decides by \"", printable(kind),
-                                    "\", which ", name_of(reader), " cannot decode (it knows \"",
+                    codecs::concat({name_of(decider), " uses the quorum system \"", printable(kind),
+                                    "\", which ", name_of(reader), " cannot decode (it supports \"",
                                     printable(reader.quorum), "\"); update ", name_of(reader),
                                     " first"})};
     return {};
@@ -106,23 +106,25 @@ inline failure check_types(local_identity const& self, local_identity const& oth
     bool const say_all = self.commands.level != 0 && other.commands.level != 0;
     bool const by_level = say_all && (newest.level != 0 || newest.configuration == log_id{});
     if (!say_all && newest.level != 0)
-        return {
-            errc::wrong_policies,
-            codecs::concat({name_of(self.commands.level == 0 ? self : other),
-                            " has an older version of quorate, which the cluster has left behind: "
-                            "start a newer program there"})};
+        return {errc::wrong_policies,
+                codecs::concat({name_of(self.commands.level == 0 ? self : other),
+                                " runs a version of quorate that is too old for this cluster; "
+                                "start a newer program there"})};
     bool const agree =
         (by_level || self.fingerprint == other.fingerprint) &&
         (!say_all || (self.commands.agrees(other.commands) && self.results.agrees(other.results)));
     if (!agree)
-        return {errc::wrong_policies, both + ": built with different command or result types"};
+        return {
+            errc::wrong_policies,
+            both +
+                ": built with different command or result types; run compatible programs on both"};
     for (local_identity const* one : {&self, &other})
         if (by_level && !levels::covers(one->commands.level, newest.level))
             return {errc::wrong_policies,
-                    codecs::concat({name_of(*one), " knows ",
+                    codecs::concat({name_of(*one), " supports only ",
                                     levels::text(one->commands.level, " kinds of commands"),
-                                    ", and the cluster uses ", levels::text(newest.level),
-                                    ": start a newer program there"})};
+                                    ", but the cluster uses ", levels::text(newest.level),
+                                    "; start a newer program there"})};
     return {};
 }
 
@@ -146,7 +148,8 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
             both + ": one is a host of many groups, the other a single node; check the address"};
     if (other.group != group)
         return {errc::wrong_group,
-                codecs::concat({both, ": they speak for groups ", other.group, " and ", group})};
+                codecs::concat({both, ": they belong to different groups, ", other.group, " and ",
+                                group, "; check the address"})};
     if (other.expected && other.expected != self.self.id)
         return {errc::wrong_identity,
                 codecs::concat({them, " expected node ", other.expected.value, " but reached ",
@@ -154,22 +157,23 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
     // A node may ask who answers at an address that shall be its own.
     bool const asks_itself = other.only_asks && other.sender.self == self.self;
     if (other.sender.self.id == self.self.id && !asks_itself)
-        return {errc::wrong_identity, both + ": two nodes with one id; give one of them another"};
+        return {errc::wrong_identity, both + ": two nodes have the same ID; change one of them"};
     if (group == any_group && other.sender.cluster && other.sender.cluster != self.cluster)
-        return {errc::wrong_cluster,
-                both + ": their names differ; give both hosts the same name, or check the address"};
+        return {errc::wrong_cluster, both +
+                                         ": the hosts have different cluster names; give both the "
+                                         "same name, or check the address"};
     if (other.sender.cluster && self.cluster && other.sender.cluster != self.cluster)
         return {errc::wrong_cluster,
-                codecs::concat(
-                    {them, " belongs to cluster ", to_text(other.sender.cluster), ", ",
-                     name_of(self), " to cluster ", to_text(self.cluster),
-                     "; one of them was bootstrapped again or has another cluster's address"})};
+                codecs::concat({them, " belongs to cluster ", to_text(other.sender.cluster),
+                                ", but ", name_of(self), " to cluster ", to_text(self.cluster),
+                                "; check the addresses, and whether one of them was bootstrapped "
+                                "again or restored"})};
     if (auto bad = check_types(self, other.sender)) return bad;
     if (other.sender.terms != self.terms)
-        return {
-            errc::wrong_policies,
-            codecs::concat({both, ": the one numbers terms by \"", printable(other.sender.terms),
-                            "\", the other by \"", self.terms, "\"; build both with the same"})};
+        return {errc::wrong_policies,
+                codecs::concat({both, ": built with different term policies, \"",
+                                printable(other.sender.terms), "\" and \"", self.terms,
+                                "\"; build both with the same policy"})};
     if (auto bad = check_decodes(self, other.sender)) return bad;
     return check_decodes(other.sender, self);
 }

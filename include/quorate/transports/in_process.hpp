@@ -54,8 +54,8 @@ public:
         if (!options_.hub) return {errc::option_invalid, "in_process: options.hub must be set"};
         address_ = options_.hub->join(state_, options_.listen, options_.group, self);
         if (!address_.empty()) return {};
-        return {errc::address_in_use,
-                "cannot listen on " + options_.listen + ": another endpoint of this hub does"};
+        return {errc::address_in_use, "cannot listen on " + options_.listen +
+                                          ": another endpoint of this hub uses that address"};
     }
     void bind_cluster(cluster_id c) {
         if (!address_.empty()) options_.hub->bind_cluster(address_, c);

@@ -247,7 +247,7 @@ public:
         answered out{expected, {}, {}};
         if (b == places_.end() ||
             cuts_.contains(std::minmax(asker.self.self.id, b->second.self.self.id))) {
-            out.why = {errc::node_not_found, "nobody listens at " + to};
+            out.why = {errc::node_not_found, "no node is listening at " + to};
             out.peer.answered_at = to;
         } else {
             auto const& asked = b->second;

@@ -219,7 +219,7 @@ private:
         auto& l = at->second;
         l.arming = 0;
         auto const places = parse_places(l.address);
-        if (places.empty()) return give_up(id, l, "the address is not host:port");
+        if (places.empty()) return give_up(id, l, "the address must have the form host:port");
         endpoints numeric;
         for (auto const& place : places)
             if (auto const endpoint = numeric_endpoint(place)) numeric.push_back(*endpoint);
@@ -241,7 +241,8 @@ private:
             tell_of_look_up(id, at->second);
             owner_.refuse(id, {errc::node_not_found,
                                codecs::concat({"node ", id.value, " at ", address,
-                                               ": its name is still being looked up"})});
+                                               ": the DNS lookup of its host name has not "
+                                               "finished; check the name server"})});
         });
     }
 
@@ -254,7 +255,7 @@ private:
         if (!error.empty()) l.way.found_some(found);
         else if (!found.empty()) l.way.found(std::move(found));
         if (l.connection || l.arming != 0) return;
-        if (l.way.is_unknown()) return give_up(id, l, "the name does not resolve: " + error);
+        if (l.way.is_unknown()) return give_up(id, l, "cannot resolve the host name: " + error);
         attempt(id, l);
     }
 

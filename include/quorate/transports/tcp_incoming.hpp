@@ -82,7 +82,7 @@ private:
     std::string name_of_remote() const {
         boost::system::error_code ec;
         auto const remote = stream_.socket().remote_endpoint(ec);
-        return ec ? "a peer that is gone" : to_text(remote);
+        return ec ? "a disconnected peer" : to_text(remote);
     }
 
     void obey(connection::action a) {
@@ -104,7 +104,7 @@ private:
         if (!owner_) return;
         auto why = stream_.why();
         if (code == errc::frame_corrupt && in_.front() == tls_begins)
-            why = {code, "it speaks TLS, and this node does not"};
+            why = {code, "the peer uses TLS, but this node does not; configure both alike"};
         if (why) return obey(state_.lost(std::move(why)));
         auto const h = code == errc::ok ? decode_hello(in_) : std::nullopt;
         obey(state_.greeted(code, h, owner_->self(), owner_->options().group,
@@ -157,10 +157,14 @@ private:
     failure broken(errc code) const {
         if (code == errc::frame_too_large)
             return {code, state_.name() + (state_.has_met_peer()
-                                               ? ": a frame's length exceeds frame_bytes_max"
-                                               : ": a large frame of a node without a cluster")};
-        return {code, state_.name() + (code == errc::wrong_group ? ": a frame for another group"
-                                                                 : ": these bytes are no frame")};
+                                               ? ": received a frame above frame_bytes_max; use "
+                                                 "the same limit on all nodes"
+                                               : ": a node without a cluster sent an oversized "
+                                                 "frame; check its program")};
+        return {code, state_.name() +
+                          (code == errc::wrong_group
+                               ? ": received a frame for another group; check the addresses"
+                               : ": received an invalid frame; check the network and the peer")};
     }
 
     failure take(frame&& f) {
@@ -172,9 +176,10 @@ private:
         }
         auto p = to_parcel(std::move(f));
         if (!p)
-            return {
-                errc::frame_corrupt,
-                codecs::concat({state_.name(), ": a frame's message or entries do not decode"})};
+            return {errc::frame_corrupt,
+                    codecs::concat(
+                        {state_.name(),
+                         ": received a malformed message or entry; check the peer's program"})};
         if (auto bad = state_.check(p->message, owner_->options().group == any_group)) return bad;
         auto const owner = owner_;
         owner->receive(std::move(*p), peer().cluster);

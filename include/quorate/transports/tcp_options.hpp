@@ -66,7 +66,7 @@ struct tcp;
 inline failure validate(tcp_options const& o) {
     auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
     if (o.frame_bytes_max < frame_bytes_least)
-        return bad("frame_bytes_max: one entry of 64 MiB must fit");
+        return bad("frame_bytes_max: must be large enough for an entry of 64 MiB");
     if (o.frame_bytes_max > 0xFFFF'FFFFU) return bad("frame_bytes_max: must be below 4 GiB");
     if (o.read_bytes < 4096) return bad("read_bytes: must be at least 4096");
     if (o.queue_parcels_max == 0) return bad("queue_parcels_max: must be positive");

@@ -135,16 +135,17 @@ failure tcp_state<Transport, Executor, Receiver>::listen(local_identity const& s
     auto const at = parsed ? numeric_endpoint(*parsed) : std::nullopt;
     if (!at)
         return {errc::address_invalid,
-                codecs::concat({"cannot listen on '", options_.listen,
-                                "': options.transport.listen must be a numeric address or "
-                                "localhost, a colon and a port"})};
+                codecs::concat(
+                    {"cannot listen on '", options_.listen,
+                     "': options.transport.listen must have the form IP:PORT or localhost:PORT"})};
     if (at->address().is_unspecified() && options_.advertise.empty())
         return {errc::option_invalid,
-                codecs::concat({"advertise: must say what others dial, as '", options_.listen,
-                                "' listens on every interface"})};
+                codecs::concat(
+                    {"advertise: must be set to the address that peers connect to, because '",
+                     options_.listen, "' listens on every interface"})};
     if (!options_.advertise.empty() && !parse_address(options_.advertise))
-        return {errc::address_invalid,
-                codecs::concat({"advertise: '", options_.advertise, "' is not host:port"})};
+        return {errc::address_invalid, codecs::concat({"advertise: '", options_.advertise,
+                                                       "' must have the form host:port"})};
     if (auto bad = open_acceptor(*at)) return bad;
     boost::system::error_code ignored;
     local_address_ = options_.advertise.empty() ? to_text(acceptor_->local_endpoint(ignored))
@@ -172,8 +173,10 @@ failure tcp_state<Transport, Executor, Receiver>::open_acceptor(
     if (!ec) return {};
     acceptor_.reset();
     if (ec == boost::asio::error::address_in_use)
-        return {errc::address_in_use, codecs::concat({"cannot listen on ", to_text(at),
-                                                      ": another process uses this port"})};
+        return {
+            errc::address_in_use,
+            codecs::concat({"cannot listen on ", to_text(at),
+                            ": another process uses this port; stop it, or choose another port"})};
     return {errc::address_invalid,
             codecs::concat({"cannot listen on ", to_text(at), ": ", ec.message()})};
 }
@@ -295,7 +298,7 @@ void tcp_state<Transport, Executor, Receiver>::outgoing_ended(outgoing& c,
     if (c.only_asks()) {
         questions_.on_ended(c, state);
         failure const silent{errc::node_not_found,
-                             codecs::concat({state.name(), " ends the connection"})};
+                             codecs::concat({state.name(), " closed the connection; see its log"})};
         return answer(id, peer_at(state.place()), state.why() ? state.why() : silent);
     }
     dialler_.on_ended(c, state);

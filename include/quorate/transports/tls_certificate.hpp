@@ -44,7 +44,7 @@ inline std::string openssl_error() {
     ERR_clear_error();
     if (ERR_SYSTEM_ERROR(code)) return std::strerror(ERR_GET_REASON(code));
     auto const* const reason = ERR_reason_error_string(code);
-    return reason ? reason : "unknown error of OpenSSL";
+    return reason ? reason : "unknown OpenSSL error";
 }
 
 /// The bytes of a string in a certificate.

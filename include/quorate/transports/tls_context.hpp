@@ -55,9 +55,9 @@ inline failure check_key_file([[maybe_unused]] std::string const& file) {
     struct stat found {};
     // If it cannot be asked for, the one who reads it says why.
     if (::stat(file.c_str(), &found) == 0 && (found.st_mode & S_IRWXO) != 0)
-        return bad_tls_file(
-            "key", file,
-            "every user of this machine may read it; make a new key, and chmod 600 it");
+        return bad_tls_file("key", file,
+                            "other users of this host can access it; create a new key, and protect "
+                            "it with chmod 600");
 #endif
     return {};
 }
@@ -87,10 +87,10 @@ inline failure use_certificate(tls_files const& f, std::vector<certificate_ptr> 
         return key != nullptr;
     });
     if (!key)
-        return bad_tls_file("key", f.key,
-                            codecs::concat({"key values mismatch; it must be the key of the "
-                                            "certificate in ",
-                                            f.certificate}));
+        return bad_tls_file(
+            "key", f.key,
+            codecs::concat({"key values mismatch; use the key that belongs to the certificate in ",
+                            f.certificate}));
     ERR_clear_error();
     auto const* at = own->get();
     bool is_good = SSL_CTX_use_cert_and_key(&into, own->get(), key, nullptr, 1) == 1;
@@ -105,7 +105,7 @@ inline failure use_certificate(tls_files const& f, std::vector<certificate_ptr> 
     if (is_good) return {};
     return bad_tls_file("certificate", f.certificate,
                         codecs::concat({describe(*at), ": ", openssl_error(),
-                                        "; others would refuse it, so get another one"}));
+                                        "; others would reject it, so replace it"}));
 }
 
 /// Reads this side's certificate and key into a new context.
@@ -134,10 +134,10 @@ inline failure read_authorities(std::string const& file, SSL_CTX& into) {
 /// Reads the three files into a new context.
 inline failure read_files(tls_files const& f, SSL_CTX& into) {
     if (f.certificate.empty() || f.key.empty())
-        return {errc::certificate_invalid, "TLS needs the files of a certificate and of its key"};
+        return {errc::certificate_invalid, "TLS needs a certificate file and a key file"};
     if (f.mutual && f.authorities.empty())
         return {errc::certificate_invalid,
-                "TLS between nodes needs the file of the authorities that they trust"};
+                "TLS between nodes needs a file with the trusted certificate authorities"};
     if (auto bad = read_own_files(f, into)) return bad;
     return f.authorities.empty() ? failure{} : read_authorities(f.authorities, into);
 }
@@ -178,8 +178,8 @@ inline failure set_rules(tls_files const& f, SSL_CTX& context) {
         return {errc::certificate_invalid, "TLS: " + openssl_error()};
     if (!allow_only(cheap_groups, context))
         return {errc::certificate_invalid,
-                "TLS: this OpenSSL has neither X25519 nor P-256, by which two sides agree on a "
-                "key; see its configuration (openssl version -d)"};
+                "TLS: this OpenSSL supports neither X25519 nor P-256 for key exchange; check its "
+                "configuration (openssl version -d)"};
     int const demand = SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT;
     SSL_CTX_set_verify(&context, f.authorities.empty() ? SSL_VERIFY_NONE : demand, nullptr);
     SSL_CTX_set_max_cert_list(&context, certificates_bytes_max);
@@ -252,7 +252,7 @@ inline std::string try_handshake(SSL_CTX& context, bool mutual, validity& valid)
             }
         }
     }
-    if (done < 2) return "a handshake with it does not end";
+    if (done < 2) return "a test handshake with this certificate did not complete";
     auto* const way = mutual ? SSL_get0_verified_chain(sides[0].get()) : nullptr;
     for (int i = 0; i < sk_X509_num(way); ++i) valid.narrow(*sk_X509_value(way, i));
     return "";

@@ -55,8 +55,8 @@ inline failure complete(tls_files const& f, tls_identity& own) {
     own.begins = valid.begins;
     own.expires = valid.expires;
     if (why.empty()) return {};
-    auto const who = f.mutual ? "; the nodes accept one that is signed by an authority in "
-                              : "; clients accept another one";
+    auto const who = f.mutual ? "; use a valid certificate that is signed by an authority in "
+                              : "; clients would reject this certificate, so replace it";
     return bad_tls_file("certificate", f.certificate,
                         codecs::concat({own.text, ": ", why, who, f.mutual ? f.authorities : ""}));
 }
@@ -149,13 +149,13 @@ public:
         s.take_next(now);
         if (fresh.expires <= now && now < s.loaded.expires)
             return bad_tls_file("certificate", s.files.certificate,
-                                fresh.text + ": certificate has expired");
+                                fresh.text + ": certificate has expired; renew it");
         tls_identity kept;
         bool const must_wait = now < fresh.begins && s.loaded.begins <= now &&
                                now < s.loaded.expires &&
                                !tls_detail::keep_certificate(s.files, s.loaded, fresh, kept);
         if (must_wait) {
-            kept.next = codecs::concat({fresh.text, ", from ", to_moment(fresh.begins), " on"});
+            kept.next = codecs::concat({fresh.text, ", valid from ", to_moment(fresh.begins)});
             s.next = std::exchange(fresh, std::move(kept));
         } else {
             s.next = {};

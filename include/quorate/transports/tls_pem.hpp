@@ -79,7 +79,7 @@ inline std::string copy_text(std::string const& file, BIO& into) {
     }
     OPENSSL_cleanse(part.data(), part.size());  // it may have been a key
     if (size < 0) return openssl_error();
-    return all < bytes_max ? "" : "it is too large";
+    return all < bytes_max ? "" : "the file is too large";
 }
 
 /// Calls `take(block)` for each block, until that gives a reason against the file. Gives the
@@ -109,12 +109,12 @@ inline failure read_certificates(std::string_view what, std::string const& file,
         if (!std::string_view{b.name}.ends_with("CERTIFICATE")) return "";
         auto const* at = b.bytes;
         into.emplace_back(d2i_X509_AUX(nullptr, &at, b.size));
-        return into.back()
-                   ? ""
-                   : "certificate " + std::to_string(into.size()) + " in it: " + openssl_error();
+        return into.back() ? ""
+                           : "certificate " + std::to_string(into.size()) +
+                                 " in the file: " + openssl_error();
     });
     if (why.empty() && into.empty())
-        why = "it has no certificate in PEM, which begins with -----BEGIN CERTIFICATE-----";
+        why = "the file contains no PEM certificate (-----BEGIN CERTIFICATE-----)";
     return why.empty() ? failure{} : bad_tls_file(what, file, why);
 }
 
@@ -123,14 +123,14 @@ inline failure read_keys(std::string const& file, std::vector<key_ptr>& into) {
     auto why = tls_detail::read_pem(file, [&](tls_detail::pem_block const& b) -> std::string {
         if (!std::string_view{b.name}.ends_with("PRIVATE KEY")) return "";
         if (b.is_encrypted())
-            return "it has a password, which nobody can give when a server starts; write it "
-                   "without one: openssl pkey -in FILE -out NEW";
+            return "the key is protected by a password, which is not supported; remove it with: "
+                   "openssl pkey -in FILE -out NEW";
         auto const* at = b.bytes;
         into.emplace_back(d2i_AutoPrivateKey(nullptr, &at, b.size));
         return into.back() ? "" : openssl_error();
     });
     if (why.empty() && into.empty())
-        why = "it has no private key in PEM, which begins with -----BEGIN PRIVATE KEY-----";
+        why = "the file contains no PEM private key (-----BEGIN PRIVATE KEY-----)";
     return why.empty() ? failure{} : bad_tls_file("key", file, why);
 }
 

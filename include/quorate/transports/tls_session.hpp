@@ -65,7 +65,9 @@ public:
         SSL_set_verify(ssl_.get(), SSL_VERIFY_PEER, &verify);
         SSL_set_hostflags(ssl_.get(), X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
         is_over_ = !expect_server_name(*ssl_, std::move(host));
-        if (is_over_) why_ = {errc::certificate_invalid, "no certificate can name this host"};
+        if (is_over_)
+            why_ = {errc::certificate_invalid,
+                    "this host name is not valid for TLS; use a DNS name or an IP address"};
     }
     tls_session(tls_session const&) = delete;
     tls_session& operator=(tls_session const&) = delete;
@@ -193,13 +195,14 @@ private:
     static failure refuses(X509 const* theirs, int error) {
         return {errc::certificate_invalid,
                 codecs::concat({"its certificate ", theirs ? describe(*theirs) : "",
-                                " is refused: ", X509_verify_cert_error_string(error)})};
+                                " was rejected: ", X509_verify_cert_error_string(error)})};
     }
 
     static failure misnames(X509 const* theirs, peer_claim const& claim) {
         return {errc::certificate_invalid,
-                codecs::concat({"its certificate ", theirs ? describe(*theirs) : "is none, and",
-                                " does not name ", to_text(claim)})};
+                codecs::concat({"its certificate ",
+                                theirs ? describe(*theirs) : "is missing, so it", " does not name ",
+                                to_text(claim), "; check its subject alternative names"})};
     }
 
     /// Looks at what a call to OpenSSL gave, and notes why the connection ended if it did.
@@ -214,9 +217,10 @@ private:
         auto const text = openssl_error();
         if (error != SSL_ERROR_SSL || why_) return result;
         why_ = {errc::certificate_invalid,
-                alert >= 0 ? codecs::concat({"it refuses this ", side_, ", whose certificate is ",
-                                             own_, ": ", SSL_alert_desc_string_long(alert)})
-                           : codecs::concat({"TLS fails: ", text})};
+                alert >= 0
+                    ? codecs::concat({"the peer rejected this ", side_, ", whose certificate is ",
+                                      own_, ": ", SSL_alert_desc_string_long(alert)})
+                    : codecs::concat({"TLS failed: ", text})};
         return result;
     }
 

@@ -56,12 +56,13 @@ public:
         if (!session_) return {};
         if (session_->has_heard()) return session_->why();
         // Or it has just ended, so this is not told at once.
-        return {errc::node_not_found, "it ends the connection when this node speaks TLS"};
+        return {errc::node_not_found, "the peer hung up in the TLS handshake; does it use TLS?"};
     }
     failure vouch(peer_claim const& claim) const {
         if (session_) return session_->vouch(claim);
         if (!needs_tls_) return {};
-        return {errc::certificate_invalid, "it comes without TLS, and this node demands it"};
+        return {errc::certificate_invalid,
+                "the peer connected without TLS, which is required; enable TLS on the peer"};
     }
     /// What is wrong with the other side by the credentials that count now.
     failure recheck() const { return session_ ? session_->recheck(credentials_.now()) : failure{}; }

@@ -31,17 +31,17 @@ inline certificate_status judge_expiry(tls_identity const& own, std::chrono::sys
     if (is_early)
         s.warning = codecs::concat({"this node's certificate ", own.text, " is not valid before ",
                                     to_moment(own.begins),
-                                    ", and until then whoever checks it refuses new connections"});
+                                    ", so new TLS connections fail until then; check the clock"});
     else if (s.is_expired)
-        s.warning = codecs::concat({"this node's certificate ", own.text,
-                                    " has expired, and whoever checks it refuses new connections; "
-                                    "load another one"});
+        s.warning =
+            codecs::concat({"this node's certificate ", own.text,
+                            " has expired, so new TLS connections fail; renew and reload it"});
     else if (!own.next.empty())
-        s.warning = "another certificate waits until it is valid: " + own.next;
+        s.warning = "a new certificate will be used once it becomes valid: " + own.next;
     else if (own.expires - notice <= now)
-        s.warning = codecs::concat({"this node's certificate ", own.text,
-                                    " expires soon, and then whoever checks it will refuse new "
-                                    "connections; load another one"});
+        s.warning = codecs::concat(
+            {"this node's certificate ", own.text,
+             " expires soon; renew and reload it, or new TLS connections will fail"});
     return s;
 }
 

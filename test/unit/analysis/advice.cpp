@@ -54,7 +54,7 @@ BOOST_AUTO_TEST_CASE(a_present_system_that_is_too_large_to_solve_is_not_said_to_
     many.reads.resize(32);
     auto const now = threshold_tree::of("9 of (a,b,c,d,e,f,g,h,i,j,k,l,m,n,o,p)");
     BOOST_TEST(fails(advise(now, many, {{1, 0}, strategy_goal{}}, briefly), fault::too_large,
-                     "the present system"));
+                     "the current system"));
 }
 
 // test/process/kv_ctl.cpp has real servers, which are not far apart.

@@ -20,12 +20,13 @@ BOOST_AUTO_TEST_CASE(each_number_out_of_bounds_is_named) {
     constexpr auto nan = std::numeric_limits<double>::quiet_NaN();
     BOOST_TEST(is_refused([](auto& d) { d.nodes.clear(); }, "no nodes"));
     BOOST_TEST(is_refused([](auto& d) { d = equal_nodes(17); }, "at most 16", fault::too_large));
-    BOOST_TEST(is_refused([](auto& d) { d.nodes[1].id = {1}; }, "paris: an id"));
+    BOOST_TEST(is_refused([](auto& d) { d.nodes[1].id = {1}; }, "paris: its ID"));
     BOOST_TEST(is_refused([](auto& d) { d.nodes[1].id = {7}; }, "member 2"));
     BOOST_TEST(is_refused([](auto& d) { d.nodes[1].read_capacity = 0; }, "paris: a capacity"));
-    BOOST_TEST(is_refused([](auto& d) { d.nodes[1].write_capacity = 2e6; }, "a million times"));
+    BOOST_TEST(
+        is_refused([](auto& d) { d.nodes[1].write_capacity = 2e6; }, "a factor of a million"));
     BOOST_TEST(is_refused([](auto& d) { d.nodes[2].latency = nan; }, "node 3: a latency"));
-    BOOST_TEST(is_refused([](auto& d) { d.nodes[2].clients = -1; }, "its clients"));
+    BOOST_TEST(is_refused([](auto& d) { d.nodes[2].clients = -1; }, "client weight"));
     BOOST_TEST(is_refused([](auto& d) { d.reads = {{90, 1}}; }, "from 0 to 1"));
     BOOST_TEST(is_refused([](auto& d) { d.reads.clear(); }, "at least one read fraction"));
     BOOST_TEST(is_refused([](auto& d) { d.reads.resize(33); }, "32", fault::too_large));

@@ -74,8 +74,8 @@ BOOST_AUTO_TEST_CASE(a_learner_has_no_load) {
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_had_is_refused_in_words) {
     auto const p = placed("2 of (a,b,c)", equal_nodes(3));
-    BOOST_TEST(fails(best_strategy(p, {.load_max = 0.6}), fault::unreachable, "keeps the limits"));
-    BOOST_TEST(fails(best_strategy(p, {.load_max = -1}), fault::bad_input, "a limit"));
+    BOOST_TEST(fails(best_strategy(p, {.load_max = 0.6}), fault::unreachable, "meets the limits"));
+    BOOST_TEST(fails(best_strategy(p, {.load_max = -1}), fault::bad_input, "network limit"));
     BOOST_TEST(fails(best_strategy(p, {.resilience = ~std::size_t{0}}), fault::unreachable,
                      "less resilience"));
     choice const good{letters("ab"), 1};

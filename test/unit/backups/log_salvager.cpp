@@ -88,7 +88,7 @@ BOOST_AUTO_TEST_CASE(exactly_the_failing_commands_are_skipped_and_leave_no_trace
     s.append(entry_kind::command, encode_value(true));  // does not decode
     auto const unlisted = s.run({{3}});
     BOOST_TEST((unlisted.code == errc::machine_failed));
-    BOOST_TEST(unlisted.text.ends_with("unlucky; name the commands to skip: 3,5,7"), unlisted.text);
+    BOOST_TEST(unlisted.text.ends_with("unlucky; list the commands to skip: 3,5,7"), unlisted.text);
     for (std::uint64_t const innocent : {1U, 4U, 8U})
         BOOST_TEST((s.run({{3}, {5}, {7}, {innocent}}).code == errc::option_invalid));
     BOOST_TEST(s.run({{7}, {3}, {5}}).text == "");

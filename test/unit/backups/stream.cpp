@@ -87,7 +87,7 @@ BOOST_FIXTURE_TEST_CASE(a_reader_that_ends_and_a_full_disk_are_failures, with_ba
     ::close(ends[1]);
     std::signal(SIGPIPE, before);
     BOOST_TEST((bad.code == errc::store_io));
-    BOOST_TEST(bad.text.find("has not got all") != std::string::npos, bad.text);
+    BOOST_TEST(bad.text.find("closed the pipe too early") != std::string::npos, bad.text);
     BOOST_TEST((send("/dev/full").code == errc::store_full));
 }
 

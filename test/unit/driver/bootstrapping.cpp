@@ -44,21 +44,21 @@ BOOST_AUTO_TEST_CASE(a_lawful_system_is_bootstrapped_with) {
 }
 
 BOOST_AUTO_TEST_CASE(an_unlawful_one_is_refused_with_two_sets) {
-    BOOST_TEST(refusal<sequential_terms>(flexible::of({.commit = 3, .elect = 2}, 1, 2, 3, 4), 4) ==
-               "bootstrap: this quorum system must not run a cluster with sequential_terms: {1, 2} "
-               "elects and {3, 4} "
-               "elects too, and they share no node: two leaders could win one term");
+    BOOST_TEST(
+        refusal<sequential_terms>(flexible::of({.commit = 3, .elect = 2}, 1, 2, 3, 4), 4) ==
+        "bootstrap: this quorum system must not run a cluster with sequential_terms: {1, 2} elects "
+        "and {3, 4} elects too, but they share no node: two leaders could win one term");
     BOOST_TEST(contains(refusal<distinct_terms>(counts{4, 2, 2}, 4),
                         "the new leader would miss what was committed"));
     quorate_test::table const exactly_one{0b0001'0110};
-    BOOST_TEST(
-        contains(refusal<distinct_terms>(exactly_one, 3), "a superset of a quorum must be one"));
-    BOOST_TEST(contains(refusal<distinct_terms>(counts{4, 5, 1}, 4), "do not commit"));
+    BOOST_TEST(contains(refusal<distinct_terms>(exactly_one, 3),
+                        "a superset of a quorum must be a quorum"));
+    BOOST_TEST(contains(refusal<distinct_terms>(counts{4, 5, 1}, 4), "are not a commit quorum"));
 }
 
 BOOST_AUTO_TEST_CASE(what_nobody_can_decide_is_refused) {
     BOOST_TEST(contains(refusal<sequential_terms>(counts{17, 9, 9}, 17),
-                        "more than 16 members and no gates()"));
+                        "more than 16 members needs gates()"));
     BOOST_TEST(
         contains(refusal<sequential_terms>(counts{33, 17, 17}, 33), "must be 1 to 32 unique ids"));
     BOOST_TEST(contains(refusal<sequential_terms>(counts{0, 1, 1}, 1), "has no members"));

@@ -176,8 +176,8 @@ BOOST_AUTO_TEST_CASE(a_system_with_other_members_than_the_survivor_is_refused) {
 
 BOOST_AUTO_TEST_CASE(a_system_by_which_the_survivor_does_not_decide_is_refused) {
     BOOST_TEST(refusal(log_of({majority::of(1, 2, 3)}), any_rule::on(0b100, 0, 0)) ==
-               "recover: this quorum system must not run a cluster: all members together, {3}, do "
-               "not commit; all members together, {3}, do not elect");
+               "recover: this quorum system must not run a cluster: all members together, {3}, are "
+               "not a commit quorum; all members together, {3}, are not an election quorum");
 }
 
 // Z77: a term that nobody can follow leaves a store that no program can start.

@@ -458,7 +458,8 @@ BOOST_AUTO_TEST_CASE(nodes_and_hosts_refuse_each_others_directories_and_leave_th
     auto before = files_on(of_host);
     auto f = open_as_node(of_host);
     BOOST_TEST((f.code == errc::store_foreign));
-    BOOST_TEST(f.text.ends_with("the store of a host of many groups, not of node 3"));
+    BOOST_TEST(f.text.ends_with(
+        "belongs to a host of many groups, not to node 3; check the ID and the directory"));
     BOOST_TEST((files_on(of_host) == before));
 
     crash_disk of_node;
@@ -466,7 +467,8 @@ BOOST_AUTO_TEST_CASE(nodes_and_hosts_refuse_each_others_directories_and_leave_th
     before = files_on(of_node);
     f = rig{crash_files{of_node}}.open();
     BOOST_TEST((f.code == errc::store_foreign));
-    BOOST_TEST(f.text.ends_with("the store of node 3, not of a host of many groups"));
+    BOOST_TEST(f.text.ends_with(
+        "belongs to node 3, not to a host of many groups; check the ID and the directory"));
     BOOST_TEST((files_on(of_node) == before));
 }
 

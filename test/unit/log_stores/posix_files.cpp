@@ -223,14 +223,14 @@ BOOST_AUTO_TEST_CASE(a_directory_that_may_not_be_made_is_named) {
         // Root may write anywhere but where the system itself refuses it.
         posix_wal refused{{.directory = "/proc/quorate/store"}};
         BOOST_TEST(says(refused.open(make_it).second, errc::store_io,
-                        "/proc/quorate: cannot make the directory"));
+                        "/proc/quorate: cannot create the directory"));
         return;
     }
     std::filesystem::permissions(
         dir.path(), std::filesystem::perms::owner_read | std::filesystem::perms::owner_exec);
     posix_wal refused{{.directory = dir.path() + "/store"}};
     BOOST_TEST(says(refused.open(make_it).second, errc::store_io,
-                    "cannot make the directory: Permission denied"));
+                    "cannot create the directory: Permission denied"));
     std::filesystem::permissions(dir.path(), std::filesystem::perms::owner_all);
 }
 

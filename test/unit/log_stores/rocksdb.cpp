@@ -215,7 +215,7 @@ BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_is_named) {
     BOOST_TEST(says(w.store().open(open_it).second, errc::store_locked, path));
     s.close();
     auto const f = w.store().open({open_mode::create_if_missing, {2}, {5, 5}}).second;
-    BOOST_TEST(says(f, errc::store_foreign, path + ": the store of node 1, not of node 2"));
+    BOOST_TEST(says(f, errc::store_foreign, path + ": this data belongs to node 1, not to node 2"));
 }
 
 // rule: directory-is-fixed
@@ -240,7 +240,7 @@ BOOST_AUTO_TEST_CASE(a_database_of_something_else_stays_as_it_is) {
     BOOST_REQUIRE(::rocksdb::DB::Open(o.database, o.directory, &opened).ok());
     BOOST_TEST(opened->Put({}, "mine", "1").ok());
     delete opened;
-    BOOST_TEST(says(w.store().open(make_it).second, errc::store_foreign, "a database, but no log"));
+    BOOST_TEST(says(w.store().open(make_it).second, errc::store_foreign, "contains no Raft log"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

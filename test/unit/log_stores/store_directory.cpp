@@ -98,7 +98,7 @@ BOOST_AUTO_TEST_CASE(a_backup_ends_where_it_began_and_replaces_no_file) {
         BOOST_TEST(!bad, bad.text);
         BOOST_TEST(fs::is_empty(places.second()));
         BOOST_TEST(wal_test::says(backups::write(from.inner, places.first() + name, progress),
-                                  errc::option_invalid, "exists already"));
+                                  errc::option_invalid, "already exists"));
     }
 }
 

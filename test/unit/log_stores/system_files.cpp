@@ -187,7 +187,7 @@ BOOST_AUTO_TEST_CASE(a_lock_holds_until_its_file_is_closed) {
     BOOST_REQUIRE(!d.files.lock(d.path("lock"), first));
     auto const bad = d.files.lock(d.path("lock"), second);
     BOOST_TEST((bad.code == errc::store_locked));
-    BOOST_TEST(bad.text.starts_with(d.path("lock") + ": held by process "));
+    BOOST_TEST(bad.text.starts_with(d.path("lock") + ": lock held by process "));
     // The lock is that of the file, and not of its name.
     BOOST_TEST(!d.files.remove(d.path("lock")));
     BOOST_TEST(!d.files.lock(d.path("lock"), second));

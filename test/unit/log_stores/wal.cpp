@@ -269,7 +269,7 @@ BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_is_named) {
         return (std::filesystem::path{dir.path()} / name).string();
     };
     BOOST_TEST(says(in_file.open(make_it).second, errc::store_io,
-                    named("file") + ": cannot use as a directory"));
+                    named("file") + ": cannot use it as a directory"));
     system_wal missing{{.directory = dir.path() + "/typo"}};
     BOOST_TEST(says(missing.open(open_it).second, errc::store_not_found, named("typo")));
     BOOST_TEST(!std::filesystem::exists(dir.path() + "/typo"));
@@ -283,7 +283,7 @@ BOOST_AUTO_TEST_CASE(the_store_of_another_node_is_foreign) {
     BOOST_REQUIRE(!s.open(make_it).second);
     s.close();
     auto const f = s.open({open_mode::create_if_missing, {2}, {5, 5}}).second;
-    BOOST_TEST(says(f, errc::store_foreign, "the store of node 1, not of node 2"));
+    BOOST_TEST(says(f, errc::store_foreign, "this data belongs to node 1, not to node 2"));
 }
 
 // Found by fuzzing: such a log was opened, and none of its entries could be read.

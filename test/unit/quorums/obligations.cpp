@@ -134,11 +134,9 @@ BOOST_AUTO_TEST_CASE(a_rule_that_is_not_upward_closed_is_shown_by_two_sets) {
     BOOST_TEST(exactly_one.is_quorum(b.first));
     BOOST_TEST(!exactly_one.is_quorum(b.second));
     BOOST_TEST((b.first - b.second).empty());
-    BOOST_TEST(
-        to_text(broken_laws<distinct_terms>(exactly_one))
-            .find(
-                "{2} commits but the larger {1, 2} does not: a superset of a quorum must be one") !=
-        std::string::npos);
+    BOOST_TEST(to_text(broken_laws<distinct_terms>(exactly_one))
+                   .find("{2} commits but the larger {1, 2} does not: a superset of a quorum must "
+                         "be a quorum") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_rule_that_is_not_upward_closed_is_found_inside_others) {
@@ -163,14 +161,13 @@ BOOST_AUTO_TEST_CASE(a_rule_with_moods_is_refused) {
 BOOST_AUTO_TEST_CASE(a_counterexample_is_said_in_plain_words) {
     auto const q = flexible::of({.commit = 4, .elect = 2}, 1, 2, 3, 4, 5);
     BOOST_TEST(to_text(broken_laws<sequential_terms>(q)) ==
-               "{1, 2} elects and {3, 4, 5} elects too, and they share no node: two leaders could "
+               "{1, 2} elects and {3, 4, 5} elects too, but they share no node: two leaders could "
                "win one term");
     BOOST_TEST(to_text(broken_laws<distinct_terms>(counts{4, 2, 2})) ==
-               "{1, 2} commits and {3, 4} elects, and they share no node: the new leader would "
-               "miss what was "
-               "committed");
+               "{1, 2} commits and {3, 4} elects, but they share no node: the new leader would "
+               "miss what was committed");
     BOOST_TEST(to_text(broken_laws<distinct_terms>(counts{2, 3, 1}))
-                   .starts_with("all members together, {1, 2}, do not commit"));
+                   .starts_with("all members together, {1, 2}, are not a commit quorum"));
 }
 
 BOOST_AUTO_TEST_CASE(too_many_members_without_gates_are_neither_lawful_nor_not) {
@@ -180,8 +177,8 @@ BOOST_AUTO_TEST_CASE(too_many_members_without_gates_are_neither_lawful_nor_not) 
     BOOST_TEST((report.broken()[0].answer == verdict::too_large));
     BOOST_TEST(lawful(counts{16, 9, 9}));
     BOOST_TEST(to_text(report) ==
-               "cannot decide whether a superset of a quorum always is one: more than 16 members "
-               "and no gates()");
+               "cannot check that every superset of a quorum is a quorum: a system with more than "
+               "16 members needs gates()");
 }
 
 BOOST_AUTO_TEST_CASE(more_members_than_a_system_may_have_are_refused) {
@@ -212,9 +209,8 @@ BOOST_AUTO_TEST_CASE(each_law_across_a_change_is_shown_when_it_breaks) {
         BOOST_TEST((b.first & b.second).empty());
     }
     BOOST_TEST(to_text(found(report, law::elections_meet_across), report.nodes()) ==
-               "{1, 3} elects before the change and {2, 4} elects after it, and they share no "
-               "node: two leaders could "
-               "win one term");
+               "{1, 3} elects before the change and {2, 4} elects after it, but they share no "
+               "node: two leaders could win one term");
     // Each law alone: commit 3 elect 1 of 3 -> commit 1 elect 3 of 3.
     counts const reads_fast{3, 3, 1};
     counts const writes_fast{3, 1, 3};

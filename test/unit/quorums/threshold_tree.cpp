@@ -153,7 +153,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_text_is_told_where_and_why) {
     std::pair<char const*, char const*> const table[] = {
         {"",
          "1:1: expected a rule (\"2 of (...)\", all, any or majority of (...), {...}), found the "
-         "end"},
+         "end of the text"},
         {"x of (a)",
          "1:1: expected a rule (\"2 of (...)\", all, any or majority of (...), {...}), found "
          "\"x\""},
@@ -161,10 +161,10 @@ BOOST_AUTO_TEST_CASE(a_wrong_text_is_told_where_and_why) {
         {"2 of a", "1:6: expected \"(\", found \"a\""},
         {"2 of ()", "1:7: expected a member or a rule, found \")\""},
         {"2 of (a,b c)", "1:11: expected \",\" or the end of the list, found \"c\""},
-        {"2 of (a,b", "1:10: expected \",\" or the end of the list, found the end"},
+        {"2 of (a,b", "1:10: expected \",\" or the end of the list, found the end of the text"},
         {"2 of (a,b) c", "1:12: expected the end of the text, found \"c\""},
         {"2 of (a,\n  b,\n  b)",
-         "3:3: this member stands twice in one list; give it a weight instead"},
+         "3:3: this member appears twice in one list; give it a weight instead"},
         {"2 of (a:0, b)", "1:9: a weight must not be 0"},
         {"2 of (a:, b)", "1:9: expected a weight, found \",\""},
         {"1 of ({a,2 of (b)})", "1:12: expected \",\" or the end of the list, found \"of\""},
@@ -179,11 +179,11 @@ BOOST_AUTO_TEST_CASE(a_wrong_text_is_told_where_and_why) {
          "1:7: unknown member: here a member is a number from 1 or a letter from a to z, found "
          "\"0\""},
         {"2 of (4294967296, 1)", "1:7: this number is larger than 4294967295"},
-        {"2 of (a:65535, b)", "1:1: the weights of this list sum up to more than 65535"},
-        {"commit 2 of (a,b)", "1:18: expected \"elect\" and a rule, found the end"},
+        {"2 of (a:65535, b)", "1:1: the weights of this list add up to more than 65535"},
+        {"commit 2 of (a,b)", "1:18: expected \"elect\" and a rule, found the end of the text"},
         {"2 of (a,b,c,d)",
-         "1:1: the system breaks the law of quorums: {1, 2} commits and {3, 4} elects, and they "
-         "share no node"},
+         "1:1: every commit quorum must intersect every election quorum: {1, 2} commits and {3, 4} "
+         "elects, but they share no node"},
     };
     for (auto const& [text, message] : table) BOOST_TEST(parse_error(text) == message);
     BOOST_CHECK_THROW(threshold_tree::of("2 of (a,b"), std::invalid_argument);
@@ -191,7 +191,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_text_is_told_where_and_why) {
 
 BOOST_AUTO_TEST_CASE(limits_are_met_and_not_passed) {
     BOOST_TEST(parse_error(nested(8)) == "");
-    BOOST_TEST(parse_error(nested(9)).ends_with("rules nest deeper than 8"));
+    BOOST_TEST(parse_error(nested(9)).ends_with("rules are nested more than 8 levels deep"));
     BOOST_TEST(parse_error("1 of (a:65535)") == "");
     BOOST_TEST(parse_error("65535 of (a:65534, b)") == "");
     std::string members;
@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(limits_are_met_and_not_passed) {
     BOOST_TEST(parse_error(std::string(1000000, '(')) != "");
     std::string deep;
     for (int i = 0; i < 100000; ++i) deep += "1 of (";
-    BOOST_TEST(parse_error(deep).ends_with("rules nest deeper than 8"));
+    BOOST_TEST(parse_error(deep).ends_with("rules are nested more than 8 levels deep"));
 }
 
 BOOST_AUTO_TEST_CASE(no_text_crashes_the_parser) {

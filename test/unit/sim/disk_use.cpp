@@ -65,11 +65,11 @@ BOOST_FIXTURE_TEST_CASE(three_more_snapshots_may_be_there, node) {
     keep(40, std::string{snapshot_stores::part_suffix});
     BOOST_TEST(excess() == "");
     keep(5);
-    BOOST_TEST(excess() == "5 snapshots, and 1 that are not whole");
+    BOOST_TEST(excess() == "5 snapshots, and 1 incomplete ones");
     s.note_sent(id(5));
     BOOST_TEST(excess() == "");
     d.open_or_create("data/snapshots/1" + std::string{snapshot_stores::unfinished_suffix});
-    BOOST_TEST(excess() == "5 snapshots, and 2 that are not whole");
+    BOOST_TEST(excess() == "5 snapshots, and 2 incomplete ones");
 }
 
 BOOST_FIXTURE_TEST_CASE(the_log_begins_where_a_snapshot_is, node) {
@@ -77,7 +77,7 @@ BOOST_FIXTURE_TEST_CASE(the_log_begins_where_a_snapshot_is, node) {
     keep(90);
     BOOST_TEST(at_rest() == "");  // there is no other one yet
     keep(80);
-    BOOST_TEST(at_rest() == "a log from 0 on, and its oldest snapshot is of 80");
+    BOOST_TEST(at_rest() == "a log from 0 on, but its oldest snapshot covers 80");
     now.snapshots.newest = {80};  // the other one came in vain
     BOOST_TEST(at_rest() == "");
     now.snapshots.newest = {90};
@@ -89,7 +89,7 @@ BOOST_FIXTURE_TEST_CASE(a_snapshot_is_due_when_the_log_has_grown, node) {
     now.snapshots.newest = {33};  // five quarters more than an interval
     BOOST_TEST(at_rest() == "");
     now.snapshots.newest = {32};
-    BOOST_TEST(at_rest() == "680 bytes of the log behind its newest snapshot");
+    BOOST_TEST(at_rest() == "680 bytes of the log after its newest snapshot");
     now.snapshots.failure = {errc::store_full, "no snapshot was made"};
     BOOST_TEST(at_rest() == "");  // the next try comes after a pause
     now.snapshots.failure = {};

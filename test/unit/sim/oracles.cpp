@@ -204,7 +204,7 @@ BOOST_AUTO_TEST_CASE(what_is_committed_is_cut) {
     cluster c;
     c.commit_second();
     c.cut(2, 1);
-    BOOST_TEST(c.objects("node 2: O4: cuts"));
+    BOOST_TEST(c.objects("node 2: O4: truncates"));
 }
 
 BOOST_AUTO_TEST_CASE(a_commit_is_on_no_quorum_of_disks) {
@@ -289,7 +289,7 @@ BOOST_AUTO_TEST_CASE(a_node_decides_by_another_configuration) {
     c.w.check_configuration(1, c.w.reconfigured(1) - 1, {}, {});  // said of an earlier log
     BOOST_TEST(c.w.violation() == "");
     c.w.check_configuration(1, c.w.reconfigured(1), {1}, majority_of({1, 2}));
-    BOOST_TEST(c.objects("node 1: O9: decides otherwise"));
+    BOOST_TEST(c.objects("node 1: O9: uses a configuration that differs"));
 }
 
 BOOST_AUTO_TEST_CASE(a_change_comes_before_an_own_entry_or_misses_the_quorums_before) {
@@ -313,7 +313,7 @@ BOOST_AUTO_TEST_CASE(a_change_comes_before_an_own_entry_or_misses_the_quorums_be
     cluster c;
     c.commit_second();
     c.append(1, {{2}, 9, 0, c.w.configurations().number_of(majority_of({1, 4}))});
-    BOOST_TEST(c.objects("node 1: O9: goes to a configuration"));
+    BOOST_TEST(c.objects("node 1: O9: changes to a configuration"));
 }
 
 // Seed 153077: it had voted for itself, lost, and got several changes in one message.

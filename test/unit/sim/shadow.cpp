@@ -102,7 +102,7 @@ BOOST_AUTO_TEST_CASE(a_run_has_a_number_of_its_own_and_the_store_stays_who_it_is
     recovered_log other;
     other.identity.store = {6, 6};
     other.start = {9};
-    BOOST_TEST(st.s.reopen(other) == "O6: the store has another identity");
+    BOOST_TEST(st.s.reopen(other) == "O6: the store's identity changed");
 }
 
 BOOST_AUTO_TEST_CASE(terms_votes_and_entries_keep_their_order) {
@@ -119,7 +119,7 @@ BOOST_AUTO_TEST_CASE(what_is_applied_is_not_cut) {
     for (std::uint64_t command = 0; command < 3; ++command) st.write(append(1, command));
     BOOST_TEST(st.s.apply(1).value == 2U);  // the first has no command
     BOOST_TEST(st.write(cut(2)) == "");
-    BOOST_TEST(st.write(cut(1)) == "O4: entry 2 is applied and yet truncated");
+    BOOST_TEST(st.write(cut(1)) == "O4: entry 2 was truncated after it was applied");
 }
 
 BOOST_AUTO_TEST_CASE(a_mark_says_how_far_entries_were_durable_when_a_batch_was_written) {

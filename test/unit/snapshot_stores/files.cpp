@@ -194,14 +194,16 @@ BOOST_AUTO_TEST_CASE(a_newer_format_is_named) {
     // All else is of this version.
     auto f = store.pin(s.id(), from);
     BOOST_TEST((f.code == errc::store_corrupt));
-    BOOST_TEST(f.text == path_of(s) + ": its head is damaged");
+    BOOST_TEST(f.text == path_of(s) + ": the header is damaged");
 
     std::vector<std::byte> checksum{file->seen().begin() + 16, file->seen().begin() + 20};
     for (auto& b : checksum) b = ~b;
     file->write(16, checksum);
     f = store.pin(s.id(), from);
     BOOST_TEST((f.code == errc::store_version));
-    BOOST_TEST(f.text == path_of(s) + ": format version 9, this program knows 1");
+    BOOST_TEST(f.text == path_of(s) +
+                             ": format version 9 is not supported (this program reads version 1); "
+                             "use the program that wrote it");
 }
 
 // Whatever a crash or a bad disk makes of a part, the rest is asked for, and the whole is right.

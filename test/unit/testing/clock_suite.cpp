@@ -173,24 +173,27 @@ BOOST_AUTO_TEST_CASE(our_own_clocks_pass) {
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(findings(wrong::nothing).empty());
-    BOOST_TEST(finds(wrong::goes_back, "now: never goes back, and a copy is the same clock"));
     BOOST_TEST(
-        finds(wrong::copies_stand_still, "now: never goes back, and a copy is the same clock"));
+        finds(wrong::goes_back, "now: must never go back, and a copy must be the same clock"));
+    BOOST_TEST(finds(wrong::copies_stand_still,
+                     "now: must never go back, and a copy must be the same clock"));
     BOOST_TEST(
-        finds(wrong::calls_inside, "async_wait: the handler is never called inside the call"));
-    BOOST_TEST(finds(wrong::early, "async_wait: the handler is not called before its instant"));
-    BOOST_TEST(finds(wrong::off_executor, "async_wait: the handler is called on the executor"));
-    BOOST_TEST(finds(wrong::cancels_nothing, "cancel: the handler is never called"));
-    BOOST_TEST(finds(wrong::replaces_nothing, "async_wait: replaces the earlier wait"));
-    BOOST_TEST(finds(wrong::outlives_its_timer, "destruction: the handler is never called"));
-    BOOST_TEST(finds(wrong::queued_ones_run, "cancel: the handler is never called"));
+        finds(wrong::calls_inside, "async_wait: the handler must not be called inside the call"));
     BOOST_TEST(
-        finds(wrong::forgets_the_past, "async_wait: an instant in the past is reached at once"));
+        finds(wrong::early, "async_wait: the handler must not be called before its deadline"));
     BOOST_TEST(
-        finds(wrong::keeps_handlers, "a wait that is over: its handler is dropped, exactly once"));
-    BOOST_TEST(finds(wrong::calls_twice, "async_wait: the handler is called once"));
+        finds(wrong::off_executor, "async_wait: the handler must be called on the executor"));
+    BOOST_TEST(finds(wrong::cancels_nothing, "cancel: the handler must never run"));
+    BOOST_TEST(finds(wrong::replaces_nothing, "async_wait: must replace the earlier wait"));
+    BOOST_TEST(finds(wrong::outlives_its_timer, "destruction: the handler must never run"));
+    BOOST_TEST(finds(wrong::queued_ones_run, "cancel: the handler must never run"));
     BOOST_TEST(
-        finds(wrong::is_no_work, "async_wait: a pending wait is work of the execution context"));
+        finds(wrong::forgets_the_past, "async_wait: a deadline in the past must expire at once"));
+    BOOST_TEST(finds(wrong::keeps_handlers,
+                     "a finished wait: its handler must be destroyed exactly once"));
+    BOOST_TEST(finds(wrong::calls_twice, "async_wait: the handler must be called only once"));
+    BOOST_TEST(finds(wrong::is_no_work,
+                     "async_wait: a pending wait must count as work of the execution context"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

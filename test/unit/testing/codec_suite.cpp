@@ -119,23 +119,24 @@ BOOST_AUTO_TEST_CASE(what_the_library_encodes_passes) {
 
 BOOST_AUTO_TEST_CASE(no_values_are_no_pass) {
     auto const findings = codec_suite<flawed>({});
-    BOOST_TEST(findings == std::vector<std::string>{"values: none were given"});
+    BOOST_TEST(findings == std::vector<std::string>{"values: pass at least one sample value"});
 }
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
     BOOST_TEST(
-        finds(wrong::forgets, "round trip: the value that comes back encodes to the same bytes"));
-    BOOST_TEST(finds(wrong::leaves_out, "round trip: the value comes back"));
-    BOOST_TEST(finds(wrong::moody, "encode: the same value gives the same bytes each time"));
-    BOOST_TEST(finds(wrong::optional_tail, "decode: a part of a value is refused"));
-    BOOST_TEST(finds(wrong::eats_the_rest, "decode: bytes behind a value are refused"));
-    BOOST_TEST(finds(wrong::throws, "decode: refuses bad bytes and does not throw"));
+        finds(wrong::forgets, "round trip: the decoded value must encode to the same bytes"));
+    BOOST_TEST(finds(wrong::leaves_out, "round trip: the decoded value must equal the original"));
+    BOOST_TEST(finds(wrong::moody, "encode: equal values must give equal bytes"));
+    BOOST_TEST(finds(wrong::optional_tail, "decode: must reject a truncated value"));
+    BOOST_TEST(finds(wrong::eats_the_rest, "decode: must reject extra bytes after a value"));
+    BOOST_TEST(finds(wrong::throws, "decode: must reject invalid bytes without throwing"));
     BOOST_TEST(finds(wrong::believes_lengths,
-                     "decode: takes no more memory than the bytes that are there justify"));
+                     "decode: must not allocate more memory than the input's size justifies"));
     BOOST_TEST(
-        finds(wrong::shrinks, "decode: gives no value that its own encoding does not give back"));
-    BOOST_TEST(finds(wrong::cannot_read_back, "decode: takes what encode wrote, all of it"));
+        finds(wrong::shrinks, "decode: every value that it returns must survive a round trip"));
+    BOOST_TEST(
+        finds(wrong::cannot_read_back, "decode: must accept and consume all that encode wrote"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -122,33 +122,41 @@ bool finds(wrong what, char const* expected) {
 // (rule: base-keeps-its-configuration)
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
-    BOOST_TEST(finds(wrong::forgets_truncations, "ballots: truncate_after(0) leaves an empty log"));
-    BOOST_TEST(finds(wrong::takes_ballots_along, "ballots: a truncation takes no ballot along"));
+    BOOST_TEST(
+        finds(wrong::forgets_truncations, "ballots: truncate_after(0) must leave an empty log"));
+    BOOST_TEST(finds(wrong::takes_ballots_along, "ballots: a truncation must keep the ballot"));
     BOOST_TEST(finds(wrong::takes_joined_along,
-                     "joined: a truncation does not take along where the node joined"));
-    BOOST_TEST(finds(wrong::keeps_the_first_joined, "joined: the newest save_joined counts"));
-    BOOST_TEST(finds(wrong::forgets_joined, "joined: every run passes on where the node joined"));
-    BOOST_TEST(finds(wrong::always_staged, "identity: staged: false after a sync took everything"));
-    BOOST_TEST(finds(wrong::takes_any_node, "identity: another node's store is store_foreign"));
+                     "joined: a truncation must keep the index of save_joined"));
     BOOST_TEST(
-        finds(wrong::counts_no_starts, "identity: each opening raises the start number by one"));
-    BOOST_TEST(finds(wrong::forgets_configurations, "entries: open reports the configurations"));
-    BOOST_TEST(finds(wrong::gives_too_many, "entries: entries: no more than asked for"));
-    BOOST_TEST(finds(wrong::gives_none,
-                     "entries: at least one entry is given even if it is larger than the bound"));
-    BOOST_TEST(finds(wrong::says_fails, "entries: read: succeeds"));
-    BOOST_TEST(finds(wrong::loses_released,
-                     "gathering: what was released is still found, in memory or on the disk"));
-    BOOST_TEST(finds(wrong::forgets_compactions,
-                     "compactions: open reports the newest base, and the terms of the entries "
-                     "behind it"));
+        finds(wrong::keeps_the_first_joined, "joined: open must report the newest save_joined"));
+    BOOST_TEST(finds(wrong::forgets_joined, "joined: save_joined must survive every reopening"));
     BOOST_TEST(
-        finds(wrong::keeps_what_is_compacted, "compactions: load: nothing of what was compacted"));
-    BOOST_TEST(finds(wrong::forgets_base_configurations,
-                     "compactions: open reports the configurations of the base and those behind "
-                     "it"));
+        finds(wrong::always_staged, "identity: staged: must be false after everything was synced"));
+    BOOST_TEST(finds(wrong::takes_any_node,
+                     "identity: open: must fail with store_foreign on another node's store"));
+    BOOST_TEST(
+        finds(wrong::counts_no_starts, "identity: each open must raise the start number by one"));
+    BOOST_TEST(
+        finds(wrong::forgets_configurations, "entries: open must report the configurations"));
+    BOOST_TEST(
+        finds(wrong::gives_too_many, "entries: entries: must not exceed the requested number"));
+    BOOST_TEST(
+        finds(wrong::gives_none,
+              "entries: at least one entry must be returned, even if it exceeds the byte limit"));
+    BOOST_TEST(finds(wrong::says_fails, "entries: read: must succeed"));
+    BOOST_TEST(
+        finds(wrong::loses_released,
+              "gathering: released entries must still be readable, from memory or from the disk"));
+    BOOST_TEST(finds(
+        wrong::forgets_compactions,
+        "compactions: open must report the newest base, and the terms of the entries after it"));
+    BOOST_TEST(finds(wrong::keeps_what_is_compacted,
+                     "compactions: load: must return no compacted entries"));
+    BOOST_TEST(
+        finds(wrong::forgets_base_configurations,
+              "compactions: open must report the configurations of the base and those after it"));
     BOOST_TEST(finds(wrong::resets_ballots,
-                     "resets: a reset takes along neither the ballot nor where the node joined"));
+                     "resets: a reset must keep the ballot and the index of save_joined"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -109,24 +109,27 @@ BOOST_AUTO_TEST_CASE(our_own_systems_pass) {
 }
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
-    BOOST_TEST(contains(found<5>(wrong::not_closed), "a superset of a quorum is a quorum"));
+    BOOST_TEST(contains(found<5>(wrong::not_closed), "a superset of a quorum must be a quorum"));
     BOOST_TEST(contains(found<5>(wrong::not_closed), "law: "));
-    BOOST_TEST(contains(found(wrong::counts_strangers), "slots without a member do not count"));
-    BOOST_TEST(contains(found(wrong::moody), "the same answer to the same question"));
-    BOOST_TEST(contains(found(wrong::no_quorum), "all members together decide"));
+    BOOST_TEST(contains(found(wrong::counts_strangers), "slots without a member must not count"));
+    BOOST_TEST(contains(found(wrong::moody), "must get the same answer each time"));
+    BOOST_TEST(contains(found(wrong::no_quorum), "the set of all members must be a quorum"));
     BOOST_TEST(contains(found(wrong::disjoint), "two leaders could win one term"));
     BOOST_TEST(contains(found(wrong::forgets), "encoding: "));
     BOOST_TEST(contains(found(wrong::takes_any_bytes), "encoding: "));
-    BOOST_TEST(contains(found<3, true>(wrong::gates), "gates: decide as the system does"));
+    BOOST_TEST(
+        contains(found<3, true>(wrong::gates), "gates: must accept the same sets as the system"));
 }
 
 BOOST_AUTO_TEST_CASE(each_flaw_of_a_large_system_is_found) {
-    BOOST_TEST(contains(found<20>(wrong::not_closed), "a superset of a quorum is a quorum"));
-    BOOST_TEST(contains(found<20>(wrong::counts_strangers), "slots without a member do not count"));
-    BOOST_TEST(contains(found<20>(wrong::moody), "the same answer to the same question"));
-    BOOST_TEST(contains(found<20>(wrong::no_quorum), "all members together decide"));
-    BOOST_TEST(contains(found<20>(wrong::disjoint), "gates: decide as the system does"));
-    BOOST_TEST(contains(found<20>(wrong::gates), "gates: decide as the system does"));
+    BOOST_TEST(contains(found<20>(wrong::not_closed), "a superset of a quorum must be a quorum"));
+    BOOST_TEST(
+        contains(found<20>(wrong::counts_strangers), "slots without a member must not count"));
+    BOOST_TEST(contains(found<20>(wrong::moody), "must get the same answer each time"));
+    BOOST_TEST(contains(found<20>(wrong::no_quorum), "the set of all members must be a quorum"));
+    BOOST_TEST(
+        contains(found<20>(wrong::disjoint), "gates: must accept the same sets as the system"));
+    BOOST_TEST(contains(found<20>(wrong::gates), "gates: must accept the same sets as the system"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

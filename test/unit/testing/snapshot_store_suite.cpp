@@ -123,26 +123,31 @@ bool finds(wrong what, char const* expected) {
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
+    BOOST_TEST(finds(wrong::lists_oldest_last,
+                     "contents: list: must return all snapshots, the newest last"));
     BOOST_TEST(
-        finds(wrong::lists_oldest_last, "contents: list: has all snapshots, the newest last"));
-    BOOST_TEST(finds(wrong::lists_drafts, "drafts: list: has no snapshot before finish"));
-    BOOST_TEST(finds(wrong::forgets_at_opening, "contents: a snapshot is the same after opening"));
+        finds(wrong::lists_drafts, "drafts: list: must not return a snapshot before finish"));
+    BOOST_TEST(
+        finds(wrong::forgets_at_opening, "contents: a snapshot must be unchanged after reopening"));
     BOOST_TEST(finds(wrong::takes_any_number,
-                     "drafts: write: a chunk that is not the next one is store_corrupt"));
-    BOOST_TEST(finds(wrong::takes_damage, "drafts: write: a damaged chunk is store_corrupt"));
-    BOOST_TEST(finds(wrong::keeps_no_part, "transfers: open: reports what was received in part"));
+                     "drafts: write: a chunk out of order must fail with store_corrupt"));
+    BOOST_TEST(
+        finds(wrong::takes_damage, "drafts: write: a damaged chunk must fail with store_corrupt"));
+    BOOST_TEST(
+        finds(wrong::keeps_no_part, "transfers: open: must report a partly received snapshot"));
     BOOST_TEST(finds(wrong::trusts_the_sender,
-                     "bad transfers: finish: another digest than promised is store_corrupt"));
+                     "bad transfers: finish: a digest that differs from the announced one must "
+                     "fail with store_corrupt"));
     BOOST_TEST(finds(wrong::trusts_sizes,
-                     "bad transfers: receive: sizes that contradict each other are store_corrupt"));
+                     "bad transfers: receive: inconsistent sizes must fail with store_corrupt"));
     BOOST_TEST(finds(wrong::ignores_the_head,
-                     "bad transfers: receive: begins anew if the head is another one"));
-    BOOST_TEST(finds(wrong::removes_pinned, "pins: remove: a pinned snapshot stays"));
-    BOOST_TEST(finds(wrong::removes_nothing, "pins: remove: removes one that nobody reads"));
+                     "bad transfers: receive: must start over if the head differs"));
+    BOOST_TEST(finds(wrong::removes_pinned, "pins: remove: must keep a pinned snapshot"));
+    BOOST_TEST(finds(wrong::removes_nothing, "pins: remove: must remove an unpinned snapshot"));
     BOOST_TEST(finds(wrong::gives_empty_chunks,
-                     "contents: read: a chunk behind the last is store_corrupt"));
+                     "contents: read: a chunk after the last must fail with store_corrupt"));
     BOOST_TEST(finds(wrong::forgets_the_index,
-                     "contents: finish: gives the log id and the digest of the chunks"));
+                     "contents: finish: must return the log id and the digest of the chunks"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

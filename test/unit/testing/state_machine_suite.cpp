@@ -173,38 +173,40 @@ BOOST_AUTO_TEST_CASE(our_own_machines_pass) {
 
 BOOST_AUTO_TEST_CASE(no_commands_are_no_pass) {
     auto const findings = state_machine_suite(make_flawed{wrong::shares_state}, {});
-    BOOST_TEST(findings == std::vector<std::string>{"commands: none were given"});
+    BOOST_TEST(findings == std::vector<std::string>{"commands: pass at least one sample command"});
 }
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
     BOOST_TEST(finds(wrong::shares_state,
-                     "apply: depends on this machine and its commands, and on no other machine"));
+                     "apply: must not depend on static data or on data shared between machines"));
     BOOST_TEST(finds(wrong::counts_itself,
-                     "save: does not change the state, and equal states give equal bytes"));
+                     "save: must not change the state, and equal states must give equal bytes"));
     BOOST_TEST(finds(wrong::saves_in_any_order,
-                     "load: a fresh machine saves the bytes that it was loaded from"));
-    BOOST_TEST(finds(wrong::save_changes, "save: gives the same bytes each time"));
-    BOOST_TEST(finds(wrong::load_adds, "load: replaces the whole state that was there before"));
-    BOOST_TEST(
-        finds(wrong::load_forgets, "load: the machine goes on like one that saw every command"));
-    BOOST_TEST(finds(wrong::load_reads_less, "load: reads all that save wrote, and no more"));
+                     "load: a new machine must save the same bytes that it loaded"));
+    BOOST_TEST(finds(wrong::save_changes, "save: must write the same bytes each time"));
+    BOOST_TEST(finds(wrong::load_adds, "load: must replace the whole previous state"));
+    BOOST_TEST(finds(wrong::load_forgets,
+                     "load: a loaded machine must behave like one that applied every command"));
+    BOOST_TEST(finds(wrong::load_reads_less, "load: must read all that save wrote, and no more"));
     BOOST_TEST(finds(wrong::load_throws,
-                     "load: damaged bytes end in a failed reader and not in an exception"));
-    BOOST_TEST(finds(wrong::apply_throws, "apply: does not throw, as no node could go on"));
-    BOOST_TEST(finds(wrong::draws, "apply: two machines give the same results"));
-    BOOST_TEST(finds(wrong::moves_badly, "move: takes the state along"));
+                     "load: damaged bytes must make the reader fail, not throw an exception"));
     BOOST_TEST(
-        finds(wrong::broken_by_damage, "load: a whole snapshot repairs what a damaged one left"));
-    BOOST_TEST(finds(wrong::keeps_views,
-                     "load: keeps no view of what it has read, since a state comes in pieces"));
+        finds(wrong::apply_throws, "apply: must not throw, because that would stop every node"));
+    BOOST_TEST(finds(wrong::draws, "apply: two machines must give equal results"));
+    BOOST_TEST(finds(wrong::moves_badly, "move: must transfer the state"));
+    BOOST_TEST(finds(wrong::broken_by_damage,
+                     "load: an intact snapshot must load correctly after a damaged one"));
+    BOOST_TEST(
+        finds(wrong::keeps_views,
+              "load: must not keep views into the reader, because a snapshot arrives in pieces"));
     BOOST_TEST(finds(wrong::freezes_nothing,
-                     "freeze: its save writes what the machine's would, whatever is applied "
-                     "meanwhile"));
+                     "freeze: the frozen value must save the state at the time of freeze, whatever "
+                     "is applied later"));
     BOOST_TEST(finds(wrong::batches_backwards,
-                     "apply of several commands: leaves the state that they leave one by one"));
+                     "apply of several commands: must leave the same state as single calls"));
     BOOST_TEST(finds(wrong::batch_drops_results,
-                     "apply of several commands: gives each the result that it has alone"));
+                     "apply of several commands: must return the same results as single calls"));
 }
 
 namespace {

@@ -95,15 +95,18 @@ bool finds(wrong what, char const* expected) {
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
-    BOOST_TEST(finds(wrong::alters_bodies, "on_parcel: the body as it was sent"));
-    BOOST_TEST(finds(wrong::swaps_the_pair, "on_parcel: the sender's pair"));
-    BOOST_TEST(finds(wrong::takes_without_limit, "send: says false once its queue is full"));
-    BOOST_TEST(finds(wrong::answers_inside, "receiver: never called inside a call"));
-    BOOST_TEST(finds(wrong::forgets_the_cluster, "on_parcel: the sender's cluster"));
-    BOOST_TEST(finds(wrong::loses_silently, "on_lost: a peer that closes is lost"));
-    BOOST_TEST(finds(wrong::mistakes_who_dialled, "on_lost: who had dialled"));
-    BOOST_TEST(finds(wrong::refuses_silently, "on_refused: both sides are told"));
-    BOOST_TEST(finds(wrong::answers_yes_to_all, "on_answer: that another node answers there"));
+    BOOST_TEST(finds(wrong::alters_bodies, "on_parcel: must deliver the body unchanged"));
+    BOOST_TEST(finds(wrong::swaps_the_pair, "on_parcel: must report the sender's ID and store"));
+    BOOST_TEST(finds(wrong::takes_without_limit, "send: must return false once its queue is full"));
+    BOOST_TEST(finds(wrong::answers_inside,
+                     "receiver: must not be called inside a call to the transport"));
+    BOOST_TEST(finds(wrong::forgets_the_cluster, "on_parcel: must report the sender's cluster"));
+    BOOST_TEST(finds(wrong::loses_silently, "on_lost: must be called when a peer closes"));
+    BOOST_TEST(finds(wrong::mistakes_who_dialled,
+                     "on_lost: must set `dialled` on the side that connected"));
+    BOOST_TEST(finds(wrong::refuses_silently, "on_refused: must be called on both sides"));
+    BOOST_TEST(finds(wrong::answers_yes_to_all,
+                     "on_answer: must report wrong_identity if another node answers"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -72,7 +72,8 @@ BOOST_AUTO_TEST_CASE(the_dialler_judges_the_answer) {
     BOOST_TEST((c.peer().who == identity(2).self));
     BOOST_TEST((c.spoken_to() == action::end));
     BOOST_TEST(c.has_lost_peer());
-    BOOST_TEST(c.why().text == "node 2 at there:1: it sent bytes unasked");
+    BOOST_TEST(c.why().text ==
+               "node 2 at there:1: the peer sent unexpected data; check its program");
 
     auto other = greeting_node_2();
     BOOST_TEST((other.answered(errc::ok, answer_of(identity(3)), identity(1), 0) == action::end));
@@ -109,7 +110,8 @@ BOOST_AUTO_TEST_CASE(a_port_check_is_no_news_and_a_stranger_is) {
     connection stranger{"here:5"};
     stranger.accept();
     stranger.greeted(errc::frame_corrupt, std::nullopt, identity(1), 0);
-    BOOST_TEST(stranger.why().text == "here:5: these bytes are no handshake of quorate");
+    BOOST_TEST(stranger.why().text ==
+               "here:5: invalid handshake; is a client using the peer port?");
 }
 
 BOOST_AUTO_TEST_CASE(over_an_accepted_connection_only_its_peer_speaks) {

@@ -116,16 +116,15 @@ BOOST_AUTO_TEST_CASE(each_difference_has_its_error_that_names_both_sides) {
     other.sender.terms = "distinct_terms";
     BOOST_TEST((verdict(other) == errc::wrong_policies));
     BOOST_TEST(contains(judge(node(1), group, other).text,
-                        "by \"distinct_terms\", the other by \"sequential_terms\""));
+                        "term policies, \"distinct_terms\" and \"sequential_terms\""));
 
     other = hello_of(node(2), 1);
     other.sender.quorum = "one_of(majority,weighted)";
     other.sender.quorum_kinds = {"weighted"};
     BOOST_TEST((verdict(other) == errc::wrong_quorum));
-    BOOST_TEST(
-        contains(judge(node(1), group, other).text,
-                 "decides by \"weighted\", which node 1 at 127.0.0.1:7001 cannot decode (it knows "
-                 "\"majority\"); update node 1"));
+    BOOST_TEST(contains(judge(node(1), group, other).text,
+                        "uses the quorum system \"weighted\", which node 1 at 127.0.0.1:7001 "
+                        "cannot decode (it supports \"majority\"); update node 1"));
     other = hello_of(node(2), 1);
     // A joiner of another kind would stop at the first configuration.
     other.sender.quorum = "weighted";
@@ -395,7 +394,7 @@ BOOST_AUTO_TEST_CASE(with_a_level_both_know_its_commands_and_agree_on_them) {
         return judge(self, group, other);
     };
     BOOST_TEST(!meets(2, {1, 2}));
-    BOOST_TEST(contains(meets(3, {1, 2}).text, "and the cluster uses 3"));
+    BOOST_TEST(contains(meets(3, {1, 2}).text, "but the cluster uses 3"));
     BOOST_TEST(contains(meets(2, {1, 4}).text, "different command or result types"));
 }
 

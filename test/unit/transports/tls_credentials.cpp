@@ -79,9 +79,9 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_used_is_refused_by_the_name_of_its_file) {
     check_refused(f, "node-2.key", "key values mismatch");
     f = good;
     f.authorities = a.path("node-1.key");
-    check_refused(f, "node-1.key", "no certificate");
+    check_refused(f, "node-1.key", "no PEM certificate");
     f.authorities.clear();
-    check_refused(f, "authorities", "needs the file");
+    check_refused(f, "authorities", "needs a file");
     f = a.of_node(4);
     f.authorities = authority{}.of_node(4).authorities;
     check_refused(f, f.authorities, "No such file");  // that authority is gone
@@ -89,7 +89,7 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_used_is_refused_by_the_name_of_its_file) {
     f.authorities = other.of_node(4).authorities;
     check_refused(f, "node-4.crt", "unable to get local issuer certificate");
     std::filesystem::permissions(good.key, std::filesystem::perms{0644});
-    check_refused(good, "node-1.key", "every user of this machine may read it");
+    check_refused(good, "node-1.key", "other users of this host can access it");
 }
 
 // After a night in which all have expired, servers must start. But a valid certificate stays.
@@ -127,7 +127,7 @@ BOOST_AUTO_TEST_CASE(a_certificate_and_a_key_of_another_kind_are_refused) {
         for (auto const& other : all) {
             tls_files const f{one.certificate, other.key, old.authorities};
             if (&one != &other)
-                check_refused(f, other.key, "must be the key of the certificate in");
+                check_refused(f, other.key, "use the key that belongs to the certificate in");
             else BOOST_TEST(!tls_credentials{f}.load());
         }
 }
@@ -170,7 +170,7 @@ BOOST_AUTO_TEST_CASE(a_key_with_a_password_is_refused) {
     for (std::string const how : {"pkcs8 -topk8", "ec -aes128"}) {
         a.openssl(how + " -in node-1.key -out secret.key -passout pass:x");
         f.key = a.path("secret.key");
-        check_refused(f, "secret.key", "it has a password");
+        check_refused(f, "secret.key", "protected by a password");
     }
 }
 

@@ -183,7 +183,7 @@ BOOST_AUTO_TEST_CASE(a_caller_cannot_choose_an_expensive_way_to_agree_on_a_key) 
     pair::carry(stranger, p.listener);
     BOOST_TEST(p.listener.is_over());
     pair::carry(p.listener, stranger);
-    check_says(stranger.why(), "refuses this node, whose", "handshake failure");
+    check_says(stranger.why(), "rejected this node, whose", "handshake failure");
 }
 
 // Each new key costs this side fifty microseconds, and the other one hardly anything.

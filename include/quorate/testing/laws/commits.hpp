@@ -46,11 +46,11 @@ committed_log<Entry> committed_before(std::vector<Entry> entries) {
 template <class Entry>
 std::string same_commits(committed_log<Entry> const& known, std::vector<Entry> const& log,
                          log_index first, log_index last) {
-    if (log.size() < last.value) return "commits " + text(last) + " behind the end of its log";
+    if (log.size() < last.value) return "commits " + text(last) + " beyond the end of its log";
     auto const both = std::min<std::uint64_t>(last.value, known.size());
     for (auto i = first; i.value <= both; i = next(i))
         if (!(log[i.value - 1] == known.entries[i.value - 1]))
-            return "commits another entry " + text(i) + " than was committed before";
+            return "commits an entry " + text(i) + " that differs from the one committed before";
     return {};
 }
 
@@ -82,15 +82,16 @@ std::string cut_spares_commits(committed_log<Entry> const& known, std::vector<En
                                term of_disk, log_index last) {
     for (auto i = last.value; i < std::min(log.size(), known.size()); ++i)
         if (log[i] == known.entries[i] && known.in[i] <= of_disk)
-            return "cuts the committed entry " + text(i + 1) + " off its disk";
+            return "truncates the committed entry " + text(i + 1) + " from its disk";
     return {};
 }
 
 /// O6: within a run of a process the commit index does not fall (rule: commit-never-falls), and it
 /// stays within the log. Facts: the commit index before and after an input, and the end of the log.
 inline std::string commit_rises(log_index before, log_index now, log_index end_of_log) {
-    if (now < before) return "moves its commit back from " + text(before) + " to " + text(now);
-    if (end_of_log < now) return "commits " + text(now) + " behind the end of its log";
+    if (now < before)
+        return "moves its commit index back from " + text(before) + " to " + text(now);
+    if (end_of_log < now) return "commits " + text(now) + " beyond the end of its log";
     return {};
 }
 
@@ -99,7 +100,7 @@ inline std::string commit_rises(log_index before, log_index now, log_index end_o
 inline std::string read_is_fresh(std::uint64_t sees, std::uint64_t known_when_asked) {
     if (known_when_asked <= sees) return {};
     return "is a stale read: it sees " + text(sees) + ", and " + text(known_when_asked) +
-           " were committed when it was asked";
+           " were committed when it began";
 }
 
 }  // namespace quorate::inline v1::testing::laws

@@ -27,10 +27,10 @@ template <class Place, class Configuration>
 std::string newest_decides(Place deciding_at, Configuration const* deciding, Place newest_at,
                            Configuration const* newest) {
     if (deciding_at != newest_at)
-        return "decides by the configuration at " + text(deciding_at) +
+        return "uses the configuration at " + text(deciding_at) +
                ", but the newest one in its log is at " + text(newest_at);
     if (newest && !(deciding && *deciding == *newest))
-        return "decides otherwise than the configuration at " + text(newest_at) + " says";
+        return "uses a configuration that differs from the one logged at " + text(newest_at);
     return {};
 }
 
@@ -69,7 +69,7 @@ inline std::string change_is_due(change_facts const& is) {
         return "changes the configuration before an entry of its own term is committed";
     if (!is.before_committed) return "changes a configuration that is not committed";
     if (!is.quorums_meet)
-        return "goes to a configuration whose quorums do not meet those of the one before";
+        return "changes to a configuration whose quorums do not intersect the old ones";
     return {};
 }
 

@@ -85,7 +85,7 @@ std::string copy_is_true(std::vector<Entry> const& leader, std::vector<Entry> co
     auto const* theirs = entry_at(leader, counted);
     auto const* mine = entry_at(follower, counted);
     if (theirs && mine ? *theirs == *mine : theirs == mine) return {};
-    return "counts as holding entry " + text(counted) + ", and its disk has not the leader's";
+    return "is counted as holding entry " + text(counted) + ", but its disk lacks it";
 }
 
 }  // namespace quorate::inline v1::testing::laws

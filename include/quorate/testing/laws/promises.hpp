@@ -39,7 +39,7 @@ namespace promises {
 template <class Entry>
 std::string broken(disk_facts<Entry> const& own, message const& m, messages::vote_reply const& r) {
     if (!r.granted || r.pre || own.durable_ballot == ballot{m.term, m.to}) return {};
-    return "grants term " + text(m.term) + " to " + text(m.to.id) + ", but its disk says term " +
+    return "grants term " + text(m.term) + " to " + text(m.to.id) + ", but its disk has term " +
            text(own.durable_ballot.term) + ", vote " + text(own.durable_ballot.voted_for.id);
 }
 template <class Entry>
@@ -47,7 +47,7 @@ std::string broken(disk_facts<Entry> const& own, message const& m,
                    messages::append_reply const& r) {
     if (!r.accepted) return {};
     if (own.durable_ballot.term != m.term)
-        return "accepts entries in term " + text(m.term) + ", but its disk says term " +
+        return "accepts entries in term " + text(m.term) + ", but its disk has term " +
                text(own.durable_ballot.term);
     if (own.durable_log.size() < r.matched.value)
         return "acknowledges entry " + text(r.matched) + ", but its disk ends at " +
@@ -62,7 +62,7 @@ template <class Entry, class FromLeader>
     requires requires(FromLeader const& body) { body.commit; }
 std::string broken(disk_facts<Entry> const& own, message const& m, FromLeader const&) {
     if (own.durable_ballot == ballot{m.term, m.from}) return {};
-    return "speaks as leader of term " + text(m.term) + " without its own vote on its disk";
+    return "acts as leader of term " + text(m.term) + " without its own vote on its disk";
 }
 template <class Entry, class Other>
 std::string broken(disk_facts<Entry> const&, message const&, Other const&) {

@@ -17,10 +17,10 @@ namespace quorate::inline v1::testing::laws {
 /// index of the newest snapshot that fits this log, or 0.
 inline std::string base_is_covered(log_index base, log_index commit, log_index snapshot) {
     if (commit < base)
-        return "begins its log behind entry " + text(base) + ", but has committed up to " +
-               text(commit);
+        return "has compacted its log up to entry " + text(base) +
+               ", but has committed only up to " + text(commit);
     if (snapshot < base)
-        return "begins its log behind entry " + text(base) + ", which no snapshot reaches";
+        return "has compacted its log up to entry " + text(base) + ", which no snapshot covers";
     return {};
 }
 
@@ -28,7 +28,7 @@ inline std::string base_is_covered(log_index base, log_index commit, log_index s
 /// (rule: arrived-before-campaign). Facts: what a disk says before and after a write.
 inline std::string arrival_is_kept(bool before, bool after) {
     if (!before || after) return {};
-    return "forgets that it has arrived";
+    return "forgets that it had caught up after joining";
 }
 
 }  // namespace quorate::inline v1::testing::laws

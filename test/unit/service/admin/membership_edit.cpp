@@ -142,7 +142,7 @@ BOOST_AUTO_TEST_CASE(of_another_system_the_operator_says_how_it_goes_on) {
     BOOST_TEST(system.wanted.members.size() == 6U);
     BOOST_TEST(
         is(edit(now, {"SYSTEM", "2 of (1,2,8)"}).error, "node 8 is no member: ADD it first"));
-    BOOST_TEST(is(edit(now, {"SYSTEM", "1 of (1,2)"}).error, "breaks the law"));
+    BOOST_TEST(is(edit(now, {"SYSTEM", "1 of (1,2)"}).error, "must intersect"));
 }
 
 BOOST_AUTO_TEST_CASE(a_server_of_majorities_takes_no_other_system) {

@@ -29,10 +29,10 @@ BOOST_AUTO_TEST_CASE(everybody_commits_the_same) {
     BOOST_TEST(same_commits(three(), all, {1}, {3}) == "");
     BOOST_TEST(same_commits(three(), another_third, {1}, {2}) == "");
     BOOST_TEST(same_commits(three(), another_third, {1}, {3}) ==
-               "commits another entry 3 than was committed before");
+               "commits an entry 3 that differs from the one committed before");
     BOOST_TEST(same_commits(three(), entries{{{1}, 9}, {{2}, 2}}, {2}, {2}) == "");
     BOOST_TEST(same_commits(three(), entries{{{1}, 1}}, {1}, {2}) ==
-               "commits 2 behind the end of its log");
+               "commits 2 beyond the end of its log");
     BOOST_TEST(same_commits(committed_before(entries{}), all, {1}, {3}) == "");  // it is the first
 }
 
@@ -57,23 +57,23 @@ BOOST_AUTO_TEST_CASE(a_leader_holds_what_earlier_terms_committed) {
 BOOST_AUTO_TEST_CASE(what_is_committed_is_not_cut) {
     BOOST_TEST(cut_spares_commits(three(), all, {4}, {3}) == "");
     BOOST_TEST(cut_spares_commits(three(), all, {4}, {2}) ==
-               "cuts the committed entry 3 off its disk");
+               "truncates the committed entry 3 from its disk");
     BOOST_TEST(cut_spares_commits(three(), all, {3}, {2}) == "");  // in term 3 it may obey another
     BOOST_TEST(cut_spares_commits(three(), another_third, {4}, {2}) == "");
     BOOST_TEST(cut_spares_commits(three(), all, {3}, {0}) ==
-               "cuts the committed entry 1 off its disk");
+               "truncates the committed entry 1 from its disk");
 }
 
 BOOST_AUTO_TEST_CASE(a_commit_index_rises_within_the_log) {
     BOOST_TEST(commit_rises({2}, {2}, {2}) == "");
-    BOOST_TEST(commit_rises({2}, {1}, {2}) == "moves its commit back from 2 to 1");
-    BOOST_TEST(commit_rises({2}, {3}, {2}) == "commits 3 behind the end of its log");
+    BOOST_TEST(commit_rises({2}, {1}, {2}) == "moves its commit index back from 2 to 1");
+    BOOST_TEST(commit_rises({2}, {3}, {2}) == "commits 3 beyond the end of its log");
 }
 
 BOOST_AUTO_TEST_CASE(a_read_sees_what_was_committed_before_it) {
     BOOST_TEST(read_is_fresh(3, 3) == "");
     BOOST_TEST(read_is_fresh(2, 3) ==
-               "is a stale read: it sees 2, and 3 were committed when it was asked");
+               "is a stale read: it sees 2, and 3 were committed when it began");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

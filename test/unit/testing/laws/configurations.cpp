@@ -44,11 +44,12 @@ BOOST_AUTO_TEST_CASE(the_newest_configuration_decides) {
     BOOST_TEST(decides({}, nullptr, {}, nullptr) == "");
     BOOST_TEST(decides({4}, &a, {4}, &a) == "");
     BOOST_TEST(decides({1}, &a, {4}, &b) ==
-               "decides by the configuration at 1, but the newest one in its log is at 4");
-    BOOST_TEST(decides({4}, &a, {4}, &b) == "decides otherwise than the configuration at 4 says");
+               "uses the configuration at 1, but the newest one in its log is at 4");
+    BOOST_TEST(decides({4}, &a, {4}, &b) ==
+               "uses a configuration that differs from the one logged at 4");
     BOOST_TEST(decides({4}, nullptr, {4}, &b) != "");
     BOOST_TEST(newest_decides(log_id{{2}, {4}}, &a, log_id{{1}, {4}}, &a) ==
-               "decides by the configuration at 4@t2, but the newest one in its log is at 4@t1");
+               "uses the configuration at 4@t2, but the newest one in its log is at 4@t1");
 }
 
 BOOST_AUTO_TEST_CASE(quorums_meet_if_no_complement_of_one_decides) {
@@ -71,7 +72,7 @@ BOOST_AUTO_TEST_CASE(a_change_waits_for_an_own_entry_and_for_the_change_before_a
     BOOST_TEST(change_is_due({true, false, true}) ==
                "changes a configuration that is not committed");
     BOOST_TEST(change_is_due({true, true, false}) ==
-               "goes to a configuration whose quorums do not meet those of the one before");
+               "changes to a configuration whose quorums do not intersect the old ones");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

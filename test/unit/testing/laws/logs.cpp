@@ -50,7 +50,7 @@ BOOST_AUTO_TEST_CASE(a_copy_that_counts_is_the_leaders) {
     BOOST_TEST(copy_is_true(leader, entries{}, {0}) == "");
     BOOST_TEST(copy_is_true(leader, entries{{{1}, 1}, {{1}, 7}}, {1}) == "");
     BOOST_TEST(copy_is_true(leader, entries{{{1}, 1}, {{1}, 7}}, {2}) ==
-               "counts as holding entry 2, and its disk has not the leader's");
+               "is counted as holding entry 2, but its disk lacks it");
     BOOST_TEST(copy_is_true(leader, entries{{{1}, 1}}, {2}) != "");
     BOOST_TEST(copy_is_true(entries{{{1}, 1}}, leader, {2}) != "");
 }

@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(terms_rise_and_a_vote_stays) {
 
 BOOST_AUTO_TEST_CASE(a_vote_is_on_the_disk) {
     sender s;
-    BOOST_TEST(s.sends(yes()) == "grants term 3 to 2, but its disk says term 3, vote 1");
+    BOOST_TEST(s.sends(yes()) == "grants term 3 to 2, but its disk has term 3, vote 1");
     BOOST_TEST(s.sends(messages::vote_reply{}) == "");
     auto pre = yes();
     pre.pre = true;
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(what_is_acknowledged_is_on_the_disk) {
     s.written_log[1].term = {3};
     BOOST_TEST(s.sends(matched(2)) == "acknowledges 2@t3, but its disk holds 2@t2");
     s.durable.term = {2};
-    BOOST_TEST(s.sends(matched(1)) == "accepts entries in term 3, but its disk says term 2");
+    BOOST_TEST(s.sends(matched(1)) == "accepts entries in term 3, but its disk has term 2");
 }
 
 BOOST_AUTO_TEST_CASE(who_leads_has_voted_for_itself) {
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(who_leads_has_voted_for_itself) {
     BOOST_TEST(s.sends(messages::append{}) == "");
     BOOST_TEST(s.sends(messages::heartbeat{}) == "");
     s.durable.voted_for = node(2);
-    auto const why = "speaks as leader of term 3 without its own vote on its disk";
+    auto const why = "acts as leader of term 3 without its own vote on its disk";
     BOOST_TEST(s.sends(messages::append{}) == why);
     BOOST_TEST(s.sends(messages::heartbeat{}) == why);
     BOOST_TEST(s.sends(messages::vote{}) == "");  // only asks
