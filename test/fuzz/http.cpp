@@ -56,7 +56,10 @@ void execute(http_request const& r, bool has_access_file) {
     auto const route = route_of(r.head, owner_for(r.head));
     require(r.body.size() == r.head.content_length && r.body.size() <= http_limits{}.body_bytes_max,
             "a body has another size than its head says, or exceeds the limit");
-    require(r.head.count("Transfer-Encoding") == 0, "a Transfer-Encoding was admitted");
+    require(r.head.count("Transfer-Encoding") == 0 ||
+                (same_word(r.head.field("Transfer-Encoding"), "chunked") &&
+                 r.head.count("Content-Length") == 0),
+            "a body with an ambiguous length was admitted");
     require(!has_access_file || route.needs == right::none || r.caller == "ada",
             "a stranger was admitted");
     if (auto const range = parse_range(r.head.field("Range"), 1000))

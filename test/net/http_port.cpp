@@ -42,9 +42,37 @@ BOOST_AUTO_TEST_CASE(strangers_have_fewer_places_than_clients) {
     }
     std::deque<caller> silent;
     for (int i = 0; i < 3; ++i) silent.emplace_back(s.address);
-    BOOST_TEST(response{silent.front().read_all()}.status == 503);
+    response const told{silent.front().read_all()};
+    BOOST_TEST((told.status == 503 && told.has("of 2 connections that")), told.body);
     known.front().send(request("GET", "/"));
     BOOST_TEST(response{known.front().read_some()}.status == 200);
+}
+
+// (rule: ports-are-bounded)
+BOOST_AUTO_TEST_CASE(a_refusal_closes_a_connection_that_has_shown_no_right) {
+    http_test::server s{{.head_time = 1h}};
+    caller known{s.address};
+    known.send(request("GET", "/"));
+    BOOST_REQUIRE(response{known.read_some()}.status == 200);
+    s.is_refusing = true;
+    caller stranger{s.address};
+    stranger.send(request("GET", "/"));
+    BOOST_TEST(response{stranger.read_all()}.status == 403);
+    known.send(request("GET", "/"));
+    BOOST_TEST(known.read_some().find("Connection: close") == std::string::npos);
+}
+
+// (rule: ports-are-bounded)
+BOOST_AUTO_TEST_CASE(watches_leave_room_for_streams_and_those_for_other_requests) {
+    http_test::server const s{{.connections_max = 16}};
+    std::deque<caller> waiting;
+    for (int i = 0; i < 14; ++i) waiting.emplace_back(s.address).send(request("GET", "/watch"));
+    BOOST_REQUIRE(eventually([&] { return s.requests == 14; }));
+    BOOST_TEST(ask(s.address, "GET", "/watch").has("use 14 of this server's 16"));
+    waiting.emplace_back(s.address).send(request("GET", "/stream"));
+    BOOST_REQUIRE(eventually([&] { return s.requests == 16; }));
+    BOOST_TEST(ask(s.address, "GET", "/stream").has("use 15 of"));
+    BOOST_TEST(ask(s.address, "GET", "/").status == 200);
 }
 
 BOOST_AUTO_TEST_CASE(admitted_clients_that_withhold_their_bodies_keep_nobody_out) {

@@ -16,8 +16,9 @@
 
 namespace http_test {
 
-/// A port on a thread of its own. /hang never answers, /endless sends a body of a terabyte, and any
-/// other path gives the names in the client's certificate.
+/// A port on a thread of its own. /hang never answers, nor do /watch and /stream if there is room
+/// for them. /endless sends a body of a terabyte, and any other path gives the names in the
+/// client's certificate.
 class server {
 public:
     explicit server(quorate::service::http_limits const& limits,
@@ -31,6 +32,13 @@ public:
                                 http_responder const& respond) {
             ++requests;
             if (r.head.path == "/hang") return;
+            if (bool const is_watch = r.head.path == "/watch";
+                is_watch || r.head.path == "/stream") {
+                auto const full =
+                    respond.begin(is_watch ? long_request::watch : long_request::stream);
+                if (full) respond(rejection(503, full));
+                return;
+            }
             auto answer = text_response(200, "names:");
             for (auto const& name : from.certificate_names) answer.body += " " + name;
             if (r.head.path == "/endless") {

@@ -15,11 +15,13 @@
 #include <memory>
 #include <optional>
 #include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/service/http/conversation.hpp>
 #include <quorate/service/http/eviction.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/http/options.hpp>
 #include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/client_memory.hpp>
@@ -29,6 +31,7 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -40,6 +43,16 @@ using port_executor = boost::asio::strand<boost::asio::any_io_executor>;
 using port_socket = boost::asio::basic_stream_socket<boost::asio::ip::tcp, port_executor>;
 
 class http_connection;
+
+/// A request that may keep its connection for as long as the client likes.
+enum class long_request : std::uint8_t { watch, stream };
+
+/// What the connections of a port report to it, so that it need not visit them all.
+struct port_usage {
+    std::uint64_t accepted = 0;
+    std::size_t long_requests = 0;
+    std::vector<std::uint64_t> changed;  ///< connections whose `occupancy` may have changed
+};
 
 /// Refers to the connection of a request, and does not keep it alive. For the port's strand.
 class http_responder {
@@ -56,6 +69,9 @@ public:
     bool has_client() const;
     /// Whether the memory for all clients suffices for a response of this size.
     bool has_room(std::size_t bytes) const;
+    /// Counts this request as a long one until it is answered, unless that would leave too few
+    /// connections for other requests (rule: ports-are-bounded). Errors: queue_full.
+    failure begin(long_request kind) const;
 
 private:
     std::weak_ptr<http_connection> to_;
@@ -72,6 +88,7 @@ struct http_service {
     any_tls tls{};
     /// The budget for bodies and responses. Null if the limits keep those small.
     std::shared_ptr<client_memory> memory{};
+    unsigned unknown_status = unknown_outcome_status;  ///< is sent for an unknown outcome
 };
 
 /// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
@@ -84,9 +101,12 @@ class http_connection : public std::enable_shared_from_this<http_connection> {
 
 public:
     /// `service` and `handshakes` are used until the connection is closed.
-    http_connection(port_socket socket, http_service const& service, turns& handshakes)
+    http_connection(port_socket socket, http_service const& service, turns& handshakes,
+                    std::shared_ptr<port_usage> usage)
         : service_{service},
           handshakes_{handshakes},
+          usage_{std::move(usage)},
+          number_{++usage_->accepted},
           stream_{std::move(socket), service.tls ? service.tls.begin_session() : nullptr},
           client_{stream_.from()},
           conversation_{service.limits, service.style},
@@ -95,6 +115,8 @@ public:
     }
 
     void start() { advance(); }
+    /// Unique in its port; a later connection has a higher one.
+    std::uint64_t number() const { return number_; }
     /// Whether its descriptor has been returned.
     bool is_gone() { return !stream_.socket().is_open(); }
     /// Whether it is open, and none of its requests has been admitted with a right.
@@ -114,8 +136,10 @@ public:
         if (std::exchange(is_.queued, false)) handshakes_.cancel(this);
     }
 
+    /// After this call, the next change is reported in `port_usage::changed`.
     occupant occupancy() {
         using enum occupant::kind;
+        is_.reported = false;
         bool const waits = conversation_.now() == phase::answer;
         if (is_.closed || (waits && stream_.other_end() != client_end::open))
             return {leaving, client_.from};
@@ -124,22 +148,20 @@ public:
     }
     /// Closes at once, for lack of room. A client whose request was not admitted is told why, if
     /// that is possible without TLS and without waiting.
-    void evict() {
+    void evict(std::string const& reason) {
         if (!is_.closed && conversation_.now() == phase::head && !is_sending() && !stream_.tls() &&
             service_.style == http_style::persistent) {
-            auto const why =
-                rejection(503, {errc::queue_full,
-                                "this port has " + std::to_string(service_.limits.connections_max) +
-                                    " connections, which is its limit: try again"});
+            auto const why = rejection(503, {errc::queue_full, reason});
+            auto const text = head_text(why, false, std::chrono::system_clock::now()) + why.body;
             error_code ignored;
             stream_.socket().non_blocking(true, ignored);
-            stream_.socket().write_some(boost::asio::buffer(head_text(why, false) + why.body),
-                                        ignored);
+            stream_.socket().write_some(boost::asio::buffer(text), ignored);
         }
         close_now();
     }
     /// Ends the connection if the client has exceeded its time.
     void check_time(clock::time_point now) {
+        if (!is_.closed && conversation_.now() == phase::answer) check_client(now);
         if (is_.closed || now < deadline_) return;
         if (is_.writing || !stream_.is_open() || upgrade_) return close_now();
         conversation_.time_out();
@@ -167,8 +189,37 @@ private:
     }
     bool is_sending() const { return is_.writing || source_ || conversation_.has_output(); }
 
+    void report_change() {
+        if (!std::exchange(is_.reported, true)) usage_->changed.push_back(number_);
+    }
+    /// A client that waits for an answer sends nothing, so only TCP can tell that it has vanished.
+    void check_client(clock::time_point now) {
+        if (now < check_client_at_) return;
+        if (check_client_at_ == clock::time_point{}) stream_.detect_loss(service_.limits.idle_time);
+        check_client_at_ = now + service_.limits.idle_time / 5;
+        if (stream_.other_end() == client_end::broken) close_now();
+    }
+    /// Watches leave an eighth of the connections. Streams may use half of that, because they also
+    /// carry the writes for which watches wait.
+    failure begin(long_request kind) {
+        auto const all = service_.limits.connections_max;
+        std::size_t const share = kind == long_request::watch ? 8 : 16;
+        if (usage_->long_requests >= all - (all + share - 2) / share)
+            return {errc::queue_full,
+                    "watches and streams use " + std::to_string(usage_->long_requests) +
+                        " of this server's " + std::to_string(all) +
+                        " connections, and the rest is kept for other requests: use another "
+                        "server, or have its limit raised (--maxclients, ulimit -n)"};
+        if (!is_.closed && !std::exchange(is_.long_lived, true)) ++usage_->long_requests;
+        return {};
+    }
+    void end_long_request() {
+        if (std::exchange(is_.long_lived, false)) --usage_->long_requests;
+    }
+
     /// Starts the next step that is possible.
     void advance() {
+        report_change();
         if (upgrade_) return advance_upgraded();
         if (is_.closed || is_.writing) return;
         if (!is_sending()) take_request();
@@ -195,7 +246,8 @@ private:
             now.is_busy ? clock::time_point::max() : clock::now() + service_.limits.idle_time;
     }
     void take_request() {
-        auto request = conversation_.advance([this](http_head const& head) { return admit(head); });
+        auto request = conversation_.advance([this](http_head const& head) { return admit(head); },
+                                             [this](std::size_t bytes) { return reserve(bytes); });
         if (!request) return;
         hold(0);  // the body is gone after this call, however long the answer takes
         service_.run(std::move(*request), client_, http_responder{weak_from_this()});
@@ -204,13 +256,16 @@ private:
         if (stream_.tls()) client_.certificate_names = stream_.tls()->client_names();
         auto verdict = service_.judge(head, client_);
         is_.known = is_.known || verdict.may != right::none;
-        // The conversation refuses a body above the limit.
-        if (verdict.answer || head.content_length > verdict.body_bytes_max.value_or(0))
-            return verdict;
-        auto const bytes = static_cast<std::size_t>(head.content_length);
-        if (has_room(bytes)) hold(bytes);
-        else verdict.answer = rejection(503, lack_of_memory());
+        // Otherwise refused requests could keep a connection open. Closing it later, without
+        // notice, could cross a request that a proxy sends for another client.
+        verdict.closes = !is_.known && verdict.answer && verdict.answer->status >= 400;
+        body_bytes_ = 0;
         return verdict;
+    }
+    std::optional<http_response> reserve(std::size_t bytes) {
+        if (bytes != 0 && !has_room(bytes)) return rejection(503, lack_of_memory());
+        hold(body_bytes_ += bytes);
+        return std::nullopt;
     }
     bool has_room(std::size_t bytes) { return !memory_ || memory_->may_add(bytes); }
     void hold(std::size_t bytes) {
@@ -218,7 +273,9 @@ private:
     }
     void respond(http_response r) {
         if (is_.closed) return;
+        end_long_request();
         hold(r.body.size());
+        if (r.status == unknown_outcome_status) r.status = service_.unknown_status;
         if (conversation_.respond(r)) {
             source_ = std::move(r.source);
             source_left_ = r.source_size;
@@ -227,7 +284,7 @@ private:
     }
     void upgrade(std::string_view name, upgraded_protocol protocol) {
         upgrade_ = std::make_unique<upgraded_protocol>(std::move(protocol));
-        stream_.probe_other_end();  // a client that only waits sends nothing
+        stream_.detect_loss(service_.limits.idle_time);  // a client that only waits sends nothing
         upgrade_->receive(conversation_.upgrade(name));
         advance();
     }
@@ -313,10 +370,12 @@ private:
         if (stream_.must_say_goodbye() && stream_.take(conversation_, 0)) return write();
         if (is_.queued) return close_now();
         mark_closed();
-        stream_.close(shared_from_this());
+        stream_.close(shared_from_this(), [this] { report_change(); });
     }
     void mark_closed() {
+        report_change();
         if (std::exchange(is_.closed, true)) return;
+        end_long_request();
         conversation_.discard();
         memory_.reset();
         if (upgrade_) upgrade_->close();
@@ -324,6 +383,8 @@ private:
 
     http_service const& service_;
     turns& handshakes_;
+    std::shared_ptr<port_usage> usage_;
+    std::uint64_t number_;
     basic_client_stream<port_socket, any_tls_session> stream_;
     http_client client_;
     http_conversation conversation_;
@@ -331,6 +392,8 @@ private:
     std::optional<memory_share> memory_;
     body_source source_;  ///< of the body that is being sent
     std::uint64_t source_left_ = 0;
+    std::size_t body_bytes_ = 0;  ///< reserved for the body that is arriving
+    clock::time_point check_client_at_{};
     clock::time_point deadline_;  ///< for what the connection waits for now
     struct {
         std::pair<phase, std::uint64_t> step;
@@ -345,6 +408,8 @@ private:
         bool known = false;
         bool input_ended = false;
         bool closed = false;
+        bool reported = false;    ///< it is in `port_usage::changed`
+        bool long_lived = false;  ///< it is counted in `port_usage::long_requests`
     } is_;
 };
 
@@ -364,6 +429,10 @@ inline bool http_responder::has_client() const {
 inline bool http_responder::has_room(std::size_t bytes) const {
     auto const c = to_.lock();
     return !c || c->has_room(bytes);
+}
+inline failure http_responder::begin(long_request kind) const {
+    auto const c = to_.lock();
+    return c ? c->begin(kind) : failure{};
 }
 
 }  // namespace quorate::inline v1::service

@@ -5,10 +5,12 @@
 
 #include <algorithm>
 #include <cassert>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/errc.hpp>
+#include <quorate/service/http/chunked_body.hpp>
 #include <quorate/service/http/head_parser.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
@@ -29,6 +31,12 @@ struct http_verdict {
     std::string caller{};  ///< see `http_request`
     right may = right::none;
     std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
+    std::string fields{};  ///< header fields for any response to this request, each with "\r\n"
+    bool closes = false;   ///< the connection ends after the response
+};
+
+struct unlimited_memory {
+    std::optional<http_response> operator()(std::size_t) const { return std::nullopt; }
 };
 
 enum class http_style : std::uint8_t {
@@ -37,7 +45,7 @@ enum class http_style : std::uint8_t {
 };
 
 /// The protocol of one connection, without its socket: bytes go in, and requests and bytes come
-/// out. One request is handled at a time. Pure.
+/// out. One request is handled at a time. Pure, except that it reads the clock for `Date`.
 class http_conversation {
 public:
     enum class phase : std::uint8_t {
@@ -69,10 +77,12 @@ public:
     /// Continues with the input, up to the end of one request. `judge(http_head)` gives the verdict
     /// on each request before its body is read (rule: each-request-is-checked). Returns a request
     /// that needs `respond`. If it returns nothing and there is no output, more input is needed.
-    template <class Judge>
-    std::optional<http_request> advance(Judge judge) {
+    /// `reserve(bytes)` returns a refusal if there is no memory for so many more bytes of a body.
+    template <class Judge, class Reserve = unlimited_memory>
+    std::optional<http_request> advance(Judge judge, Reserve reserve = {}) {
         if ((phase_ == phase::idle || phase_ == phase::head) && read_head())
-            admit(judge(request_.head));
+            admit(judge(request_.head), reserve);
+        if (phase_ == phase::body && chunks_) return read_chunks(reserve);
         if (phase_ != phase::body || input_.size() < request_.head.content_length)
             return std::nullopt;
         auto const size = static_cast<std::size_t>(request_.head.content_length);
@@ -110,14 +120,15 @@ public:
         bool const has_begun = phase_ == phase::body || !input_.empty();
         auto const limit = phase_ == phase::body ? limits_.idle_time : limits_.head_time;
         if (has_begun && phase_ != phase::ended)
-            refuse(
-                rejection(408, {errc::request_invalid, "the request was not complete within " +
-                                                           std::to_string(limit.count()) + " ms"}));
+            refuse(rejection(408, {errc::request_invalid,
+                                   "the server did not receive the whole request within " +
+                                       std::to_string(limit.count()) + " ms: send it again"}));
         phase_ = phase::ended;
     }
     /// Ends the conversation with this answer to whatever the client has sent.
     void refuse(http_response const& r, bool is_http = false) {
         request_ = {};
+        if (phase_ != phase::body) fields_.clear();
         if (is_http || style_ == http_style::persistent) write(r, false);
         phase_ = phase::ended;
     }
@@ -125,6 +136,7 @@ public:
     void discard() {
         std::string{}.swap(input_);
         std::string{}.swap(output_);
+        chunks_.reset();
     }
 
     bool has_output() const { return !output_.empty(); }
@@ -139,9 +151,11 @@ public:
 private:
     /// True if a head was read.
     bool read_head() {
-        // Some clients send a line end after a body (RFC 9112, 2.2).
-        if (phase_ == phase::idle && input_.starts_with("\r\n")) input_.erase(0, 2);
-        if (input_.empty() || (phase_ == phase::idle && input_ == "\r")) return false;
+        // Empty lines may precede a request (RFC 9112, 2.2).
+        std::size_t blank = 0;
+        while (input_.compare(blank, 2, "\r\n") == 0) blank += 2;
+        input_.erase(0, blank);
+        if (input_.empty() || input_ == "\r") return false;
         phase_ = phase::head;
         if (!is_worth_parsing()) return false;
         auto parsed = parse_head(input_, limits_.head_bytes_max);
@@ -163,35 +177,58 @@ private:
                fresh.find("\n\n") != std::string_view::npos;
     }
 
-    void admit(http_verdict verdict) {
-        auto const& head = request_.head;
+    template <class Reserve>
+    void admit(http_verdict verdict, Reserve const& reserve) {
+        auto& head = request_.head;
+        fields_ = std::move(verdict.fields);
+        if (verdict.closes) head.keep_alive = false;
         auto const bytes_max = verdict.body_bytes_max.value_or(limits_.body_bytes_max);
         if (!verdict.answer && head.content_length > bytes_max)
-            verdict.answer = rejection(
-                413,
-                {errc::request_too_large, "the body has " + std::to_string(head.content_length) +
-                                              " bytes; the limit is " + std::to_string(bytes_max)});
+            verdict.answer =
+                body_too_large("has " + std::to_string(head.content_length) + " bytes", bytes_max);
+        if (!verdict.answer)
+            verdict.answer = reserve(static_cast<std::size_t>(head.content_length));
         if (verdict.answer) {
             // Otherwise the body of a refused request would be read as the next request, and a web
             // page can choose that body (rule: unread-body-ends-the-connection).
-            write(*verdict.answer, head.content_length == 0);
+            write(*verdict.answer, !head.has_body());
             return;
         }
         request_.caller = std::move(verdict.caller);
         request_.may = verdict.may;
         phase_ = phase::body;
-        if (input_.size() < head.content_length && !head.is_http_1_0 &&
+        if (head.is_chunked) chunks_.emplace(bytes_max, limits_.head_bytes_max);
+        if (input_.size() < (head.is_chunked ? 1 : head.content_length) && !head.is_http_1_0 &&
             same_word(head.field("Expect"), "100-continue"))
             output_ += "HTTP/1.1 100 Continue\r\n\r\n";
     }
+    template <class Reserve>
+    std::optional<http_request> read_chunks(Reserve const& reserve) {
+        std::string_view rest = input_;
+        auto const refusal = chunks_->read(rest, reserve);
+        input_.erase(0, input_.size() - rest.size());
+        if (refusal) write(*refusal, false);
+        if (refusal || !chunks_->is_complete()) return std::nullopt;
+        http_request whole{request_.head, request_.caller, chunks_->take(), request_.may};
+        whole.head.content_length = whole.body.size();
+        chunks_.reset();
+        phase_ = phase::answer;
+        return whole;
+    }
 
+    /// After a request for an upgrade, a client or a proxy may send another protocol. But common
+    /// libraries offer HTTP/2 or TLS with ordinary requests, and switch only after status 101.
+    static bool may_switch_protocol(http_head const& head) {
+        auto const offer = head.field("Upgrade");
+        bool const is_optional = same_word(offer, "h2c") || same_word(offer.substr(0, 4), "TLS/");
+        return head.count("Upgrade") > (is_optional ? 1U : 0U);
+    }
     bool write(http_response const& r, bool is_all_read) {
         auto const& head = request_.head;
-        // After a request for an upgrade, a client or a proxy may send another protocol.
-        bool const continues = is_all_read && head.keep_alive && head.count("Upgrade") == 0 &&
+        bool const continues = is_all_read && head.keep_alive && !may_switch_protocol(head) &&
                                style_ == http_style::persistent;
         bool const has_body = head.method != "HEAD";
-        output_ += head_text(r, continues);
+        output_ += head_text(r, continues, std::chrono::system_clock::now(), fields_);
         if (has_body) output_ += r.body;
         ++responses_;
         phase_ = continues ? phase::idle : phase::ended;
@@ -204,6 +241,8 @@ private:
     std::string input_;
     std::size_t examined_ = 0;  ///< bytes of an incomplete head that were searched for its end
     http_request request_;      ///< without its body
+    std::string fields_;        ///< of the verdict on that request
+    std::optional<chunked_body> chunks_;  ///< set while a chunked body arrives
     std::string output_;
     std::uint64_t responses_ = 0;
 };

@@ -9,7 +9,8 @@
 #include <map>
 #include <optional>
 #include <quorate/transports/tcp_socket.hpp>
-#include <span>
+#include <set>
+#include <utility>
 
 namespace quorate::inline v1::service {
 
@@ -25,33 +26,59 @@ struct occupant {
     boost::asio::ip::address from;
 };
 
-/// Chooses the connection that a full port closes for a new one; nothing if all are busy, and the
-/// new one must be refused. `all` is ordered by age, oldest first.
+/// The order in which a full port closes connections for new ones. Connections are numbered by age,
+/// the oldest lowest. No function visits all of them. Pure.
 ///
-/// Among slow connections it is the oldest one of the host that has most of them. A flood then
-/// displaces only its own host's connections, and silent clients keep nobody out, whatever their
-/// rights are. (`strangers` closes the newest, because a login there can take seconds.)
-inline std::optional<std::size_t> choose_eviction(std::span<occupant const> all) {
+/// Among slow connections the first is the oldest one of the host that has most of them. A flood
+/// then displaces only its own host's connections, and silent clients keep nobody out, whatever
+/// their rights are. (`strangers` closes the newest, because a login there can take seconds.)
+class eviction_order {
     using enum occupant::kind;
-    std::map<boost::asio::ip::address, std::size_t> counts;
-    for (auto const& o : all)
-        if (o.is == slow) ++counts[transports::machine_of(o.from)];
-    auto const priority = [&](occupant const& o) -> std::size_t {
-        if (o.is == leaving) return SIZE_MAX;
-        // A host's only slow connection is probably a client whose request has not arrived yet.
-        if (o.is == slow) return 2 * counts[transports::machine_of(o.from)] - 1;
-        return o.is == idle ? 2 : 0;
-    };
-    std::optional<std::size_t> chosen;
-    std::size_t highest = 0;
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        auto const p = priority(all[i]);
-        if (p <= highest) continue;
-        highest = p;
-        chosen = i;
+
+public:
+    /// Adds a connection, or records what it is doing now.
+    void set(std::uint64_t number, occupant const& o) {
+        group const g{o.is, o.is == slow ? transports::machine_of(o.from) : address{}};
+        if (auto const old = all_.find(number); old != all_.end() && old->second == g) return;
+        erase(number);
+        all_.emplace(number, g);
+        change(g, [number](members& m) { m.insert(number); });
     }
-    return chosen;
-}
+    void erase(std::uint64_t number) {
+        if (auto const old = all_.extract(number))
+            change(old.mapped(), [number](members& m) { m.erase(number); });
+    }
+    std::size_t size() const { return all_.size(); }
+    /// Nothing if all connections are busy, and the new one must be refused.
+    std::optional<std::uint64_t> first() const {
+        return ranks_.empty() ? std::nullopt : std::optional{ranks_.begin()->second};
+    }
+
+private:
+    using address = boost::asio::ip::address;
+    using group = std::pair<occupant::kind, address>;
+    using members = std::set<std::uint64_t>;
+    using rank = std::pair<std::size_t, std::uint64_t>;  ///< the lowest is closed first
+
+    static rank rank_of(occupant::kind is, members const& m) {
+        // A host's only slow connection is probably a client whose request has not arrived yet.
+        std::size_t const priority = is == leaving ? SIZE_MAX : is == slow ? 2 * m.size() - 1 : 2;
+        return {SIZE_MAX - priority, *m.begin()};
+    }
+    template <class Edit>
+    void change(group const& g, Edit edit) {
+        if (g.first == occupant::kind::busy) return;
+        auto& m = groups_[g];
+        if (!m.empty()) ranks_.erase(rank_of(g.first, m));
+        edit(m);
+        if (m.empty()) groups_.erase(g);
+        else ranks_.insert(rank_of(g.first, m));
+    }
+
+    std::map<std::uint64_t, group> all_;
+    std::map<group, members> groups_;  ///< each host's slow connections form a group of their own
+    std::set<rank> ranks_;             ///< of the oldest connection of each group
+};
 
 }  // namespace quorate::inline v1::service
 

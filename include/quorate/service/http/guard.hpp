@@ -34,6 +34,8 @@ struct http_policy {
     access_list const* access = nullptr;
     /// The server's names, without ports. They matter only without an access list.
     std::span<std::string const> hosts{};
+    /// The origins of the web pages that may use the route.
+    std::span<std::string const> origins{};
 };
 
 /// Whether "host[:port]" names this server. A web page can point its own name at a loopback
@@ -56,19 +58,22 @@ inline access_entry const* identify(http_head const& head, http_client const& cl
     auto const given = head.field("Authorization");
     if (given.empty()) {
         auto const& names = client.certificate_names;
-        why_not = names.empty() ? "this port needs a token: send Authorization: Bearer TOKEN"
-                                : "the access file has no line for the certificate of " +
-                                      in_quotes(names.front());
+        why_not = names.empty()
+                      ? "this port needs a token: send Authorization: Bearer TOKEN"
+                      : "the access file has no line for the certificate of " +
+                            in_quotes(names.front()) + ": have one added, or send a token";
         return access.find_certificate(names);
     }
     auto const scheme = given.substr(0, given.find(' '));
     auto const secret = trimmed(given.substr(scheme.size()));
-    why_not = "the access file has no such token";
+    why_not = "the access file has no such token: check the token, or have it added";
     if (same_word(scheme, "Bearer")) return access.find_token(secret);
     // A browser repeats a password by itself, also for requests that other sites cause
     // (rule: browsers-only-read).
     if (!same_word(scheme, "Basic") || !head.is_get()) {
-        why_not = "send the token as Authorization: Bearer TOKEN; Basic counts for GET only";
+        why_not =
+            "send the token as Authorization: Bearer TOKEN; Basic authentication works only for "
+            "GET";
         return nullptr;
     }
     auto const pair = from_base64(secret).value_or("");
@@ -81,13 +86,13 @@ inline std::optional<http_response> refuse_foreign_host(http_head const& head, r
     // Load balancers probe without a Host, which no browser does.
     if (head.count("Host") == 0 && needed == right::none) return std::nullopt;
     if (head.count("Host") == 0)
-        return rejection(400, {errc::request_invalid, "the request has no Host field"});
+        return rejection(400, {errc::request_invalid, "the request has no Host header: add one"});
     for (auto const host : {head.field("Host"), std::string_view{head.authority}})
         if (!host.empty() && !is_own_host(host, names))
             return rejection(403, {errc::access_denied,
-                                   "Host " + in_quotes(host) +
-                                       " is no name of this server: use its IP address, add the "
-                                       "name to its hosts, or give it an access file"});
+                                   "the server does not accept the Host " + in_quotes(host) +
+                                       ": use its IP address, or start it with --host NAME or "
+                                       "with an access file"});
     return std::nullopt;
 }
 
@@ -96,18 +101,26 @@ inline bool has_json_body(http_head const& head) {
     return same_word(trimmed(type.substr(0, type.find(';'))), "application/json");
 }
 
-/// The verdict on a request for a route that needs this right.
-inline http_verdict check_request(http_head const& head, right needed, http_client const& client,
-                                  http_policy const& policy) {
+/// `is_page_allowed`: the request comes from a web page of one of `policy.origins`.
+inline http_verdict authorize(http_head const& head, right needed, http_client const& client,
+                              http_policy const& policy, bool is_page_allowed) {
     if (!policy.access)
         if (auto refusal = refuse_foreign_host(head, needed, policy.hosts))
             return {std::move(refusal)};
     if (needed == right::none) return {};
+    // A browser sends no credentials with its preflight request.
+    if (is_page_allowed && head.method == "OPTIONS")
+        return {http_response{.status = 204,
+                              .fields = "Access-Control-Allow-Methods: GET, POST\r\n"
+                                        "Access-Control-Allow-Headers: Authorization, *\r\n"
+                                        "Access-Control-Max-Age: 600\r\n"}};
     // Every site can make a browser post a form or plain text. For JSON the browser would ask for
     // permission first, and it names the site in Origin (rule: browsers-only-read).
-    if (!head.is_get() && head.count("Origin") != 0)
+    if (!head.is_get() && head.count("Origin") != 0 && !is_page_allowed)
         return {rejection(403, {errc::access_denied,
-                                "a web page may not change anything here: send no Origin field"})};
+                                "web pages of the Origin " + in_quotes(head.field("Origin")) +
+                                    " may not use this route; a service's --allow-origin permits "
+                                    "commands and queries, but no admin requests"})};
     http_verdict verdict{.may = right::admin};
     if (policy.access) {
         std::string why_not;
@@ -119,14 +132,31 @@ inline http_verdict check_request(http_head const& head, right needed, http_clie
         if (caller->may < needed)
             return {rejection(403, {errc::access_denied,
                                     caller->name + " has the right " + to_string(caller->may) +
-                                        ", and this request needs " + to_string(needed)})};
+                                        ", and this request needs " + to_string(needed) +
+                                        ": use a token or certificate with that right"})};
         verdict.caller = caller->name;
         verdict.may = caller->may;
     }
     if (head.method == "POST" && !has_json_body(head))
-        return {rejection(415, {errc::request_invalid,
-                                "a POST needs Content-Type: application/json, as curl --json "
-                                "sends it"})};
+        return {rejection(
+            415,
+            {errc::request_invalid,
+             "a POST needs the header Content-Type: application/json; with curl, use --json"})};
+    // The client expects a conditional write, and must not get an unconditional one.
+    if (head.method == "POST" && head.count("If-Match") != 0 && head.field("If-Match") != "*")
+        verdict.answer = rejection(
+            412, {errc::request_invalid, "this route has no ETag: remove the header If-Match"});
+    return verdict;
+}
+
+/// The verdict on a request for a route that needs this right.
+inline http_verdict check_request(http_head const& head, right needed, http_client const& client,
+                                  http_policy const& policy) {
+    auto const origin = std::ranges::find(policy.origins, head.field("Origin"));
+    bool const is_page_allowed = origin != policy.origins.end() && head.count("Origin") == 1;
+    auto verdict = authorize(head, needed, client, policy, is_page_allowed);
+    if (is_page_allowed)
+        verdict.fields = "Access-Control-Allow-Origin: " + *origin + "\r\nVary: Origin\r\n";
     return verdict;
 }
 

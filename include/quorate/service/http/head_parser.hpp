@@ -46,18 +46,19 @@ inline void split_target(std::string_view target, http_head& head) {
 }
 
 inline http_response length_required() {
-    return rejection(
-        411, {errc::request_invalid, "Transfer-Encoding is not accepted: send a Content-Length"});
+    return rejection(411, {errc::request_invalid,
+                           "send either a Content-Length or, with HTTP/1.1, Transfer-Encoding: "
+                           "chunked; the server accepts neither both nor another encoding"});
 }
 
 /// The refusal of a head that Beast accepted and that others could read in another way.
 inline std::optional<http_response> refuse_ambiguous(http_head const& head, std::string_view text) {
-    // Beast accepts "gzip" beside a length, and trailers with fields (rule: length-is-required).
-    if (head.count("Transfer-Encoding") != 0) return length_required();
+    // Beast accepts "gzip" beside a length, and lists of encodings (rule: length-is-required).
+    if (head.count("Transfer-Encoding") != 0 && !head.is_chunked) return length_required();
     for (auto const* name : {"Content-Length", "Host", "Authorization", "Content-Type"})
         if (head.count(name) > 1)
-            return rejection(
-                400, {errc::request_invalid, std::string{name} + " is given twice: give it once"});
+            return rejection(400, {errc::request_invalid, std::string{"the header "} + name +
+                                                              " is given twice: send it once"});
     if (text.find("\n ") != std::string_view::npos || text.find("\n\t") != std::string_view::npos)
         return rejection(400, {errc::request_invalid,
                                "a header field continues on the next line: put it on one line"});
@@ -84,9 +85,10 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     namespace http = boost::beast::http;
     input = input.substr(0, bytes_max);
     if (has_oversized_field(input))
-        return {.refusal = rejection(
-                    431, {errc::request_too_large,
-                          "a header field exceeds " + std::to_string(field_bytes_max) + " bytes"})};
+        return {.refusal =
+                    rejection(431, {errc::request_too_large, "a header field exceeds " +
+                                                                 std::to_string(field_bytes_max) +
+                                                                 " bytes: shorten it"})};
     http::request_parser<http::empty_body> parser;
     parser.header_limit(UINT32_MAX);
     parser.body_limit(UINT64_MAX);
@@ -96,14 +98,15 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     if (ec == http::error::need_more)
         return {.refusal = rejection(431, {errc::request_too_large,
                                            "the request line and the header fields exceed " +
-                                               std::to_string(bytes_max) + " bytes"})};
+                                               std::to_string(bytes_max) +
+                                               " bytes: send fewer or shorter headers"})};
     if (ec == http::error::bad_transfer_encoding) return {.refusal = length_required()};
     if (ec && input.starts_with('\x16'))
         return {.refusal = rejection(400, {errc::request_invalid,
                                            "this port has no TLS: use http://, not https://"})};
     if (ec)
         return {.refusal = rejection(400, {errc::request_invalid,
-                                           "this is no request of HTTP/1.1: " + ec.message()})};
+                                           "the request is not valid HTTP/1.1: " + ec.message()})};
 
     auto const& request = parser.get();
     auto const copy = [](auto const& text) { return std::string{text.data(), text.size()}; };
@@ -114,6 +117,8 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     head.content_length = parser.content_length().value_or(0);
     head.is_http_1_0 = request.version() == 10;
     head.keep_alive = !head.is_http_1_0 && request.keep_alive();
+    head.is_chunked = same_word(head.field("Transfer-Encoding"), "chunked") && !head.is_http_1_0 &&
+                      head.count("Transfer-Encoding") == 1 && head.count("Content-Length") == 0;
     if (auto refusal = refuse_ambiguous(head, input.substr(0, size)))
         return {.refusal = std::move(refusal), .is_http = true};
     return {size, std::move(head)};

@@ -18,8 +18,9 @@ struct http_limits {
     /// For a whole head: from the connection's start, or from the first byte of a later request.
     std::chrono::milliseconds head_time{10'000};
     /// For a whole body, for the next request to begin, and for the client to read any more of an
-    /// answer. The time that the server takes to answer is not limited.
-    std::chrono::milliseconds idle_time{30'000};
+    /// answer. The time that the server takes to answer is not limited. The default exceeds the
+    /// 60 s for which proxies keep an idle connection, so that no request crosses the close.
+    std::chrono::milliseconds idle_time{75'000};
     /// Connections that have had no request admitted yet. Beyond that, a new one replaces one.
     std::size_t strangers_max = 1000;
 };

@@ -9,6 +9,7 @@
 #include <boost/system/error_code.hpp>
 #include <chrono>
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
 #include <quorate/failure.hpp>
@@ -16,9 +17,9 @@
 #include <quorate/service/http/eviction.hpp>
 #include <quorate/service/port/listener.hpp>
 #include <quorate/service/port/turns.hpp>
+#include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -66,38 +67,66 @@ public:
     }
 
 private:
+    using connection_pointer = std::shared_ptr<http_connection>;
+    struct by_number {
+        using is_transparent = void;
+        static std::uint64_t of(std::uint64_t number) { return number; }
+        static std::uint64_t of(connection_pointer const& c) { return c->number(); }
+        bool operator()(auto const& a, auto const& b) const { return of(a) < of(b); }
+    };
+    static constexpr std::size_t checks_per_accept = 64;
+
     void take(port_socket socket) {
         boost::system::error_code ignored;
         socket.set_option(boost::asio::ip::tcp::no_delay{true}, ignored);
-        auto const c = std::make_shared<http_connection>(std::move(socket), service_, handshakes_);
-        if (!make_room()) return c->evict();
-        connections_.push_back(c);
+        auto const c =
+            std::make_shared<http_connection>(std::move(socket), service_, handshakes_, usage_);
+        if (!make_room(*c)) return;
+        connections_.insert(connections_.end(), c);
         c->start();
         if (!std::exchange(is_timing_, true)) check_times_later();
     }
     /// Connections take descriptors, which the node needs for its log (rule: ports-are-bounded).
-    bool make_room() {
+    /// If there is no room, it closes `fresh` and returns false.
+    bool make_room(http_connection& fresh) {
         forget_closed();
         auto const& limits = service_.limits;
-        bool const has_many_strangers =
-            connections_.size() >= limits.strangers_max &&
-            std::cmp_greater_equal(
-                std::ranges::count_if(connections_, &http_connection::is_stranger),
-                limits.strangers_max);
+        bool const has_many_strangers = strangers_.size() >= limits.strangers_max;
         if (connections_.size() < limits.connections_max && !has_many_strangers) return true;
-        std::vector<occupant> all;
-        all.reserve(connections_.size());
-        for (auto const& c : connections_)
-            all.push_back(has_many_strangers && !c->is_stranger()
-                              ? occupant{occupant::kind::busy, {}}
-                              : c->occupancy());
-        auto const chosen = choose_eviction(all);
-        if (chosen) connections_[*chosen]->evict();
+        if (!has_many_strangers) find_departed_clients();
+        auto const chosen = (has_many_strangers ? strangers_ : all_).first();
+        auto const limit = has_many_strangers ? limits.strangers_max : limits.connections_max;
+        (chosen ? **connections_.find(*chosen) : fresh)
+            .evict("the server is at its limit of " + std::to_string(limit) + " connections" +
+                   (has_many_strangers ? " that have not sent an authorized request yet" : "") +
+                   ": try again, or use another server");
         forget_closed();
         return chosen.has_value();
     }
+    /// A connection that waits for an answer does not read, and so does not notice a close.
+    void find_departed_clients() {
+        auto next = connections_.upper_bound(last_checked_);
+        for (auto left = std::min(checks_per_accept, connections_.size()); left != 0; --left) {
+            if (next == connections_.end()) next = connections_.begin();
+            auto& c = **next++;
+            last_checked_ = c.number();
+            all_.set(c.number(), c.occupancy());
+        }
+    }
+    /// Also records what the other connections that have reported a change are doing now.
     void forget_closed() {
-        std::erase_if(connections_, [](auto const& c) { return c->is_gone(); });
+        for (auto const number : std::exchange(usage_->changed, {})) {
+            auto const found = connections_.find(number);
+            if (found == connections_.end()) continue;
+            auto const c = *found;
+            auto const state = c->occupancy();
+            if (c->is_stranger()) strangers_.set(number, state);
+            else strangers_.erase(number);
+            all_.set(number, state);
+            if (!c->is_gone()) continue;
+            all_.erase(number);
+            connections_.erase(found);
+        }
     }
     void await_last_answers(std::chrono::steady_clock::time_point until,
                             std::function<void()> done) {
@@ -127,7 +156,11 @@ private:
     turns handshakes_;
     boost::asio::steady_timer timer_;
     boost::asio::steady_timer last_answers_;
-    std::vector<std::shared_ptr<http_connection>> connections_;  ///< oldest first
+    std::set<connection_pointer, by_number> connections_;
+    std::shared_ptr<port_usage> usage_ = std::make_shared<port_usage>();
+    eviction_order all_;
+    eviction_order strangers_;
+    std::uint64_t last_checked_ = 0;
     bool is_timing_ = false;
 };
 

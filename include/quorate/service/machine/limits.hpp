@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstddef>
+#include <quorate/service/json/options.hpp>
 #include <quorate/service/port/client_bytes.hpp>
 
 #ifndef QUORATE_SEPARATE_HOST  // programs older than that macro may rely on its Asio timers
@@ -16,7 +17,8 @@ namespace quorate::inline v1 {
 /// The bounds of a `server`. A request that exceeds one is rejected with a text that names it.
 struct server_limits {
     /// Open connections. At the limit, a new connection replaces an idle or slow one. 0: as many as
-    /// the limit of open files (ulimit -n) leaves beside what a node needs.
+    /// the limit of open files (ulimit -n) leaves beside what a node needs. HTTP watches leave an
+    /// eighth of them for other requests, and the streams of C++ clients a sixteenth.
     std::size_t connections_max = 0;
     /// Of a JSON body, and of an encoded query on the stream.
     std::size_t body_bytes_max = 1U << 20U;
@@ -31,8 +33,18 @@ struct server_limits {
     /// have been appended. That may be noticed two seconds late. Watches have no such limit.
     std::chrono::milliseconds request_time{30'000};
     /// A connection is closed if it waits for no answer and sends nothing for this long, or if it
-    /// reads nothing of an answer.
-    std::chrono::milliseconds idle_time{30'000};
+    /// reads nothing of an answer, or if its client's host does not respond. Keep it above the time
+    /// for which a proxy keeps idle connections, which is 60 s in nginx.
+    std::chrono::milliseconds idle_time{75'000};
+    /// Of the request line and the header fields. A single field must also be below 64 KiB.
+    std::size_t head_bytes_max = 8U << 10U;
+    /// To send those: from the connection's start, or from the first byte of a later request.
+    std::chrono::milliseconds head_time{10'000};
+    /// Connections that have not sent an authorized request yet. A further one replaces one.
+    std::size_t new_connections_max = 1000;
+    /// For decoding a JSON body: `tokens_max` and `value_bytes_max` of `json_limits`.
+    std::size_t json_tokens_max = json_limits{}.tokens_max;
+    std::size_t json_value_bytes_max = json_limits{}.value_bytes_max;
 };
 
 }  // namespace quorate::inline v1

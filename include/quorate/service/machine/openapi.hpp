@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <initializer_list>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/service/http/options.hpp>
 #include <quorate/service/json/names.hpp>
 #include <quorate/service/json/options.hpp>
 #include <quorate/service/json/schema.hpp>
@@ -38,17 +39,17 @@ inline constexpr auto openapi_errors = [] {
         {"401", credentials, "Rejected: the token or certificate is missing or not known."},
         {"403", all,
          "Rejected: the caller lacks the right or does not own the session, or the request has a "
-         "foreign Host or an Origin."},
+         "Host or an Origin that the server does not allow."},
         {"404", posts, "Rejected: this server has no such route."},
         {"405", all, "Rejected: the route takes another method."},
         {"408", all, "Rejected: the request did not arrive in time."},
         {"409", posts,
-         "Rejected: the position or session is not of this cluster's history, the number is out of "
-         "turn, or the cluster's level is too low."},
-        {"411", all, "Rejected: send a Content-Length, and no Transfer-Encoding."},
+         "Rejected: the position or session does not belong to this cluster's history, the number "
+         "is out of order, or the command needs an upgrade of the cluster."},
+        {"411", all, "Rejected: send either a Content-Length or Transfer-Encoding: chunked."},
         {"413", all, "Rejected: the body, or the value that it describes, is too large."},
         {"415", posts, "Rejected: send uncompressed application/json."},
-        {"422", commands, "Rejected: the state machine does not admit this command."},
+        {"422", commands, "Rejected: the service considers this command invalid."},
         {"431", all, "Rejected: the header fields are too large."},
         {"500", operations, "Rejected: the program has thrown an exception."},
         {"503", posts, "Rejected for now: try again, here or at another server."},
@@ -71,8 +72,12 @@ inline bool has_wide_integers(json_type const& type) {
 class openapi_writer {
 public:
     /// `machine` must outlive this.
-    openapi_writer(machine_operations const& machine, bool needs_credentials, bool is_host)
-        : machine_{machine}, needs_credentials_{needs_credentials}, is_host_{is_host} {}
+    openapi_writer(machine_operations const& machine, bool needs_credentials, bool is_host,
+                   unsigned unknown_status = unknown_outcome_status)
+        : machine_{machine},
+          needs_credentials_{needs_credentials},
+          is_host_{is_host},
+          unknown_status_{std::to_string(unknown_status)} {}
 
     /// Call it once.
     std::string write() {
@@ -184,8 +189,8 @@ private:
         out_.key("/ready").begin_object().key("get").begin_object().field("operationId", "ready");
         out_.field("description", "Reports whether this server takes requests.");
         out_.key("security").literal("[]").key("responses").begin_object();
-        write_response("200", "It does.", "text/plain", R"({"type":"string"})");
-        write_response("503", "It does not. The text has the reason.", "text/plain",
+        write_response("200", "The server is ready.", "text/plain", R"({"type":"string"})");
+        write_response("503", "The server is not ready. The text gives the reason.", "text/plain",
                        R"({"type":"string"})");
         write_errors({all});
         out_.end_object().end_object().end_object();
@@ -203,12 +208,14 @@ private:
         auto const rejected =
             error("rejected", R"({"type":"string","enum":["busy","too_early","other_command",)"
                               R"("given_up","not_owner"]})");
-        auto const unknown = error("unknown", R"({"type":"string","enum":["ended","passed"]})");
+        auto unknown = error("unknown", R"({"type":"string","enum":["ended","passed"]})");
+        if (unknown_status_ == "500")  // rejections have this status too
+            unknown = codecs::concat({R"({"anyOf":[)", unknown, ",", rejected, "]}"});
         out_.key("components").begin_object().key("responses").begin_object();
         for (auto const& e : openapi_errors)
             if (applies(e))
-                write_response(codecs::concat({"status-", e.status}), description_of(e),
-                               "application/json", e.status == "520" ? unknown : rejected);
+                write_response(name_of(e), description_of(e), "application/json",
+                               e.status == "520" ? unknown : rejected);
         out_.end_object();
         if (needs_credentials_)
             out_.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
@@ -217,6 +224,12 @@ private:
     }
 
     bool applies(openapi_error const& e) const { return e.of != credentials || needs_credentials_; }
+    std::string_view status_of(openapi_error const& e) const {
+        return e.status == "520" ? unknown_status_ : e.status;
+    }
+    std::string name_of(openapi_error const& e) const {
+        return codecs::concat({"status-", status_of(e) == e.status ? e.status : "unknown"});
+    }
     std::string_view description_of(openapi_error const& e) const {
         return is_host_ && e.status == "404" ? "Rejected: this host has no replica of the group "
                                                "(`wrong_group`), or no such route."
@@ -256,8 +269,10 @@ private:
     void write_errors(std::initializer_list<openapi_error::scope> scopes) {
         for (auto const& e : openapi_errors) {
             if (std::ranges::count(scopes, e.of) == 0 || !applies(e)) continue;
-            out_.key(e.status).begin_object();
-            out_.field("$ref", codecs::concat({"#/components/responses/status-", e.status}));
+            bool const is_replaced = e.status == "500" && e.status == unknown_status_;
+            if (is_replaced && std::ranges::count(scopes, writes) != 0) continue;
+            out_.key(status_of(e)).begin_object();
+            out_.field("$ref", "#/components/responses/" + name_of(e));
             out_.end_object();
         }
     }
@@ -342,6 +357,7 @@ private:
     machine_operations const& machine_;
     bool needs_credentials_;
     bool is_host_;
+    std::string unknown_status_;
     json_writer out_;
     json_components schemas_{"#/components/schemas/"};
     std::vector<std::string> ids_;
@@ -350,8 +366,9 @@ private:
 /// The OpenAPI 3.1 description of a service. `needs_credentials`: it has an access file. `is_host`:
 /// its routes name a group. Pure.
 inline std::string openapi_text(machine_operations const& machine, bool needs_credentials,
-                                bool is_host = false) {
-    return openapi_writer{machine, needs_credentials, is_host}.write();
+                                bool is_host = false,
+                                unsigned unknown_status = unknown_outcome_status) {
+    return openapi_writer{machine, needs_credentials, is_host, unknown_status}.write();
 }
 
 }  // namespace quorate::inline v1::service

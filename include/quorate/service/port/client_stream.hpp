@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_PORT_CLIENT_STREAM_HPP
 #define QUORATE_SERVICE_PORT_CLIENT_STREAM_HPP
 
+#include <algorithm>
 #include <array>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -77,17 +78,16 @@ public:
     }
     /// Sends a keepalive probe each second. Once the client's system has forgotten a connection
     /// that was closed entirely (Linux: after a minute), the connection becomes `broken`.
-    void probe_other_end() {
-        auto const set = [this](int level, int option, int value) {
-            ::setsockopt(socket_.native_handle(), level, option,
-                         reinterpret_cast<char const*>(&value), sizeof(value));
-        };
-#ifdef TCP_KEEPIDLE
-        set(IPPROTO_TCP, TCP_KEEPIDLE, 1);
-        set(IPPROTO_TCP, TCP_KEEPINTVL, 1);
-        set(IPPROTO_TCP, TCP_KEEPCNT, 60);
+    void probe_other_end() { keep_alive(1, 60); }
+    /// Makes the connection `broken` once the client's host has acknowledged nothing for about this
+    /// long, but at least 5 s. Without that, a client that lost power would stay forever.
+    void detect_loss(std::chrono::milliseconds limit) {
+        auto const seconds =
+            static_cast<int>(std::clamp<std::int64_t>(limit.count() / 5000, 1, 3600));
+        keep_alive(seconds, 4);
+#ifdef TCP_USER_TIMEOUT  // the system sends no probes while it retransmits data
+        set_option(IPPROTO_TCP, TCP_USER_TIMEOUT, 5000 * seconds);
 #endif
-        set(SOL_SOCKET, SO_KEEPALIVE, 1);
     }
 
     /// Reads from the socket and calls `done(error_code, size)`. Pass that size to `open`.
@@ -151,11 +151,19 @@ public:
     /// can overtake the last reply. So this ends the output, and discards input until the client
     /// closes too, for at most 300 ms. `owner` keeps this object alive until then.
     void close(std::shared_ptr<void> const& owner) {
+        close(owner, [] {});
+    }
+    /// The same, and calls `closed()` once the socket is closed.
+    template <class Closed>
+    void close(std::shared_ptr<void> const& owner, Closed closed) {
         error_code ignored;
         socket_.shutdown(boost::asio::socket_base::shutdown_send, ignored);
         socket_.cancel(ignored);  // a pending read
         timer_.expires_after(std::chrono::milliseconds{300});
-        timer_.async_wait([this, owner](error_code) { close_now(); });
+        timer_.async_wait([this, owner, closed](error_code) {
+            close_now();
+            closed();
+        });
         drain(owner, 64U << 20U);
     }
     /// Closes at once, and cancels a pending read or write.
@@ -165,6 +173,22 @@ public:
     }
 
 private:
+    void set_option(int level, int option, int value) {
+        ::setsockopt(socket_.native_handle(), level, option, reinterpret_cast<char const*>(&value),
+                     sizeof(value));
+    }
+    void keep_alive([[maybe_unused]] int seconds, [[maybe_unused]] int probes) {
+#if defined(TCP_KEEPIDLE)
+        set_option(IPPROTO_TCP, TCP_KEEPIDLE, seconds);
+#elif defined(__APPLE__) && defined(TCP_KEEPALIVE)
+        set_option(IPPROTO_TCP, TCP_KEEPALIVE, seconds);
+#endif
+#if defined(TCP_KEEPINTVL) && defined(TCP_KEEPCNT)
+        set_option(IPPROTO_TCP, TCP_KEEPINTVL, seconds);
+        set_option(IPPROTO_TCP, TCP_KEEPCNT, probes);
+#endif
+        set_option(SOL_SOCKET, SO_KEEPALIVE, 1);
+    }
     /// Encrypts the output buffer from `begin` on. Pending handshake messages come first.
     void seal(std::size_t begin) {
         auto const text = std::as_bytes(std::span{piece_}.subspan(begin));

@@ -122,6 +122,7 @@ BOOST_AUTO_TEST_CASE(without_an_access_file_a_foreign_host_is_refused) {
         BOOST_TEST(p.ask("GET", "/v1/backups/x", {{"Host", foreign}}) == 403U, foreign);
         BOOST_TEST(p.ask("GET", "/ready", {{"Host", foreign}}) == 403U, foreign);
     }
+    BOOST_TEST(p.verdict.answer->body.find("--host") != std::string::npos);
     p.authority = "evil.example";
     BOOST_TEST(p.ask("GET", "/") == 403U);
     p.authority.clear();

@@ -1,7 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <chrono>
 #include <cstddef>
+#include <optional>
 #include <quorate/service/http/conversation.hpp>
 #include <string>
 #include <string_view>
@@ -34,11 +36,18 @@ struct server {
         return all;
     }
     void step() {
-        auto const request = conversation.advance([this](http_head const& head) {
+        auto const judge = [this](http_head const& head) {
             judged.push_back(head.path);
+            if (head.path == "/page") return http_verdict{.fields = "Vary: Origin\r\n"};
             if (head.path != "/forbidden") return http_verdict{};
             return http_verdict{text_response(403, "no")};
-        });
+        };
+        auto const reserve = [this](std::size_t bytes) -> std::optional<http_response> {
+            if (memory < bytes) return text_response(503, "full");
+            memory -= bytes;
+            return std::nullopt;
+        };
+        auto const request = conversation.advance(judge, reserve);
         if (!request) return;
         executed += request->head.method + " " + request->head.path + " " + request->body + ";";
         conversation.respond(text_response(200, request->body));
@@ -47,6 +56,7 @@ struct server {
     http_conversation conversation;
     std::vector<std::string> judged;
     std::string executed;
+    std::size_t memory = SIZE_MAX;
 };
 
 std::string post(std::string const& path, std::string const& body, std::string const& more = "") {
@@ -55,6 +65,9 @@ std::string post(std::string const& path, std::string const& body, std::string c
 }
 std::string get(std::string const& path, std::string const& more = "") {
     return "GET " + path + " HTTP/1.1\r\nHost: h\r\n" + more + "\r\n";
+}
+std::string chunked(std::string const& path, std::string const& more = "") {
+    return "POST " + path + " HTTP/1.1\r\nTransfer-Encoding: Chunked\r\n" + more + "\r\n";
 }
 
 /// The status with which these bytes are refused. Nothing may be executed, now or later.
@@ -70,7 +83,8 @@ std::string refusal_of(std::string const& bytes) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(requests_are_the_same_however_they_are_cut) {
-    auto const all = post("/a", "12") + "\r\n" + get("http://h/b/?q=1") + post("/c", get("/d"));
+    auto const all =
+        "\r\n" + post("/a", "12") + "\r\n\r\n" + get("http://h/b/?q=1") + post("/c", get("/d"));
     for (std::size_t const piece : {1U, 2U, 3U, 7U, 50U, 1000U}) {
         server s;
         s.send(all, piece);
@@ -100,24 +114,94 @@ BOOST_AUTO_TEST_CASE(a_request_is_checked_before_its_body_is_asked_for) {
 // (rule: unread-body-ends-the-connection)
 BOOST_AUTO_TEST_CASE(the_body_of_a_refused_request_is_never_read_as_a_request) {
     BOOST_TEST(refusal_of(post("/forbidden", post("/smuggled", "{}"))) == "403");
+    BOOST_TEST(refusal_of(chunked("/forbidden")) == "403");
 }
 
 BOOST_AUTO_TEST_CASE(nothing_is_read_after_an_upgrade_that_did_not_happen) {
-    BOOST_TEST(refusal_of(get("/forbidden", "Connection: upgrade\r\nUpgrade: h2c\r\n")) == "403");
+    BOOST_TEST(refusal_of(get("/forbidden", "Upgrade: quorate/1\r\n")) == "403");
+    for (auto const* offer : {"websocket\r\n", "h2c\r\nUpgrade: websocket\r\n"}) {
+        server s;
+        s.send(get("/a", std::string{"Connection: upgrade\r\nUpgrade: "} + offer) + get("/next"));
+        BOOST_TEST(s.executed == "GET /a ;", offer);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(the_offers_of_ordinary_libraries_are_ignored) {
     server s;
-    s.send(get("/a", "Connection: upgrade\r\nUpgrade: h2c\r\n") + get("/smuggled"));
-    BOOST_TEST(s.executed == "GET /a ;");
+    s.send(post("/a", "1", "Connection: Upgrade, HTTP2-Settings\r\nUpgrade: h2c\r\n") +
+           get("/b", "Connection: Upgrade\r\nUpgrade: TLS/1.2\r\n") + get("/c"));
+    BOOST_TEST(s.executed == "POST /a 1;GET /b ;GET /c ;");
 }
 
 // (rule: length-is-required)
-BOOST_AUTO_TEST_CASE(any_transfer_encoding_is_refused) {
+BOOST_AUTO_TEST_CASE(any_transfer_encoding_is_refused_except_chunked_alone) {
     std::string const start = "POST /a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: ";
-    BOOST_TEST(refusal_of(start + "chunked\r\n\r\n0\r\nAuthorization: late\r\n\r\n") == "411");
     BOOST_TEST(refusal_of(start + "gzip\r\nContent-Length: 2\r\n\r\n{}") == "411");
-    BOOST_TEST(refusal_of(start + "identity\r\n\r\n") == "411");
+    for (auto const* other : {"identity", "", "gzip, chunked", "chunked, chunked", "chunked;a",
+                              "chunked\r\nTransfer-Encoding: chunked"})
+        BOOST_TEST(refusal_of(start + other + "\r\n\r\n0\r\n\r\n") == "411", other);
     BOOST_TEST(refusal_of("POST /a HTTP/1.0\r\ntransfer-encoding: chunked\r\n\r\n0\r\n\r\n") ==
                "411");
-    BOOST_TEST(refusal_of(start + "chunked\r\nContent-Length: 2\r\n\r\n{}").starts_with("4"));
+    BOOST_TEST(refusal_of(chunked("/a", "Content-Length: 5\r\n") + "0\r\n\r\n").starts_with("4"));
+    BOOST_TEST(refusal_of("POST /a HTTP/1.1\r\nContent-Length: 0\r\nTransfer-Encoding: chunked"
+                          "\r\n\r\n0\r\n\r\n")
+                   .starts_with("4"));
+}
+
+BOOST_AUTO_TEST_CASE(a_chunked_body_is_the_same_however_it_is_cut) {
+    auto const all = chunked("/a") + "2\r\n12\r\n00A ;x=\"y\"\r\n\r\n0\r\n\r\nabc\r\n" +
+                     "0\r\nDigest: 1\r\n\r\n" + chunked("/b") + "0\r\n\r\n" + get("/c");
+    for (std::size_t const piece : {1U, 2U, 3U, 7U, 1000U}) {
+        server s;
+        s.send(all, piece);
+        BOOST_TEST(s.executed == "POST /a 12\r\n0\r\n\r\nabc;POST /b ;GET /c ;", piece);
+    }
+    BOOST_TEST(server{}.send(chunked("/a", "Expect: 100-continue\r\n")) ==
+               "HTTP/1.1 100 Continue\r\n\r\n");
+}
+
+// (rule: length-is-required)
+BOOST_AUTO_TEST_CASE(chunks_that_could_be_read_in_two_ways_are_refused) {
+    for (auto const* body :
+         {"\r\n", "11\na\r\n", "1\r\na\n", "1\r\nab\r\n", "1;x\ra\r\na\r\n", "0x1\r\na\r\n",
+          "+1\r\na\r\n", " 1\r\na\r\n", "1 1\r\na\r\n", "10000000000000001\r\na\r\n", "0\r\n\n",
+          "0\r\n a: b\r\n", "0\r\nGET http://h/ HTTP/1.1\r\n"})
+        BOOST_TEST(refusal_of(chunked("/a") + body + "0\r\n\r\n") == "400", body);
+}
+
+// (rule: ports-are-bounded)
+BOOST_AUTO_TEST_CASE(a_chunk_is_checked_before_it_is_stored) {
+    auto const half = chunked("/a") + "2000\r\n" + std::string(0x2000, 'x') + "\r\n";
+    BOOST_TEST(server{}.send(half + "2000\r\n") == "");
+    BOOST_TEST(refusal_of(half + "2001\r\n") == "413");
+    BOOST_TEST(refusal_of(half + "ffffffffffffffff\r\n") == "413");
+    for (auto const& start : {half + "2\r\n", post("/a", std::string(0x2002, 'x'))}) {
+        server s;
+        s.memory = 0x2001;
+        BOOST_TEST(s.send(start).starts_with("HTTP/1.1 503 "));
+    }
+    std::string const filler(5000, 'x');
+    BOOST_TEST(server{}.send(half + "1;" + filler + filler).starts_with("HTTP/1.1 400 "));
+    BOOST_TEST(refusal_of(half + "0;" + filler + "\r\na:" + filler + "\r\n\r\n") == "400");
+}
+
+BOOST_AUTO_TEST_CASE(the_fields_of_a_verdict_are_in_each_response_to_its_request_only) {
+    auto const count = [](std::string const& bytes) {
+        auto const out = server{}.send(bytes);
+        auto const first = out.find("Vary");
+        return first == std::string::npos ? 0 : first == out.rfind("Vary") ? 1 : 2;
+    };
+    BOOST_TEST(count(get("/page") + get("/a")) == 1);
+    BOOST_TEST(count(get("/page") + "?\r\n\r\n") == 1);
+    BOOST_TEST(count(chunked("/page") + "fffff\r\n") == 1);
+}
+
+BOOST_AUTO_TEST_CASE(a_response_has_a_date_and_only_a_body_has_a_length) {
+    std::chrono::system_clock::time_point const time{std::chrono::seconds{784'111'777}};
+    BOOST_TEST(
+        head_text({204}, true, time)
+            .starts_with("HTTP/1.1 204 No Content\r\nDate: Sun, 06 Nov 1994 08:49:37 GMT\r\n"));
+    BOOST_TEST(server{}.send(get("/a")).find("\r\nDate: ") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_head_that_could_be_read_in_two_ways_is_refused) {

@@ -93,6 +93,22 @@ BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
     BOOST_TEST(at(all, {"paths", "/ready", "get", "security"}).as_array().empty());
 }
 
+BOOST_AUTO_TEST_CASE(an_unknown_outcome_has_the_chosen_status) {
+    for (unsigned const status : {500U, 504U}) {
+        auto const text =
+            quorate::service::openapi_text({"shop", commands, queries, true}, false, false, status);
+        BOOST_TEST(text.find("520") == std::string::npos);
+        auto const all = boost::json::parse(text);
+        auto const& write = at(all, {"paths", "/v1/commands/a-b", "post", "responses"});
+        BOOST_TEST(keys(write).ends_with(status == 500 ? "422 507 500 " : "422 500 507 504 "));
+        BOOST_TEST(write.at(std::to_string(status)).at("$ref") ==
+                   "#/components/responses/status-unknown");
+        auto const& schema = at(all, {"components", "responses", "status-unknown", "content",
+                                      "application/json", "schema"});
+        BOOST_TEST(keys(schema) == (status == 500 ? "anyOf " : "$ref "));
+    }
+}
+
 BOOST_AUTO_TEST_CASE(a_result_has_two_forms_only_if_it_has_wide_integers) {
     auto const all = described({"shop", commands, queries, true}, false);
     BOOST_TEST(result_of(at(all, {"paths", "/v1/commands/a-b", "post"})) ==

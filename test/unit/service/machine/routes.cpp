@@ -29,17 +29,22 @@ struct machine_port {
     /// The status of the refusal, or 0.
     unsigned ask(std::string const& method, std::string const& path, char token,
                  header_fields given = {}) const {
+        auto const verdict = judge(method, path, token, std::move(given));
+        return verdict.answer ? verdict.answer->status : 0;
+    }
+    http_verdict judge(std::string const& method, std::string const& path, char token,
+                       header_fields given) const {
         http_head head{.method = method, .path = path, .fields = std::move(given)};
         if (token != 0)
             head.fields.emplace_back("Authorization", "Bearer " + std::string(32, token));
         head.fields.emplace_back("Content-Type", "application/json; charset=utf-8");
-        auto const verdict = judge_machine_request(head, machine_route_of(path, machine).value(),
-                                                   machine, {}, {&access});
-        return verdict.answer ? verdict.answer->status : 0;
+        return judge_machine_request(head, machine_route_of(path, machine).value(), machine, {},
+                                     {&access, {}, origins});
     }
 
     machine_operations machine{"m", named, unnamed, true};
     access_list access;
+    std::vector<std::string> origins{"https://shop.example"};
 };
 
 /// The text of the refusal.
@@ -102,6 +107,32 @@ BOOST_AUTO_TEST_CASE(no_web_page_opens_a_stream) {
     BOOST_TEST(p.ask("GET", "/v1/stream", 'r', {upgrade, {"Origin", "null"}}) == 403U);
     auto const basic = "Basic " + to_base64("x:" + std::string(32, 'w'));
     BOOST_TEST(p.ask("GET", "/v1/stream", 0, {upgrade, {"Authorization", basic}}) == 401U);
+}
+
+// (rule: browsers-only-read)
+BOOST_AUTO_TEST_CASE(only_pages_of_named_origins_use_the_machine) {
+    machine_port const p;
+    auto const* const path = "/v1/commands/add";
+    header_fields const page{{"Origin", p.origins[0]}};
+    BOOST_TEST(p.ask("OPTIONS", path, 0, page) == 204U);
+    BOOST_TEST(p.ask("POST", path, 'w', page) == 0U);
+    BOOST_TEST(p.ask("POST", path, 'r', page) == 403U);
+    BOOST_TEST(p.ask("POST", path, 0, page) == 401U);
+    BOOST_TEST(p.judge("POST", path, 0, page)
+                   .fields.starts_with("Access-Control-Allow-Origin: https://shop.example\r\n"));
+    BOOST_TEST(p.ask("GET", "/v1/stream", 'w', {page[0], {"Upgrade", "quorate/1"}}) == 403U);
+    BOOST_TEST(p.ask("POST", path, 'w', {page[0], {"Origin", "null"}}) == 403U);
+    for (auto const* other : {"", "null", "http://shop.example", "https://shop.example:8443",
+                              "https://shop.example.org", "https://a.shop.example"})
+        for (auto const* method : {"OPTIONS", "POST"}) {
+            BOOST_TEST(p.ask(method, path, 'w', {{"Origin", other}}) == 403U, other);
+            BOOST_TEST(p.judge(method, path, 'w', {{"Origin", other}}).fields == "", other);
+        }
+}
+
+BOOST_AUTO_TEST_CASE(a_conditional_write_is_not_executed_unconditionally) {
+    BOOST_TEST(machine_port{}.ask("POST", "/v1/commands/add", 'w', {{"If-Match", "\"1\""}}) ==
+               412U);
 }
 
 BOOST_AUTO_TEST_CASE(parameters_are_read_exactly_or_refused_by_name) {
