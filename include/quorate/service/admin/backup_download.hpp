@@ -49,12 +49,25 @@ inline std::optional<byte_range> parse_range(std::string_view text, std::uint64_
     return byte_range{limited(first), limited(last, 1)};
 }
 
+/// Whether an If-Match or If-None-Match field of the request lists this ETag, or is "*".
+inline bool lists_tag(http_head const& head, std::string_view field, std::string const& tag) {
+    bool const allows_weak = field == "If-None-Match";
+    for (auto const& [name, value] : head.fields) {
+        if (!same_word(name, field)) continue;
+        for (auto const each : split_list(value))
+            if (each == "*" || each == tag || (allows_weak && each == "W/" + tag)) return true;
+    }
+    return false;
+}
+
 /// Whether the request asks for the rest of a file without naming the version that the client has,
 /// as `curl -C -` does.
 inline bool resumes_unchecked(http_head const& head) {
     std::string_view const text = head.field("Range");
     auto const range = parse_range(text, UINT64_MAX);
-    return range && range->begin != 0 && text.ends_with('-') && head.count("If-Range") == 0;
+    bool const names_version = head.count("If-Range") != 0 || head.field("If-Match").ends_with('"');
+    return head.method == "GET" && range && range->begin != 0 && text.ends_with('-') &&
+           !names_version;
 }
 
 /// Maps the offsets of a backup file to the chunks of the snapshot.
@@ -122,8 +135,14 @@ inline http_response backup_response(held_backup const& b, std::string const& pr
 inline http_response download_response(http_head const& head, held_backup const& b,
                                        std::uint64_t size, byte_range& range) {
     auto const tag = "\"" + b.name + "-" + b.resume_key() + "\"";
+    range = {};
+    if (head.count("If-Match") != 0 && !lists_tag(head, "If-Match", tag))
+        return rejection(412, {errc::request_invalid,
+                               "the backup's ETag is not in If-Match: download it from the start"});
+    if (lists_tag(head, "If-None-Match", tag)) return {304, {}, {}, "ETag: " + tag + "\r\n"};
     bool const is_same = head.count("If-Range") == 0 || head.field("If-Range") == tag;
-    auto const asked = is_same ? parse_range(head.field("Range"), size) : std::nullopt;
+    auto const asked =
+        is_same && head.method == "GET" ? parse_range(head.field("Range"), size) : std::nullopt;
     range = asked.value_or(byte_range{0, size});
     auto const all = "/" + std::to_string(size) + "\r\n";
     if (range.begin == range.end)

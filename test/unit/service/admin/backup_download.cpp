@@ -70,4 +70,25 @@ BOOST_AUTO_TEST_CASE(a_range_of_another_backup_gets_the_whole_file) {
     BOOST_TEST(status("bytes=10-", "\"name-0-0\"") == 416U);
 }
 
+BOOST_AUTO_TEST_CASE(conditions_are_obeyed_and_head_has_no_range) {
+    held_backup const b{"name", {}};
+    byte_range range;
+    auto const request = [](char const* method, char const* field, char const* value) {
+        return http_head{
+            .method = method, .path = "", .fields = {{"Range", "bytes=4-"}, {field, value}}};
+    };
+    auto const status = [&](auto... parts) {
+        return download_response(request(parts...), b, 10, range).status;
+    };
+    BOOST_TEST(status("GET", "If-Match", R"("x", "name-0-0")") == 206U);
+    BOOST_TEST(status("GET", "If-Match", "*") == 206U);
+    BOOST_TEST(status("GET", "If-Match", R"(W/"name-0-0")") == 412U);
+    BOOST_TEST(status("GET", "If-None-Match", R"(W/"name-0-0")") == 304U);
+    BOOST_TEST(status("GET", "If-None-Match", R"("x")") == 206U);
+    BOOST_TEST(status("HEAD", "Accept", "*/*") == 200U);
+    BOOST_TEST(resumes_unchecked(request("GET", "If-Match", "*")));
+    BOOST_TEST(!resumes_unchecked(request("GET", "If-Match", R"("x")")));
+    BOOST_TEST(!resumes_unchecked(request("HEAD", "Accept", "*/*")));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
