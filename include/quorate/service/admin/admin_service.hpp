@@ -75,6 +75,8 @@ public:
                                          options_.trust_network};
         if (auto bad = check_exposure(listen, found, protection, hints.open_port_remedy))
             return bad;
+        if (auto bad = refuse_unknown_status(options_.unknown_status); !bad.empty())
+            return {errc::option_invalid, "unknown_status: " + bad};
         if (auto bad = read_files(access_)) return bad;
         // The port calls this object until it is closed, and pending operations keep both alive.
         auto const port = std::make_shared<http_port>(
@@ -83,7 +85,7 @@ public:
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
                 [this](auto&&... all) { run(std::forward<decltype(all)>(all)...); },
                 options_.limits, http_style::persistent, options_.tls,
-                more_ ? more_->memory : nullptr});
+                more_ ? more_->memory : nullptr, options_.unknown_status});
         if (auto bad = port->listen(found, listen, more_ ? "clients" : "operators")) return bad;
         port_ = port;
         address_ = port->address();

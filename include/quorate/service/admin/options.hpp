@@ -44,6 +44,8 @@ struct admin_options {
     bool outlive_node = false;
     service::http_limits limits{};
     service::admin_hints hints{};
+    /// The HTTP status for an unknown outcome: 520, or 424, 500, 502 or 504 (doc/http.md).
+    unsigned unknown_status = 520;
 };
 
 }  // namespace quorate::inline v1

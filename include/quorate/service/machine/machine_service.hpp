@@ -26,6 +26,7 @@
 #include <string_view>
 #include <utility>
 #include <variant>
+#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -38,12 +39,15 @@ public:
     using owner = std::variant<node_handle, host_handle>;
 
     machine_service(port_executor const& strand, owner of, machine_desks desks,
-                    bool needs_credentials)
+                    bool needs_credentials, std::vector<std::string> origins,
+                    unsigned unknown_status)
         : strand_{strand},
           timer_{strand},
           owner_{std::move(of)},
           desks_{std::move(desks)},
-          needs_credentials_{needs_credentials} {}
+          needs_credentials_{needs_credentials},
+          origins_{std::move(origins)},
+          unknown_status_{unknown_status} {}
 
     more_routes routes() {
         // The port keeps all these functions as long as the first one.
@@ -81,9 +85,10 @@ private:
     }
 
     std::optional<http_verdict> judge(http_head const& head, http_client const& client,
-                                      http_policy const& policy) const {
+                                      http_policy policy) const {
         auto const route = route_of(head);
         if (!route) return std::nullopt;
+        policy.origins = origins_;  // they do not apply to the operator's routes
         auto verdict = judge_machine_request(head, *route, machine(), client, policy);
         if (route->operation) verdict.body_bytes_max = desks_.limits.body_bytes_max;
         return verdict;
@@ -93,10 +98,13 @@ private:
         if (!route) return false;
         bool const is_local = is_loopback(client.from);
         if (route->is == machine_route::kind::stream) {
-            std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
+            if (auto const full = respond.begin(long_request::stream))
+                respond(rejection(503, full));
+            else std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
         } else if (route->is == machine_route::kind::openapi) {
             if (openapi_.empty())
-                openapi_ = openapi_text(machine(), needs_credentials_, host() != nullptr);
+                openapi_ =
+                    openapi_text(machine(), needs_credentials_, host() != nullptr, unknown_status_);
             respond({200, "application/json", openapi_});
         } else if (auto const bad = submit(*route, r, is_local, respond)) {
             respond(refusal_response(bad.code, bad.text));
@@ -125,6 +133,7 @@ private:
         };
         request_label const label{0, route.group};
         if (p.unlike) {
+            if (auto full = respond.begin(long_request::watch)) return full;
             to->is_waiting = [respond] { return respond.has_client(); };
             return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), label);
         }
@@ -137,8 +146,9 @@ private:
         if (!route.operation) return read_empty_request(json);
         if (trimmed(json).empty() && route.operation->input->form == json_form::object) json = "{}";
         BOOST_TRY {
-            return route.operation->encode(json, {.text_bytes_max = desks_.limits.body_bytes_max},
-                                           body_);
+            auto const& l = desks_.limits;
+            return route.operation->encode(
+                json, {l.body_bytes_max, l.json_tokens_max, l.json_value_bytes_max}, body_);
         }
         BOOST_CATCH(...) { return machine_threw("reading the body"); }
         BOOST_CATCH_END
@@ -219,6 +229,8 @@ private:
     owner owner_;
     machine_desks desks_;
     bool needs_credentials_;
+    std::vector<std::string> origins_;
+    unsigned unknown_status_;
     bool is_closed_ = false;
     writer body_;          ///< the command or query of the present request
     std::string openapi_;  ///< made when it is first asked for
@@ -226,9 +238,19 @@ private:
 
 inline failure open_machine_port(machine_service::owner owner, served_nodes nodes,
                                  machine_table const& machine, server_options o, opened_port& out) {
-    http_limits http{.idle_time = o.limits.idle_time};
-    if (o.limits.idle_time.count() <= 0 || o.limits.request_time.count() <= 0)
+    http_limits http{.head_bytes_max = o.limits.head_bytes_max,
+                     .head_time = o.limits.head_time,
+                     .idle_time = o.limits.idle_time,
+                     .strangers_max = o.limits.new_connections_max};
+    if (http.idle_time.count() <= 0 || o.limits.request_time.count() <= 0)
         return {errc::option_invalid, "server_limits: idle_time and request_time must be positive"};
+    if (http.head_time.count() <= 0 || http.head_bytes_max == 0 || http.strangers_max == 0)
+        return {
+            errc::option_invalid,
+            "server_limits: head_time, head_bytes_max and new_connections_max must be positive"};
+    for (auto const& origin : o.origins)
+        if (auto bad = refuse_origin(origin); !bad.empty())
+            return {errc::option_invalid, "server_options::origins: " + bad};
     if (auto bad =
             limit_clients(o.limits.connections_max, open_files_limit(), reserved_descriptors({}, 0),
                           http.connections_max, "server_limits::connections_max");
@@ -246,7 +268,8 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
                           std::move(o.log),
                           o.outlive_node,
                           http,
-                          std::move(o.hints)};
+                          std::move(o.hints),
+                          o.unknown_status};
     auto const admin = std::visit(
         [&](auto const& handle) {
             return std::make_shared<admin_service>(handle, std::move(options));
@@ -258,7 +281,8 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
                         std::make_shared<client_memory>(strand, o.limits.memory_bytes_max), desk,
                         std::make_shared<watch_desk>(strand, desk, o.limits)};
     auto const service = std::make_shared<machine_service>(strand, std::move(owner),
-                                                           std::move(desks), needs_credentials);
+                                                           std::move(desks), needs_credentials,
+                                                           std::move(o.origins), o.unknown_status);
     if (auto bad = admin->open(service->routes())) return bad;
     out = admin->controls();
     return {};

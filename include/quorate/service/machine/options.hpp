@@ -14,7 +14,7 @@
 
 namespace quorate::inline v1 {
 
-/// The options of a `server`. Each field but `limits` means what it does in `admin_options`.
+/// The options of a `server`. Except for `limits`, fields of `admin_options` mean the same here.
 struct server_options {
     std::string listen = "127.0.0.1:7379";
     std::string advertise{};
@@ -33,6 +33,10 @@ struct server_options {
         .open_port_remedy =
             "set `tls` and `access` of server_options, or `trust_network` if every host that can "
             "reach it may change the state and administer the cluster"};
+    /// Web pages of these origins, such as "https://shop.example", may use the routes of commands,
+    /// queries and sessions. Without an access file, they may do all that those routes allow.
+    std::vector<std::string> origins{};
+    unsigned unknown_status = 520;
 };
 
 }  // namespace quorate::inline v1

@@ -204,7 +204,7 @@ inline std::optional<http_response> refuse_upgrade(http_head const& head) {
         return rejection(401,
                          {errc::not_authenticated, "a stream needs Authorization: Bearer TOKEN"},
                          "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
-    if (head.field("Upgrade") == stream_protocol && head.content_length == 0) return std::nullopt;
+    if (head.field("Upgrade") == stream_protocol && !head.has_body()) return std::nullopt;
     return rejection(400, {errc::request_invalid,
                            "this route is for quorate::client: it needs Upgrade: quorate/1, and "
                            "no body"});

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <quorate/node/start.hpp>
+#include <quorate/service/machine/limits.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>
@@ -75,6 +76,11 @@ struct process_options {
     std::string salvage;  ///< the backup to write
     std::vector<log_index> skipped_commands;
     std::uint32_t disk_reserve = 256;  ///< in MiB
+
+    // See http_flags.hpp. `clients_max` takes the place of `limits.connections_max`.
+    server_limits limits{};
+    std::vector<std::string> origins{};
+    unsigned unknown_status = 520;
 };
 
 }  // namespace quorate::inline v1::service
