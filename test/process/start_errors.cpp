@@ -56,7 +56,7 @@ BOOST_AUTO_TEST_CASE(taken_ports_are_named) {
     auto words = replaced(c.command(1), "--dir", c.path("other"));
     words.push_back("--join");
     check_fails(run(c, words), {"cannot listen for clients", c.client_address(1),
-                                "does this server run already?"});
+                                "is this server already running?"});
     kv_client::free_ports const free{1};
     words = replaced(words, "--client", "127.0.0.1:" + std::to_string(free[0]));
     check_fails(run(c, words), {"cannot listen", c.peer_address(1)});

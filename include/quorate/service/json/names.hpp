@@ -148,8 +148,8 @@ template <class T>
 constexpr std::string_view json_name_of(std::string_view unnamed) {
     if constexpr (has_json_name<T>) {
         static_assert(is_json_name(T::json_name),
-                      "quorate json: a json_name consists of ASCII letters, digits, '_', '-' and "
-                      "'.', and is not empty");
+                      "quorate json: a json_name must not be empty, and may contain only ASCII "
+                      "letters, digits, '_', '-' and '.'");
         return T::json_name;
     } else {
         QUORATE_WARN_IF_PUBLIC(

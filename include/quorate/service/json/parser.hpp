@@ -79,7 +79,8 @@ struct json_token_collector {
 /// Says why the text cannot be JSON in UTF-8, if its first bytes show that. Empty otherwise.
 inline std::string_view foreign_encoding(std::string_view text) {
     auto const zeros = std::ranges::count(text.substr(0, 4), '\0');
-    if (text.starts_with("\x1F\x8B")) return "the body is compressed with gzip: send it plain";
+    if (text.starts_with("\x1F\x8B"))
+        return "the body is compressed with gzip: send it uncompressed";
     if (is_utf16(text) || (zeros == 2 && text.size() >= 4))
         return "the body is UTF-16: send it as UTF-8";
     return "";
@@ -104,7 +105,7 @@ inline std::string_view json_syntax_hint(boost::system::error_code const& ec,
         return "; this is half of a surrogate pair";
     if (word == "NaN" || word == "Infinity") return "; write NaN and the infinities as strings";
     if (rest.starts_with("//") || rest.starts_with("/*")) return "; JSON has no comments";
-    if (rest.starts_with("```")) return "; remove the fence of Markdown";
+    if (rest.starts_with("```")) return "; remove the Markdown code fence";
     if (rest.starts_with('\'')) return "; JSON has only double quotes";
     if (trimmed(before).ends_with(',') && (rest.starts_with('}') || rest.starts_with(']')))
         return "; remove the comma before it";

@@ -15,15 +15,15 @@ namespace quorate::inline v1::service {
 
 inline failure lack_of_right(right has, right needs) {
     if (needs == right::program)
-        return {errc::access_denied, "only the server's own program may propose this command"};
+        return {errc::access_denied,
+                "this command is reserved for the server itself: clients cannot send it"};
     return {errc::access_denied, std::string{"the caller has the right "} + to_string(has) +
-                                     ", and this request needs " + to_string(needs)};
+                                     ", and this request needs " + to_string(needs) +
+                                     ": use a token or certificate with that right"};
 }
 
 inline failure lack_of_sessions() {
-    return {errc::request_invalid,
-            "this service has no sessions: its state machine is no "
-            "quorate::sessions<>, so send writes without one"};
+    return {errc::request_invalid, "this service has no sessions: send writes without a session"};
 }
 
 /// What is wrong with a write, whatever its command is.
@@ -31,9 +31,10 @@ inline failure refuse_write(client_write const& w, bool has_sessions) {
     bool const is_command = w.is == client_write::kind::command;
     if (!has_sessions && (!is_command || w.session)) return lack_of_sessions();
     if (is_command && w.session && w.number == 0)
-        return {errc::request_invalid, "the writes of a session are numbered from 1"};
+        return {errc::request_invalid,
+                "the write has the number 0: number the writes of a session from 1"};
     if (w.is == client_write::kind::close_session && !w.session)
-        return {errc::request_invalid, "name the session that is to be closed"};
+        return {errc::request_invalid, "the request does not name the session to close"};
     return {};
 }
 
@@ -42,37 +43,40 @@ inline failure refusal_of(write_check const& check, right has) {
         case errc::ok: return {};
         case errc::access_denied: return lack_of_right(has, check.needs);
         case errc::command_refused:
-            return {check.error, "the state machine does not admit this command: check its values"};
+            return {check.error, "the service rejected this command as invalid: check its values"};
         default:
-            return {check.error,
-                    "this server knows no such command: upgrade the servers before their clients"};
+            return {
+                check.error,
+                "this server does not know this command: upgrade the servers before their clients"};
     }
 }
 
 inline failure unknown_query() {
     return {errc::request_invalid,
-            "this server knows no such query: upgrade the servers before their clients"};
+            "this server does not know this query: upgrade the servers before their clients"};
 }
 
 inline failure unreadable_result() {
     return {errc::outcome_unknown,
-            "the write was committed, but this server cannot read its result"};
+            "the write was committed, but this server cannot read its result: query the state to "
+            "see its effect"};
 }
 
 /// The result of an executed write does not fit in the server's memory.
 inline failure dropped_result() {
-    return {errc::outcome_unknown,
-            "the write was committed, but the server's memory for answers is in use: repeat it in "
-            "its session to get the result"};
+    return {
+        errc::outcome_unknown,
+        "the write was committed, but the server's memory for responses is full: repeat it with "
+        "the same session and number to get the result"};
 }
 
 /// The error of a request that has failed with `code` after its time was over.
 inline failure too_late(errc code, std::chrono::milliseconds limit) {
     auto const text =
-        "the request was not complete within " + std::to_string(limit.count()) + " ms";
-    return {code,
-            text + (code == errc::outcome_unknown ? ", and may still take effect"
-                                                  : ": try again, perhaps at another server")};
+        "the server could not complete the request within " + std::to_string(limit.count()) + " ms";
+    return {code, text + (code == errc::outcome_unknown
+                              ? "; it may still take effect, so repeat it only in a session"
+                              : ": try again, perhaps at another server")};
 }
 
 inline failure shutting_down() {

@@ -64,17 +64,22 @@ inline http_response refusal_response(errc error, std::string_view text,
 inline machine_refusal session_refusal(session_outcome outcome) {
     switch (outcome) {
         case session_outcome::busy:
-            return {503, errc::queue_full, "the table of sessions is full: try again", "busy"};
+            return {503, errc::queue_full,
+                    "the cluster has no room for another session or result: close unused sessions, "
+                    "or try again later",
+                    "busy"};
         // A client cannot know whether its HTTP library has sent this request before
         // (rule: sent-is-unknown).
         case session_outcome::ended:
             return {520, errc::outcome_unknown,
-                    "the session has ended, and an earlier try of this write may have been "
+                    "the session has ended, and an earlier attempt of this write may have been "
                     "executed: open a new session",
                     "ended"};
         case session_outcome::passed:
             return {520, errc::outcome_unknown,
-                    "the session has passed this number, and no longer has its result", "passed"};
+                    "a later write of this session was applied, so the result for this number was "
+                    "discarded: query the state to see its effect",
+                    "passed"};
         case session_outcome::too_early:
             return {409, errc::request_invalid,
                     "Quorate-Number: the previous number has not been executed; a rejected write "
@@ -82,11 +87,14 @@ inline machine_refusal session_refusal(session_outcome outcome) {
                     "too_early"};
         case session_outcome::other_command:
             return {409, errc::request_invalid,
-                    "Quorate-Number: this number was used for another command", "other_command"};
+                    "Quorate-Number: this number was used for another command; open a new session",
+                    "other_command"};
         case session_outcome::given_up:
-            return {409, errc::request_invalid, "Quorate-Number: this number was given up",
-                    "given_up"};
-        default: return {403, errc::access_denied, "another caller owns this session", "not_owner"};
+            return {409, errc::request_invalid,
+                    "Quorate-Number: this number was abandoned; open a new session", "given_up"};
+        default:
+            return {403, errc::access_denied, "another user owns this session: open a new session",
+                    "not_owner"};
     }
 }
 
@@ -109,7 +117,8 @@ inline http_response reply_response(machine_route const& route, reply_message co
         if (json.empty())
             return refusal_response(
                 route.is == query ? errc::machine_failed : errc::outcome_unknown,
-                "the program cannot decode the result that it has encoded");
+                "the server cannot convert the result to JSON, because of a bug in the service: "
+                "report it to its developers");
         out.literal(json);
     } else out.value(nullptr);
     out.field("position", to_text(reply.position));

@@ -79,11 +79,12 @@ public:
     /// word, because any word of a wrong line may be a token.
     std::string add(std::vector<std::string> const& words) {
         if (words.size() < 4 || (words[2] != "token" && words[2] != "certificate"))
-            return "is neither NAME RIGHT token TOKEN nor NAME RIGHT certificate NAME; "
+            return "expected NAME RIGHT token TOKEN or NAME RIGHT certificate NAME; "
                    "quoratectl token prints such a line";
-        if (!is_user_name(words[0])) return "a name has at most 64 printable characters of ASCII";
+        if (!is_user_name(words[0]))
+            return "the name must have at most 64 printable ASCII characters";
         auto const may = parse_right(words[1]);
-        if (!may) return "the second word is no right: read, write or admin";
+        if (!may) return "the second word must be a right: read, write or admin";
         access_entry e{words[0], *may, words[2] == "token", words[3]};
         for (auto const& word : std::span{words}.subspan(4)) e.credential += " " + word;
         if (auto bad = refuse_credential(e); !bad.empty()) return bad;
@@ -106,8 +107,8 @@ private:
         bool const is_token = token_size_min <= text.size() && text.size() <= token_size_max &&
                               is_printable_word(text);
         if (is_token || !e.is_token) return "";
-        return "a token is one word of " + std::to_string(token_size_min) + " to " +
-               std::to_string(token_size_max) + " characters of ASCII; quoratectl token makes one";
+        return "a token must be one word of " + std::to_string(token_size_min) + " to " +
+               std::to_string(token_size_max) + " ASCII characters; quoratectl token creates one";
     }
 
     std::vector<access_entry> entries_;
@@ -122,7 +123,7 @@ inline failure parse_access(std::string const& name, std::string_view text, acce
                     codecs::concat({name, ", line ", line.number, ": ", bad})};
     if (list.entries().empty())
         return {errc::option_invalid,
-                name + " gives nobody a right: add a line that quoratectl token prints"};
+                name + " lists no users: add a line that quoratectl token NAME RIGHT prints"};
     out = std::move(list);
     return {};
 }

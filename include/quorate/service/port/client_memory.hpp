@@ -19,7 +19,8 @@ namespace quorate::inline v1::service {
 
 /// The refusal of a request for which that memory does not suffice now.
 inline failure lack_of_memory() {
-    return {errc::queue_full, "the server's memory for requests and answers is in use: try again"};
+    return {errc::queue_full,
+            "the server's memory for requests and responses is full: try again later"};
 }
 
 /// One budget for the requests and replies of all clients, counted by the memory that they take and

@@ -35,7 +35,9 @@ failure resolve_for_listening(Executor const& executor, std::string const& optio
     boost::system::error_code ec;
     auto const found =
         resolver{executor}.resolve(parts->host, std::to_string(parts->port), resolver::passive, ec);
-    if (ec) return {errc::address_invalid, option + " " + address + ": " + ec.message()};
+    if (ec)
+        return {errc::address_invalid,
+                option + " " + address + ": cannot resolve the host name: " + ec.message()};
     for (auto const& each : found) out.push_back(each.endpoint());
     return {};
 }
@@ -75,7 +77,7 @@ public:
         if (!ec) return {};
         auto const text = "cannot listen for " + guests + " on " + address + ": " + ec.message();
         if (ec != boost::asio::error::address_in_use) return {errc::address_invalid, text};
-        return {errc::address_in_use, text + "; does this server run already?"};
+        return {errc::address_in_use, text + "; is this server already running?"};
     }
 
     /// Calls `take(socket)` for each connection, until `close`.

@@ -120,9 +120,11 @@ private:
     failure check(frame_head const& head) const {
         using enum frame_kind;
         if (is_greeted_ == (head.kind == hello))
-            return {errc::request_invalid, "the first frame must be a hello, and no other one"};
+            return {errc::request_invalid,
+                    "protocol error: a stream must have exactly one hello, as its first frame"};
         if (head.kind < hello || cancel < head.kind)
-            return {errc::request_invalid, "this server knows no such kind of frame: upgrade it"};
+            return {errc::request_invalid,
+                    "this server does not know this kind of frame: upgrade the server"};
         bool const writes =
             head.kind == write || head.kind == open_session || head.kind == close_session;
         if (writes && may_ < right::write) return lack_of_right(may_, right::write);
@@ -130,8 +132,9 @@ private:
                           : head.kind == read || head.kind == watch ? limits_.body_bytes_max
                                                                     : small_bytes;
         if (head.size <= most + fields_bytes_max) return {};
-        return {errc::command_too_large, "the request has " + std::to_string(head.size) +
-                                             " bytes; the limit is " + std::to_string(most)};
+        return {errc::command_too_large,
+                "the request has " + std::to_string(head.size) + " bytes; the limit is " +
+                    std::to_string(most) + " bytes: send less, or have the server's limit raised"};
     }
     std::optional<stream_request> admit(frame_head const& head, bytes_view body) {
         switch (head.kind) {
@@ -172,7 +175,10 @@ private:
         return stream_request{label_of(head), ping_message{}};
     }
     static request_label label_of(frame_head const& head) { return {head.request, {head.group}}; }
-    static failure malformed() { return {errc::request_invalid, "the frame's body is malformed"}; }
+    static failure malformed() {
+        return {errc::request_invalid,
+                "the server received a malformed frame: check the client's version"};
+    }
     std::nullopt_t refuse(frame_head const& head, failure const& why) {
         frames_.append(output_, head.request, error_reply(why.code, why.text), head.group);
         if (!is_greeted_) finish();

@@ -67,8 +67,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_named_and_its_token_is_not_repeated) {
         BOOST_TEST((text.starts_with("file, line 2: ") && text.find(part) != std::string::npos),
                    text);
     };
-    names("ada admin " + token, "is neither");
-    names("ada " + token + " token admin", "no right");
+    names("ada admin " + token, "expected NAME RIGHT token");
+    names("ada " + token + " token admin", "must be a right");
     names("ada admin token short", "32 to 256");
     names("ada admin token " + token + " old", "one word");
     names("ada admin token \"" + token + "\"", "quote");
@@ -76,7 +76,7 @@ BOOST_AUTO_TEST_CASE(a_wrong_line_is_named_and_its_token_is_not_repeated) {
     names("bob admin certificate \"Bob B\"", "quote");
     BOOST_TEST(
         error_of(clean + "eve read token " + token).starts_with("file, line 4: an earlier line"));
-    BOOST_TEST(error_of("# nobody\n").starts_with("file gives nobody a right"));
+    BOOST_TEST(error_of("# nobody\n").starts_with("file lists no users"));
 }
 
 #ifndef _WIN32

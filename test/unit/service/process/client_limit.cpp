@@ -17,7 +17,8 @@ BOOST_AUTO_TEST_CASE(clients_get_what_the_node_leaves_but_at_least_half) {
     BOOST_TEST(limit_clients(5, 400, 300, bound) == "");
     BOOST_TEST(bound == 5U);
     BOOST_TEST(limit_clients(201, 400, 300, bound) ==
-               "--maxclients 201: at most 200, as this process may open 400 files (ulimit -n)");
+               "--maxclients 201: at most 200 connections are possible, because this process may "
+               "open 400 files; lower the value, or raise ulimit -n");
 }
 
 BOOST_AUTO_TEST_CASE(an_admin_port_reserves_its_connections) {
