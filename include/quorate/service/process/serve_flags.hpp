@@ -6,6 +6,7 @@
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/http_flags.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <span>
@@ -44,6 +45,7 @@ inline flag_table serve_flags(process_options& o, program_names const& names, bo
            "lets other hosts reach --client without TLS or without --access, and --peer without "
            "TLS. Every such host can then read, change and administer everything",
            assign_to(o.trust_network, true)});
+    add_http_flags(t, o);
     add_tuning_flags(t, o);
     for (auto const& f : own) t.add(f);
     return t;
@@ -60,8 +62,9 @@ inline std::string serve_help(flag_table const& flags, program_names const& name
 
 /// What to do about an unprotected port. `flags` would protect it.
 inline std::string open_port_remedy(std::string const& flags, bool has_tls) {
-    return (has_tls ? "give " : "build this program with serve<M, quorate::with_tls> and give ") +
-           flags + ", or give --trust-network if every host that can reach it may do everything";
+    return (has_tls ? "pass "
+                    : "rebuild this program with TLS (with_tls in doc/serve.md) and pass ") +
+           flags + ", or pass --trust-network if you trust every host that can reach the port";
 }
 
 /// A peer may forward any command, whatever the access file says (rule: open-ports-need-consent).
@@ -75,12 +78,15 @@ inline std::string refuse_open_peer_port(process_options const& o, std::string c
                             has_tls);
 }
 
-/// The options of the port of `--client`, without its TLS and its limits.
+/// The options of the port of `--client`, without its TLS and its limit of connections.
 inline server_options server_options_of(process_options const& o, program_names const& names,
                                         bool has_tls) {
     auto s = port_options_of<server_options>(o, names, "--client");
     s.listen = o.client;
     s.advertise = o.advertise_client;
+    s.limits = o.limits;
+    s.origins = o.origins;
+    s.unknown_status = o.unknown_status;
     s.hints.open_port_remedy = open_port_remedy("--client-tls and --access", has_tls);
     return s;
 }

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <quorate/service/http/limits.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <string>
 #include <vector>
@@ -14,7 +15,7 @@ BOOST_AUTO_TEST_CASE(an_open_peer_port_needs_tls_or_consent) {
     process_options o;
     BOOST_TEST(refuse_open_peer_port(o, "127.0.0.1:1", true) == "");
     BOOST_TEST(refuse_open_peer_port(o, "[::1]:1", true) == "");
-    BOOST_TEST(refuse_open_peer_port(o, "0.0.0.0:1", true).find("give --peer-tls,") !=
+    BOOST_TEST(refuse_open_peer_port(o, "0.0.0.0:1", true).find("pass --peer-tls,") !=
                std::string::npos);
     BOOST_TEST(refuse_open_peer_port(o, "192.0.2.1:1", false).find("with_tls") !=
                std::string::npos);
@@ -36,6 +37,45 @@ BOOST_AUTO_TEST_CASE(a_program_has_its_own_flags_and_those_of_tls_only_with_tls)
     BOOST_TEST(serve_flags(o, {"p"}, false, own).parse(arguments, o.help) != "");
     BOOST_TEST(program_name("/usr/bin/stock") == "stock");
     BOOST_TEST(program_name("stock") == "stock");
+}
+
+BOOST_AUTO_TEST_CASE(each_limit_has_a_flag) {
+    process_options o;
+    BOOST_TEST(o.limits.idle_time.count() > 60'000);  // proxies keep idle connections that long
+    BOOST_TEST(http_limits{}.idle_time.count() > 60'000);
+    std::vector<std::string> arguments;
+    for (auto const* name : {"--max-body", "--max-command", "--max-headers", "--max-json-tokens",
+                             "--max-json-memory", "--max-watches", "--max-new-connections",
+                             "--request-timeout", "--header-timeout", "--idle-timeout"})
+        arguments.insert(arguments.end(), {name, std::to_string(2000 + arguments.size() / 2)});
+    arguments.insert(arguments.end(), {"--max-client-memory", "2000000"});
+    BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(arguments, o.help) == "");
+    auto const l = server_options_of(o, {"p"}, false).limits;
+    BOOST_TEST((l.body_bytes_max == 2000 && l.command_bytes_max == 2001 &&
+                l.head_bytes_max == 2002 && l.json_tokens_max == 2003 &&
+                l.json_value_bytes_max == 2004 && l.watches_max == 2005 &&
+                l.new_connections_max == 2006 && l.request_time.count() == 2007 &&
+                l.head_time.count() == 2008 && l.idle_time.count() == 2009 &&
+                l.memory_bytes_max == 2'000'000));
+}
+
+// (rule: browsers-only-read) (rule: unknown-is-not-503)
+BOOST_AUTO_TEST_CASE(a_flag_of_the_port_names_a_value_that_cannot_work) {
+    auto const error = [](std::string const& name, std::string const& value) {
+        process_options o;
+        std::vector<std::string> const arguments{name, value};
+        return serve_flags(o, {"p"}, false, {}).parse(arguments, o.help);
+    };
+    for (auto const* good : {"https://shop.example", "http://[::1]:3000", "capacitor://localhost"})
+        BOOST_TEST(error("--allow-origin", good) == "", good);
+    for (auto const* bad : {"*", "null", "a.example", "https://", "https://*.example", "https://A",
+                            "https://a/", "https://a:443", "https://a,https://b", "https://a\nb"})
+        BOOST_TEST(error("--allow-origin", bad).starts_with("--allow-origin"), bad);
+    BOOST_TEST(error("--unknown-status", "504") == "");
+    for (auto const* bad : {"503", "200", "x", "4294967816"})
+        BOOST_TEST(error("--unknown-status", bad).starts_with("--unknown-status"), bad);
+    for (auto const* bad : {"0", "-1", "1s", "2147483648"})
+        BOOST_TEST(error("--idle-timeout", bad).starts_with("--idle-timeout"), bad);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
