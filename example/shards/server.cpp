@@ -18,6 +18,7 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/http_flags.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/members.hpp>
 #include <quorate/service/text/words.hpp>
@@ -44,6 +45,7 @@ struct settings {
     quorate::backups::restore_host_options restore;  ///< its groups are also those of --salvage
     std::string salvage;
     std::vector<quorate::log_index> skipped_commands;
+    quorate::server_options port;
 };
 
 /// Reads a list such as "7,41-45".
@@ -117,6 +119,14 @@ service::flag_table flags_of(settings& s) {
            "with --lost: also makes this host the only member of those groups. Committed writes "
            "may be lost; read doc/groups.md first",
            service::assign_to(s.recovers, true)});
+    t.add({"--host", "NAME", "a host name under which --listen may be reached; may be repeated",
+           [&s](std::string const& name, std::string const& value) {
+               return text_into(s.port.hosts.emplace_back())(name, value);
+           }});
+    service::add_limit_flag(
+        t, {"--maxclients", "N", "the maximum number of connections; 0: from ulimit -n", {}},
+        s.port.limits.connections_max, 0);
+    service::add_http_flags(t, s.port);
     return t;
 }
 
@@ -182,7 +192,8 @@ quorate::failure run(settings const& s) {
     if (!s.backup.empty())
         if (auto bad = restore(s, options)) return bad;
     quorate::host<machine> host{context.get_executor(), options};
-    quorate::server_options port{.listen = s.listen};
+    auto port = s.port;
+    port.listen = s.listen;
     port.hints.listen_option = "--listen";
     port.hints.open_port_remedy = "this example has no TLS, so listen on 127.0.0.1";
     quorate::server server{host, port};  // it closes when the host stops

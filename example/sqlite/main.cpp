@@ -3,6 +3,7 @@
 
 // A replicated SQLite database, served over HTTP (doc/sqlite.md).
 #include <sqlite3.h>
+#include <algorithm>
 #include <cstdlib>
 #include <quorate/serve.hpp>
 #include <string>
@@ -27,6 +28,7 @@ int main(int argc, char** argv) {
              // SQL runs on the threads for the disk, so a slow statement delays no heartbeat.
              node.machine = node.disk;
              // A NULL parameter has one byte in a command, and about 48 in memory.
-             port.limits.command_bytes_max = port.limits.body_bytes_max;
+             port.limits.command_bytes_max =
+                 std::min(port.limits.command_bytes_max, port.limits.body_bytes_max);
          }});
 }
