@@ -118,7 +118,7 @@ private:
         for (auto const number : std::exchange(usage_->changed, {})) {
             auto const found = connections_.find(number);
             if (found == connections_.end()) continue;
-            auto const c = *found;
+            auto const& c = *found;
             auto const state = c->occupancy();
             if (c->is_stranger()) strangers_.set(number, state);
             else strangers_.erase(number);
