@@ -141,6 +141,7 @@ public:
         most_ = std::clamp<std::uint32_t>(most, 1, slots_max);
         is_limit_changed_ = true;
     }
+    std::uint32_t limit() const { return most_; }
     std::size_t in_use() const { return rows_.size() - free_.size(); }
     /// The plain form, unless a session has an owner or earlier answers. Takes linear time.
     table_form smallest_form() const {

@@ -356,6 +356,9 @@ public:
     explicit sessions(M machine) : machine_{std::move(machine)} {}
 
     M const& machine() const { return machine_; }
+    /// The number of open sessions, and the limit that `limit_sessions` sets.
+    std::size_t session_count() const { return table_.in_use(); }
+    std::uint32_t session_limit() const { return table_.limit(); }
 
     result apply(command c, entry_place const& at) {
         check_records();
