@@ -44,6 +44,7 @@ struct more_routes {
     std::function<void()> finish;  ///< answers the requests that would wait without a limit
     std::function<void()> close;
     std::shared_ptr<client_memory> memory;
+    std::shared_ptr<port_meter> meter{};
 };
 
 /// The operator's port of a node or a host. It listens, checks rights, and hands each request to
@@ -83,7 +84,7 @@ public:
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
                 [this](auto&&... all) { run(std::forward<decltype(all)>(all)...); },
                 options_.limits, http_style::persistent, options_.tls,
-                more_ ? more_->memory : nullptr});
+                more_ ? more_->memory : nullptr, more_ ? more_->meter : nullptr});
         if (auto bad = port->listen(found, listen, more_ ? "clients" : "operators")) return bad;
         port_ = port;
         address_ = port->address();
@@ -91,6 +92,7 @@ public:
         return {};
     }
     port_executor const& strand() const { return strand_; }
+    std::shared_ptr<program_hooks> const& hooks() const { return hooks_; }
     /// Precondition: `open` has succeeded.
     opened_port controls() {
         auto const self = shared_from_this();

@@ -23,6 +23,8 @@ struct opened_port {
     std::function<failure()> reload;  ///< reads its files again; blocks
     /// Closes after the answers that are owed, and then calls its argument on the port's strand.
     std::function<void(callback<>)> finish{};
+    /// Only for a `server`: the port's own metrics, in the text format of Prometheus.
+    std::function<std::string()> metrics{};
 };
 
 /// See `admin_server`. Defined in admin_service.hpp.

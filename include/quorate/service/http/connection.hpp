@@ -20,6 +20,7 @@
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/http/port_meter.hpp>
 #include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/client_memory.hpp>
@@ -72,6 +73,7 @@ struct http_service {
     any_tls tls{};
     /// The budget for bodies and responses. Null if the limits keep those small.
     std::shared_ptr<client_memory> memory{};
+    std::shared_ptr<port_meter> meter{};  ///< null if nothing is counted
 };
 
 /// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
@@ -92,6 +94,7 @@ public:
           conversation_{service.limits, service.style},
           deadline_{clock::now() + service.limits.head_time} {
         if (service.memory) memory_.emplace(service.memory);
+        if (service.meter) start_metering(*service.meter);
     }
 
     void start() { advance(); }
@@ -162,6 +165,13 @@ private:
     static constexpr int reads_at_once = 16;
     static constexpr std::size_t kept_bytes_max = 16U << 10U;  ///< of an idle output buffer
 
+    void start_metering(port_meter& meter) {
+        ++meter.connections;
+        conversation_.on_response = [this, &meter](auto const& head, auto const& response) {
+            auto const now = clock::now();
+            meter.answered(head, response, now - std::exchange(asked_at_, {}).value_or(now));
+        };
+    }
     bool is_still_admitted() const {
         return conversation_.is_confirmed_by(service_.judge(conversation_.head(), client_));
     }
@@ -201,6 +211,7 @@ private:
         service_.run(std::move(*request), client_, http_responder{weak_from_this()});
     }
     http_verdict admit(http_head const& head) {
+        if (service_.meter) asked_at_ = clock::now();
         if (stream_.tls()) client_.certificate_names = stream_.tls()->client_names();
         auto verdict = service_.judge(head, client_);
         is_.known = is_.known || verdict.may != right::none;
@@ -317,6 +328,7 @@ private:
     }
     void mark_closed() {
         if (std::exchange(is_.closed, true)) return;
+        if (service_.meter) --service_.meter->connections;
         conversation_.discard();
         memory_.reset();
         if (upgrade_) upgrade_->close();
@@ -331,7 +343,8 @@ private:
     std::optional<memory_share> memory_;
     body_source source_;  ///< of the body that is being sent
     std::uint64_t source_left_ = 0;
-    clock::time_point deadline_;  ///< for what the connection waits for now
+    std::optional<clock::time_point> asked_at_;  ///< of the request in progress, if it is metered
+    clock::time_point deadline_;                 ///< for what the connection waits for now
     struct {
         std::pair<phase, std::uint64_t> step;
         clock::time_point until;

@@ -7,6 +7,7 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/service/http/head_parser.hpp>
@@ -136,6 +137,9 @@ public:
         if (output_.empty() && output_.capacity() > limits_.head_bytes_max) output_.shrink_to_fit();
     }
 
+    /// Optional. Called for each response that is written, including refusals.
+    std::function<void(http_head const&, http_response const&)> on_response;
+
 private:
     /// True if a head was read.
     bool read_head() {
@@ -194,6 +198,7 @@ private:
         output_ += head_text(r, continues);
         if (has_body) output_ += r.body;
         ++responses_;
+        if (on_response) on_response(head, r);
         phase_ = continues ? phase::idle : phase::ended;
         return has_body && r.source && r.source_size != 0;
     }

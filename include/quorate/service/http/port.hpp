@@ -70,7 +70,10 @@ private:
         boost::system::error_code ignored;
         socket.set_option(boost::asio::ip::tcp::no_delay{true}, ignored);
         auto const c = std::make_shared<http_connection>(std::move(socket), service_, handshakes_);
-        if (!make_room()) return c->evict();
+        if (!make_room()) {
+            if (service_.meter) service_.meter->refused_connections.add();
+            return c->evict();
+        }
         connections_.push_back(c);
         c->start();
         if (!std::exchange(is_timing_, true)) check_times_later();

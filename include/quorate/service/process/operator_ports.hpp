@@ -9,6 +9,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/port/certificate_metrics.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/standard_flags.hpp>
@@ -50,6 +51,12 @@ public:
     template <class Node>
     failure open(server_process& process, Node& n, admin_options admin) {
         auto const status = [&n] { return n.status(); };
+        if (admin.tls.certificate)
+            admin.more_metrics = [now = admin.tls.certificate, more = admin.more_metrics] {
+                observers::exposition out;
+                put_port_certificate(out, "admin", now());
+                return out.take() + (more ? more() : "");
+            };
         if (auto bad = open_for_monitors(process, n.get_executor(), status, admin.more_metrics))
             return bad;
         if (process.options().admin.empty()) return {};

@@ -108,8 +108,11 @@ private:
             return out.take() + (own ? own() : "");
         };
         auto const status = [engine = node_.engine] { return engine->status(); };
-        if (auto bad = monitors_.open_for_monitors(process_, network_.get_executor(), status,
-                                                   options.more_metrics))
+        auto const all_metrics = [this, more = options.more_metrics] {
+            return (port_.metrics ? port_.metrics() : "") + more();
+        };
+        if (auto bad =
+                monitors_.open_for_monitors(process_, network_.get_executor(), status, all_metrics))
             return bad;
         bool const has_files = options.tls || !options.access.empty();
         std::string const scheme = options.tls ? "https://" : "http://";

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -109,6 +110,9 @@ public:
         if (output_.empty() && output_.capacity() > 4 * small_bytes) output_.shrink_to_fit();
     }
 
+    /// Optional. Called for each frame that it refuses itself.
+    std::function<void(errc)> on_refusal;
+
 private:
     static constexpr std::size_t small_bytes = 32U << 10U;
     static constexpr std::size_t pings_max = 8;          ///< beside a full window of requests
@@ -175,6 +179,7 @@ private:
     static failure malformed() { return {errc::request_invalid, "the frame's body is malformed"}; }
     std::nullopt_t refuse(frame_head const& head, failure const& why) {
         frames_.append(output_, head.request, error_reply(why.code, why.text), head.group);
+        if (on_refusal) on_refusal(why.code);
         if (!is_greeted_) finish();
         return std::nullopt;
     }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -56,6 +57,9 @@ struct frame_head {
 struct request_label {
     std::uint64_t number = 0;  ///< unique in its connection, whatever the group is
     group_id group{};
+    // For the server's metrics.
+    std::size_t route = 0;
+    std::chrono::steady_clock::time_point received_at{};
 };
 
 inline bytes_view bytes_of(std::string_view text) { return std::as_bytes(std::span{text}); }
