@@ -232,6 +232,7 @@ foreach(name bench catch_up commit_index frozen_store growth kv_floor restart se
 endforeach()
 quorate_bench(admin quorate::compiled quorate::service)
 quorate_bench(failover quorate::compiled)
+quorate_bench(keyed_stock quorate::serve)
 quorate_bench(open_loop quorate::compiled)
 quorate_bench(tls OpenSSL::SSL)
 find_library(QUORATE_COWSQL_RAFT raft)

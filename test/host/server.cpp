@@ -279,4 +279,19 @@ BOOST_FIXTURE_TEST_CASE(the_server_and_the_host_may_stop_in_any_order, served_fl
     BOOST_TEST(!stream_caller{address(1)}.view.is_ready);
 }
 
+BOOST_FIXTURE_TEST_CASE(the_metrics_show_the_fullest_table_of_sessions, served_fleet) {
+    start(1);
+    add_group(7, {1});
+    add_group(8, {1});
+    until_ok(1, 8, "sessions/limit", R"({"limit":1})");
+    for (std::uint64_t const group : {7U, 8U, 7U}) until_ok(1, group, "sessions");
+    BOOST_TEST(post(1, 8, "sessions").has(R"("session":"busy")"));
+    BOOST_TEST(eventually([&] {
+        auto const all = http_test::ask(address(1), "GET", "/metrics");
+        return all.has("service_sessions 1\n") && all.has("service_sessions_limit 1\n") &&
+               all.has("refused_sessions_total 1\n") &&
+               all.has(R"(requests_total{route="sessions",outcome="ok"} 3)");
+    }));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -78,3 +78,26 @@ private:
 };
 // warning: frees_space is ignored
 auto const frees_in_private_marks = quorate::machines::marks_freeing_commands<frees_in_private>();
+
+struct with_query : base {
+    using query = int;
+};
+struct keys_on_object : with_query {
+    static void query_keys(int, quorate::watch_keys&);
+    static void changed_keys(add const&, quorate::watch_keys&);
+    void changed_keys(take const&, quorate::watch_keys&) const;
+};
+// warning: changed_keys is ignored
+auto const keys_on_object_names = quorate::service::names_keys<keys_on_object>();
+
+struct keys_by_value : with_query {
+    static void query_keys(int, quorate::watch_keys);
+};
+// warning: query_keys is ignored
+auto const keys_by_value_names = quorate::service::names_keys<keys_by_value>();
+
+struct only_query_keys : with_query {
+    static void query_keys(int, quorate::watch_keys&);
+};
+// warning: watch keys are ignored unless the state machine has both
+auto const only_query_keys_names = quorate::service::names_keys<only_query_keys>();

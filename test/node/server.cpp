@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <array>
+#include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_future.hpp>
@@ -65,6 +66,9 @@ struct served_node {
                              std::string const& fields = "") const {
         return ask(address, "POST", "/v1/" + path, body, fields);
     }
+    bool has_metric(std::string const& sample) const {
+        return ask(address, "GET", "/metrics").has("\nquorate_service_" + sample + "\n");
+    }
     bool runs_out_of_work() { return runs[0].wait_for(30s) == std::future_status::ready; }
 
     wal_test::temporary_directory directory;
@@ -89,19 +93,32 @@ struct printer {
         std::uint32_t size = 0;
     };
     struct count {};
+    struct was_last {
+        std::uint32_t size = 0;
+    };
     using command = std::variant<print>;
     using result = std::string;
-    using query = std::variant<count>;
+    using query = std::variant<count, was_last>;
+
+    static void query_keys(was_last q, quorate::watch_keys& keys) { keys.add(q.size); }
+    static void changed_keys(auto const& c, quorate::watch_keys& keys) { keys.add(c.size); }
 
     result apply(command const& c) {
         ++printed;
+        last = std::get<print>(c).size;
         return std::string(std::get<print>(c).size, 'x');
     }
     std::uint32_t answer(count) const { return printed; }
-    void save(quorate::writer& out) const { out(printed); }
-    void load(quorate::reader& in) { in(printed); }
+    bool answer(was_last q) const {
+        ++evaluations;
+        return q.size == last;
+    }
+    void save(quorate::writer& out) const { out(printed, last); }
+    void load(quorate::reader& in) { in(printed, last); }
 
     std::uint32_t printed = 0;
+    std::uint32_t last = 0;
+    static inline std::atomic<int> evaluations{0};  ///< of `was_last`
 };
 
 }  // namespace
@@ -361,6 +378,50 @@ BOOST_AUTO_TEST_CASE(a_server_may_outlive_a_threaded_node) {
         BOOST_REQUIRE(stopped.wait_for(30s) == std::future_status::ready);
         BOOST_CHECK_NO_THROW(stopped.get());  // it throws if the handler was destroyed uncalled
     }
+}
+
+BOOST_AUTO_TEST_CASE(a_write_evaluates_only_the_watches_of_its_keys) {
+    served_node<quorate::sessions<printer>> s;
+    stream_caller c{s.address, "", "", frame(0, hello_of(interface_of<printer>))};
+    printer::evaluations = 0;
+    std::string frames;
+    for (std::uint32_t size = 1; size <= 500; ++size)
+        frames +=
+            frame(size, watch_message{tag_of(bytes_of(encoded(false))),
+                                      bytes_of(encoded(printer::query{printer::was_last{size}}))});
+    c.socket.send(frames);
+    BOOST_REQUIRE(eventually([] { return printer::evaluations == 500; }));
+    BOOST_TEST(s.post("sessions", "").status == 200);
+    BOOST_TEST(s.post("commands/print", R"({"size":501})").status == 200);
+    BOOST_TEST(s.post("commands/print", R"({"size":7})").status == 200);
+    BOOST_TEST(c.next().request == 7U);
+    BOOST_TEST(printer::evaluations.load() == 501);
+}
+
+BOOST_AUTO_TEST_CASE(requests_are_counted_by_route_and_outcome) {
+    served_node s{{.limits = {.watches_max = 1}}};
+    stream_caller c{s.address};
+    c.call(write_frame(1, tally::add{0}));
+    c.call(write_frame(2, tally::tick{}));
+    c.call(write_frame(3, tally::add{1}, {{1, 1}, 1}, 1));  // no such session
+    c.call(read_frame(4, tally::filler{13}));
+    c.submit(watch_frame(5, 0));
+    s.post("commands/add", R"({"amount":0})");
+    s.post("commands/add", R"({"amount":"x"})");
+    s.post("commands/add", R"({"amount":1})",
+           "Quorate-Number: 1\r\nQuorate-Session: " + std::string(32, '1') + "-1\r\n");
+    s.post("commands/none", "");
+    s.post("queries/total?unlike=0000000000000000", "");
+    for (auto const* sample :
+         {R"(requests_total{route="commands/add",outcome="ok"} 2)",
+          R"(requests_total{route="commands/add",outcome="invalid"} 1)",
+          R"(requests_total{route="commands/add",outcome="unknown"} 2)",
+          R"(requests_total{route="commands/tick",outcome="invalid"} 1)",
+          R"(requests_total{route="queries/filler",outcome="rejected"} 1)",
+          R"(requests_total{route="watches/total",outcome="rejected"} 1)",
+          R"(requests_total{route="other",outcome="invalid"} 1)",
+          R"(request_seconds_count{route="commands/add"} 5)", "watches 1", "connections 2"})
+        BOOST_TEST(eventually([&] { return s.has_metric(sample); }), sample);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

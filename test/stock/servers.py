@@ -67,9 +67,11 @@ class Server:
         return self.process.wait(PATIENCE)
 
     def send(self, route: str, body: object = None, method: str = "POST", token: str | None = None,
-             **fields: object) -> http.client.HTTPConnection:
+             prefer: str = "", **fields: object) -> http.client.HTTPConnection:
         """`Session="x"` is the header field Quorate-Session. Bytes are sent as they are."""
         headers = {f"Quorate-{name}": str(value) for name, value in fields.items()}
+        if prefer:
+            headers["Prefer"] = prefer
         if token := self.token if token is None else token:
             headers["Authorization"] = f"Bearer {token}"
         if body is not None and not isinstance(body, bytes):

@@ -8,6 +8,7 @@
 #include <quorate/observers/exposition.hpp>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/observers/metrics.hpp>
+#include <quorate/service/machine/service_metrics.hpp>
 #include <quorate/testing/observer_suite.hpp>
 #include <set>
 #include <sstream>
@@ -238,7 +239,9 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     observers::metrics::numbers const none;
     host_status of_host;
     of_host.links.emplace_back();
-    check_page("metrics.md", counted([](observers::metrics&) {}) + to_prometheus(none, of_host));
+    static constexpr service::machine_operations any_service;
+    check_page("metrics.md", counted([](observers::metrics&) {}) + to_prometheus(none, of_host) +
+                                 service::service_metrics{any_service}.text());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, {});
     check_page("kv_commands.md", of_kv.take());

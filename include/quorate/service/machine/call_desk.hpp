@@ -50,7 +50,7 @@ inline failure machine_threw(std::string const& when) {
             "the program threw an exception while " + when + ": " + driver::what_was_thrown()};
 }
 
-enum class request_kind : std::uint8_t { write, read, watch };
+enum class request_kind : std::uint8_t { write, read, watch, session_count };
 
 /// A request that the node has not answered yet.
 struct pending_request : list_hook<struct of_receiver> {
@@ -89,13 +89,17 @@ public:
           limits_{limits} {}
 
     served_nodes const& nodes() const { return nodes_; }
+    machine_table const& machine() const { return machine_; }
+    /// Optional. Called after a write that opens, closes or limits sessions was applied.
+    std::function<void(group_id, session_outcome)> on_session_change;
 
     void write(client_write w, receiver_pointer to, request_label label) {
         auto& c = begin(std::move(to), label, request_kind::write);
         if (auto bad = find_node(c)) return fail(c, std::move(bad));
         if (nodes_.is_host() && !reserve(c, w.command.size())) return fail(c, lack_of_memory());
+        c.changes_sessions = w.is != client_write::kind::command;
         // Only the refusal of a write tells whether the cluster's level allows owners.
-        bool const has_owner = w.owner && (w.session || w.is != client_write::kind::command);
+        bool const has_owner = w.owner && (w.session || w.is == client_write::kind::open_session);
         if (has_owner && !allows_owners_) {
             c.bytes.assign(chars_of(w.command));
             c.without_owner = w;
@@ -149,6 +153,7 @@ private:
         node_calls node;
         std::optional<clock::time_point> deadline;
         bool is_late = false;
+        bool changes_sessions = false;
         std::optional<client_write> without_owner;  ///< its command is in `bytes`
         std::string bytes;                          ///< of the query
 
@@ -264,6 +269,10 @@ private:
     }
     failure ask(call& c, driver::asked_machine const& asked) {
         c.position = asked.applied;
+        if (c.kind == request_kind::session_count) {
+            machine_.count_sessions(asked.machine, c.result.value);
+            return {};
+        }
         BOOST_TRY {
             if (!machine_.answer(asked.machine, bytes_of(c.bytes), c.result.value))
                 return unknown_query();
@@ -320,6 +329,8 @@ private:
         c.list_hook<of_receiver>::unlink();
         c.list_hook<call>::unlink();
         if (c.is_late && c.error) c.error = too_late(c.error.code, limits_.request_time);
+        if (std::exchange(c.changes_sessions, false) && !c.error && on_session_change)
+            on_session_change(c.label.group, c.result.outcome);
         auto to = std::move(c.to);
         to->deliver(c, c.error ? error_reply(c.error.code, c.error.text)
                                : reply_message{errc::ok, c.result.outcome, c.result.session,

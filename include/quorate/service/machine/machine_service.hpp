@@ -8,8 +8,10 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
+#include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/json.hpp>
 #include <quorate/service/admin/admin_service.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/machine/call_desk.hpp>
@@ -19,6 +21,8 @@
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/responses.hpp>
 #include <quorate/service/machine/routes.hpp>
+#include <quorate/service/machine/service_metrics.hpp>
+#include <quorate/service/machine/session_monitor.hpp>
 #include <quorate/service/machine/watch_desk.hpp>
 #include <quorate/service/process/client_limit.hpp>
 #include <quorate/service/stream/server_stream.hpp>
@@ -32,18 +36,33 @@
 
 namespace quorate::inline v1::service {
 
+/// The body of POST /v1/sessions/limit.
+struct session_limit_request {
+    std::uint32_t limit = 0;
+};
+
 /// Executes the routes of a state machine, on the strand of the port that has them.
 class machine_service : public std::enable_shared_from_this<machine_service> {
 public:
     using owner = std::variant<node_handle, host_handle>;
 
     machine_service(port_executor const& strand, owner of, machine_desks desks,
-                    bool needs_credentials)
+                    bool needs_credentials, std::shared_ptr<program_hooks> const& hooks)
         : strand_{strand},
           timer_{strand},
           owner_{std::move(of)},
           desks_{std::move(desks)},
-          needs_credentials_{needs_credentials} {}
+          needs_credentials_{needs_credentials},
+          sessions_{std::make_shared<session_monitor>(
+              desks_.calls, desks_.metrics, [hooks](auto const& line) { hooks->log(line); })} {
+        desks_.calls->on_session_change = [weak = std::weak_ptr{sessions_}](auto... change) {
+            if (auto const s = weak.lock()) s->changed(change..., std::chrono::steady_clock::now());
+        };
+        // The port keeps this object as long as it answers.
+        desks_.metrics->port.answered = [this](auto const& head, auto const& response, auto took) {
+            desks_.metrics->count(counted_route_of(head), response, took);
+        };
+    }
 
     more_routes routes() {
         // The port keeps all these functions as long as the first one.
@@ -53,7 +72,8 @@ public:
                 [this] { tick_later(); },
                 [this] { desks_.watches->close(); },
                 [this] { close(); },
-                desks_.memory};
+                desks_.memory,
+                {desks_.metrics, &desks_.metrics->port}};
     }
 
 private:
@@ -63,13 +83,28 @@ private:
         return machine_route_of(head.path, machine(), host() != nullptr);
     }
 
+    std::size_t counted_route_of(http_head const& head) const {
+        if (auto const route = route_of(head))
+            return desks_.metrics->route_of(*route, head.query.starts_with("unlike="));
+        switch (service::route_of(head, host() ? port_owner::host : port_owner::node).is) {
+            case admin_route::kind::unknown: return service_metrics::other;
+            case admin_route::kind::ready: return service_metrics::ready;
+            case admin_route::kind::metrics: return service_metrics::metrics;
+            default: return service_metrics::admin;
+        }
+    }
+
     void tick_later() {
         timer_.expires_after(std::clamp<std::chrono::milliseconds>(
             desks_.limits.request_time / 4, std::chrono::milliseconds{1}, std::chrono::seconds{1}));
         timer_.async_wait([self = shared_from_this()](error_code) {
             if (self->is_closed_) return;
-            self->desks_.calls->expire(std::chrono::steady_clock::now());
+            auto const now = std::chrono::steady_clock::now();
+            self->desks_.calls->expire(now);
             self->desks_.watches->sweep();
+            self->desks_.watches->expire(now);
+            self->desks_.metrics->watches = self->desks_.watches->size();
+            self->sessions_->sample(now);
             self->tick_later();
         });
     }
@@ -111,7 +146,9 @@ private:
         using enum machine_route::kind;
         request_parameters p;
         if (auto bad = read_parameters(r.head, route, p)) return bad;
-        if (auto bad = read_body(route, r.body)) return bad;
+        if (auto bad = route.is == set_session_limit ? read_limit(r.body, p.number)
+                                                     : read_body(route, r.body))
+            return bad;
         auto to = std::make_shared<reply_receiver>();
         to->deliver = [weak = weak_from_this(), route, respond, is_local, integers = p.integers](
                           pending_request const&, reply_message const& reply) {
@@ -126,11 +163,19 @@ private:
         request_label const label{0, route.group};
         if (p.unlike) {
             to->is_waiting = [respond] { return respond.has_client(); };
-            return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), label);
+            return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), label,
+                                       std::chrono::steady_clock::now() + p.wait);
         }
         if (route.is == query) desks_.calls->read({p.mode, body_.view()}, std::move(to), label);
         else desks_.calls->write(write_of(route, r, p), std::move(to), label);
         return {};
+    }
+    static failure read_limit(std::string_view json, std::uint64_t& limit) {
+        session_limit_request request;
+        if (auto bad = from_json(json, request)) return bad;
+        limit = request.limit;
+        if (1 <= limit && limit <= 1U << 20U) return {};
+        return invalid_parameter("limit", "must be from 1 to 1048576");
     }
     failure read_body(machine_route const& route, std::string_view json) {
         body_.clear();
@@ -154,6 +199,8 @@ private:
         if (route.is == machine_route::kind::open_session) w.is = client_write::kind::open_session;
         if (route.is == machine_route::kind::close_session)
             w.is = client_write::kind::close_session;
+        if (route.is == machine_route::kind::set_session_limit)
+            w.is = client_write::kind::limit_sessions;
         return w;
     }
     http_response response_to(machine_route const& route, reply_message const& reply,
@@ -219,6 +266,7 @@ private:
     owner owner_;
     machine_desks desks_;
     bool needs_credentials_;
+    std::shared_ptr<session_monitor> sessions_;
     bool is_closed_ = false;
     writer body_;          ///< the command or query of the present request
     std::string openapi_;  ///< made when it is first asked for
@@ -235,6 +283,13 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
         !bad.empty())
         return {errc::option_invalid, std::move(bad)};
     bool const needs_credentials = !o.access.empty();
+    auto const metrics = std::make_shared<service_metrics>(machine.operations);
+    metrics->connections_limit = http.connections_max;
+    metrics->watches_limit = o.limits.watches_max;
+    metrics->certificate = o.tls.certificate;
+    o.more_metrics = [metrics, more = std::move(o.more_metrics)] {
+        return metrics->text() + (more ? more() : "");
+    };
     admin_options options{std::move(o.listen),
                           std::move(o.advertise),
                           std::move(o.access),
@@ -254,13 +309,17 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
         owner);
     auto const& strand = admin->strand();
     auto const desk = std::make_shared<call_desk>(strand, std::move(nodes), machine, o.limits);
-    machine_desks desks{machine, o.limits,
-                        std::make_shared<client_memory>(strand, o.limits.memory_bytes_max), desk,
-                        std::make_shared<watch_desk>(strand, desk, o.limits)};
-    auto const service = std::make_shared<machine_service>(strand, std::move(owner),
-                                                           std::move(desks), needs_credentials);
+    machine_desks desks{machine,
+                        o.limits,
+                        std::make_shared<client_memory>(strand, o.limits.memory_bytes_max),
+                        desk,
+                        std::make_shared<watch_desk>(strand, desk, o.limits),
+                        metrics};
+    auto const service = std::make_shared<machine_service>(
+        strand, std::move(owner), std::move(desks), needs_credentials, admin->hooks());
     if (auto bad = admin->open(service->routes())) return bad;
     out = admin->controls();
+    out.metrics = [metrics] { return metrics->text(); };
     return {};
 }
 template <class>

@@ -50,14 +50,10 @@ class engine_calls {
     static log_position seen(void* e) { return of(e).seen(); }
     static callback<> await_change(void* e, log_position after, node_calls::change_callback done) {
         pointer const at{&of(e)};
-        auto ended = [done = std::move(done)](error_code ec,
-                                              driver::applied_entries const& applied) {
-            done(ec, applied.upto);
-        };
         driver::requests::changes request{after};
         request.confirm_after = confirm_after;
         auto const id = request.id = at->next_id();
-        request.op = driver::make_operation<error_code, driver::applied_entries>(std::move(ended),
+        request.op = driver::make_operation<error_code, driver::applied_entries>(std::move(done),
                                                                                  at->executor());
         at->ask(std::move(request));
         return [at, id] { at->cancel_request({id, false}); };

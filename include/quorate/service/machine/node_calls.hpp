@@ -24,7 +24,7 @@ namespace quorate::inline v1::service {
 class node_calls {
 public:
     using condition_pointer = std::unique_ptr<driver::read_condition>;
-    using change_callback = callback<error_code, log_position>;
+    using change_callback = callback<error_code, driver::applied_entries>;
     /// Each takes the node's engine; make_calls.hpp has them.
     struct functions {
         std::uint64_t (*write)(void*, bytes_view, driver::write_operation);
@@ -51,8 +51,8 @@ public:
     }
     void cancel(std::uint64_t id) const { table_->cancel(engine_.get(), id); }
     log_position seen() const { return table_->seen(engine_.get()); }
-    /// `node::async_changes` without the commands. It fails at a node that has lost its leader, and
-    /// may report that nothing has changed. The function that it returns cancels the wait.
+    /// `node::async_changes` with encoded commands. It fails at a node that has lost its leader,
+    /// and may report that nothing has changed. The returned function cancels the wait.
     callback<> await_change(log_position after, change_callback done) const {
         return table_->await_change(engine_.get(), after, std::move(done));
     }

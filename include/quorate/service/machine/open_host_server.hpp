@@ -35,7 +35,9 @@ public:
 
     /// See `served_nodes::find`.
     failure find(group_id group, node_calls& out) {
-        if (!group) return {errc::wrong_group, "this server is a host: name one of its groups"};
+        if (!group)
+            return {errc::wrong_group,
+                    "this server is a host of many groups: the request must name a group"};
         std::lock_guard const lock{guard_};
         if (!find_) return shutting_down();
         auto node = find_(group);

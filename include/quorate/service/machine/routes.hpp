@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <chrono>
 #include <cstdint>
 #include <optional>
 #include <quorate/errc.hpp>
@@ -30,14 +31,25 @@
 namespace quorate::inline v1::service {
 
 struct machine_route {
-    enum class kind : std::uint8_t { command, query, open_session, close_session, stream, openapi };
+    enum class kind : std::uint8_t {
+        command,
+        query,
+        open_session,
+        close_session,
+        stream,
+        openapi,
+        set_session_limit
+    };
     kind is = kind::command;
     /// Of a command or a query; null if the machine has none with this name.
     machine_operation const* operation = nullptr;
     group_id group{};  ///< none unless the path is below /v1/groups/ID/
 
     bool is_post() const { return is != kind::stream && is != kind::openapi; }
-    right needs() const { return is_post() && is != kind::query ? right::write : right::read; }
+    right needs() const {
+        if (is == kind::set_session_limit) return right::admin;
+        return is_post() && is != kind::query ? right::write : right::read;
+    }
 };
 
 inline constexpr std::string_view machine_route_list =
@@ -86,6 +98,7 @@ inline std::optional<machine_route> machine_route_of(std::string_view path,
     if (auto const route = below("queries", query, machine.queries)) return route;
     if (path == "sessions") return machine_route{open_session, nullptr, group};
     if (path == "sessions/close") return machine_route{close_session, nullptr, group};
+    if (path == "sessions/limit") return machine_route{set_session_limit, nullptr, group};
     return std::nullopt;
 }
 
@@ -96,6 +109,8 @@ struct request_parameters {
     json_integers integers = json_integers::numbers;
     read_mode mode{};
     std::optional<std::uint64_t> unlike{};  ///< makes a query a watch
+    /// A watch's time limit. Proxies often give up after 30 to 60 s (rule: watches-end-in-time).
+    std::chrono::seconds wait{25};
 };
 
 template <class Integer>
@@ -140,6 +155,27 @@ inline failure read_query_string(std::string_view text, request_parameters& out)
     return {};
 }
 
+/// Reads `Prefer: wait=SECONDS` (RFC 7240). Unlike a parameter, it is ignored by older servers.
+inline failure read_wait(http_head const& head, request_parameters& out) {
+    for (auto const& [field, preferences] : head.fields) {
+        if (!same_word(field, "Prefer")) continue;
+        for (auto preference : split_list(preferences)) {
+            preference = preference.substr(0, preference.find(';'));
+            auto const name = preference.substr(0, preference.find('='));
+            if (!same_word(trimmed(name), "wait")) continue;
+            auto value = trimmed(preference.substr(std::min(name.size() + 1, preference.size())));
+            if (2 < value.size() && value.starts_with('"') && value.ends_with('"'))
+                value = value.substr(1, value.size() - 2);
+            auto const seconds = parse_digits<std::uint32_t>(value);
+            if (!seconds)
+                return invalid_parameter("Prefer", "wait must be seconds, from 0 to 4294967295");
+            out.wait = std::chrono::seconds{*seconds};
+            return {};
+        }
+    }
+    return {};
+}
+
 inline failure read_session_fields(http_head const& head, machine_route::kind route,
                                    request_parameters& out) {
     constexpr std::string_view session = "Quorate-Session";
@@ -148,11 +184,12 @@ inline failure read_session_fields(http_head const& head, machine_route::kind ro
     if (!closes && head.count(session) == 0 && head.count(number) == 0) return {};
     auto const id = parse_position(head.field(session));
     if (!id || !id->at)
-        return invalid_parameter(session, "must be a `session` that POST /v1/sessions has given");
+        return invalid_parameter(session, "must be a `session` that POST /v1/sessions returned");
     out.session = {id->cluster, id->at.value};
     out.number = parse_digits<std::uint64_t>(head.field(number)).value_or(0);
     if (closes || out.number != 0) return {};
-    return invalid_parameter(number, "must count the writes of the session: 1, 2, 3, ...");
+    return invalid_parameter(number,
+                             "must be the write's sequence number in its session: 1, 2, 3, ...");
 }
 
 /// Errors: request_invalid, with a text that names the field or the parameter.
@@ -165,15 +202,19 @@ inline failure read_parameters(http_head const& head, machine_route const& route
         // A mistyped name must not take a write out of its session.
         if (!same_word(name, "Quorate-Session") && !same_word(name, "Quorate-Number") &&
             !same_word(name, "Quorate-Integers"))
-            return invalid_parameter("header field " + in_quotes(name),
-                                     "is unknown; there are Quorate-Session, Quorate-Number and "
-                                     "Quorate-Integers");
+            return invalid_parameter(
+                "header field " + in_quotes(name),
+                "is unknown; the known fields are Quorate-Session, Quorate-Number and "
+                "Quorate-Integers");
         if (head.count(name) > 1) return invalid_parameter(name, "is given twice");
         if (!same_word(name, "Quorate-Integers") || value == "numbers") continue;
         if (value != "text") return invalid_parameter(name, "must be text or numbers");
         out.integers = json_integers::text;
     }
-    if (route.is == query) return read_query_string(head.query, out);
+    if (route.is == query) {
+        auto bad = read_query_string(head.query, out);
+        return bad || !out.unlike ? bad : read_wait(head, out);
+    }
     if (!head.query.empty())
         return invalid_parameter("the query string", "this route takes no parameters");
     if (route.is == command || route.is == close_session)
@@ -190,7 +231,7 @@ inline http_response no_such_operation(http_head const& head, group_id group,
         if (!o.name.empty()) known.append("/").append(o.name);
     }
     return rejection(
-        404, {errc::request_invalid, in_quotes(head.path) + " is no route; " +
+        404, {errc::request_invalid, in_quotes(head.path) + " is not a route; " +
                                          (known.empty() ? "this service has no " + base
                                                         : "the " + base + " are " + known)});
 }
@@ -206,8 +247,8 @@ inline std::optional<http_response> refuse_upgrade(http_head const& head) {
                          "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
     if (head.field("Upgrade") == stream_protocol && head.content_length == 0) return std::nullopt;
     return rejection(400, {errc::request_invalid,
-                           "this route is for quorate::client: it needs Upgrade: quorate/1, and "
-                           "no body"});
+                           "this route is for the C++ client: it needs Upgrade: quorate/1 and no "
+                           "body; a proxy must pass the Upgrade header field on"});
 }
 
 inline std::optional<http_response> refuse_machine_request(http_head const& head,
@@ -218,7 +259,8 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
         return no_such_operation(head, route.group, "commands", machine.commands);
     if (route.is == query && !route.operation)
         return no_such_operation(head, route.group, "queries", machine.queries);
-    if ((route.is == open_session || route.is == close_session) && !machine.has_sessions)
+    if ((route.is == open_session || route.is == close_session || route.is == set_session_limit) &&
+        !machine.has_sessions)
         return rejection(404, lack_of_sessions());
     std::string_view const allowed = route.is_post()       ? "POST"
                                      : route.is == openapi ? "GET, HEAD"

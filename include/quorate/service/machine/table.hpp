@@ -6,10 +6,12 @@
 #include <cstdint>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/entry_run.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/service/machine/operation.hpp>
+#include <quorate/service/machine/watch_keys.hpp>
 #include <quorate/service/port/right.hpp>
 #include <quorate/shared_bytes.hpp>
 
@@ -18,10 +20,10 @@ namespace quorate::inline v1::service {
 /// A write as a client asks for it. The server adds the session's wrapper, so a client can send
 /// only the machine's own commands (rule: clients-send-only-commands).
 struct client_write {
-    enum class kind : std::uint8_t { command, open_session, close_session };
+    enum class kind : std::uint8_t { command, open_session, close_session, limit_sessions };
     kind is = kind::command;
-    session_id session{};  ///< none for a command that is proposed as it is
-    std::uint64_t number = 0;
+    session_id session{};      ///< none for a command that is proposed as it is
+    std::uint64_t number = 0;  ///< in the session, or the new limit of sessions
     std::uint64_t lowest = 0;
     session_owner owner{};  ///< set by the server, from the caller's name
     bytes_view command{};   ///< as `encode_value` writes it; empty to give up a number
@@ -52,6 +54,11 @@ struct machine_table {
     bool (*read_result)(driver::write_result const&, machine_result&) = nullptr;
     /// Asks the node's machine. False if the bytes are no query.
     bool (*answer)(void const* machine, bytes_view query, writer& answer) = nullptr;
+    /// Writes the number of open sessions and their limit, as two u64. Null without sessions.
+    void (*count_sessions)(void const* machine, writer&) = nullptr;
+    /// These two are null unless the machine names keys.
+    void (*query_keys)(bytes_view query, watch_keys&) = nullptr;
+    void (*changed_keys)(entry_run const& applied, watch_keys&) = nullptr;
 };
 
 }  // namespace quorate::inline v1::service

@@ -7,6 +7,7 @@
 #include <array>
 #include <concepts>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <quorate/codec.hpp>
@@ -17,6 +18,7 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/service/machine/interface.hpp>
+#include <quorate/service/machine/keys_of.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <string>
 #include <string_view>
@@ -98,6 +100,8 @@ machines::session_command<Command> wrap_in_session(client_write const& w,
                                                    std::optional<Command> own) {
     if (w.is == client_write::kind::open_session) return open_owned_session{w.owner};
     if (w.is == client_write::kind::close_session) return close_session{w.session, w.owner};
+    if (w.is == client_write::kind::limit_sessions)
+        return limit_sessions{static_cast<std::uint32_t>(w.number)};
     if (w.session)
         return once_in_window<Command>{w.session, w.number, w.lowest, std::move(own), w.owner};
     return std::move(*own);
@@ -221,17 +225,32 @@ inline constexpr auto queries_of = [] {
     else return std::array<machine_operation, 0>{};
 }();
 
+template <class Machine>
+constexpr machine_table with_optional_functions(machine_table table) {
+    using M = typename served<Machine>::type;
+    if constexpr (served<Machine>::has_sessions)
+        table.count_sessions = [](void const* machine, writer& out) {
+            auto const& m = *static_cast<Machine const*>(machine);
+            out(std::uint64_t{m.session_count()}, std::uint64_t{m.session_limit()});
+        };
+    if constexpr (service::names_keys<M>()) {
+        table.query_keys = &add_query_keys<M>;
+        table.changed_keys = &add_changed_keys<Machine, M>;
+    }
+    return table;
+}
+
 /// The table of a node's machine, which is a `sessions<M>` or an `M`. It has static lifetime.
 template <class Machine>
 machine_table const& table_of() {
     using M = typename served<Machine>::type;
     static_assert(check_interface<M>());
-    static constexpr machine_table table{
-        {json_name_of<M>("service"), commands_of<M>, queries_of<M>, served<Machine>::has_sessions},
-        interface_of<M>,
-        &prepare_write<Machine>,
-        &read_result<Machine>,
-        &answer_query<Machine>};
+    static constexpr machine_table table = service::with_optional_functions<Machine>(
+        {{json_name_of<M>("service"), commands_of<M>, queries_of<M>, served<Machine>::has_sessions},
+         interface_of<M>,
+         &prepare_write<Machine>,
+         &read_result<Machine>,
+         &answer_query<Machine>});
     return table;
 }
 

@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
@@ -40,24 +42,31 @@ public:
         : strand_{strand}, timer_{strand}, calls_{std::move(calls)}, limits_{limits} {}
 
     /// Takes the watch, or returns why not. Its reply is delivered as `call_desk` does it, except
-    /// that `cancel`, `sweep` and `close` deliver inside the call.
-    failure add(watch_message const& m, receiver_pointer to, request_label label) {
+    /// that `cancel`, `sweep` and `close` deliver inside the call. Once `expire` has seen the
+    /// deadline, the reply is the present answer, whatever its tag.
+    failure add(watch_message const& m, receiver_pointer to, request_label label,
+                clock::time_point deadline = clock::time_point::max()) {
         if (is_closed_) return shutting_down();
         node_calls node;
         if (auto bad = calls_->nodes().find(label.group, node)) return bad;
         if (watches_.size() >= limits_.watches_max)
             return {errc::queue_full, "this server has " + std::to_string(watches_.size()) +
-                                          " watches, which is its limit: use another one"};
+                                          " watches, which is its limit: use another server"};
         if (query_bytes_ + m.query.size() > limits_.memory_bytes_max / 4) return lack_of_memory();
         auto const id = ++last_id_;
         if (!ids_.try_emplace({to.get(), label.number}, id).second)
-            return {errc::request_invalid, "another watch has this request number"};
+            return {errc::request_invalid,
+                    "another watch of this connection has this request number"};
         query_bytes_ += m.query.size();
         auto& at = nodes_[node.identity()];
         if (!at) at = std::make_shared<watched_node>(std::move(node));
         at->watches.insert(id);
+        if (calls_->machine().query_keys) set_keys(*at, id, m.query);
+        bool const has_deadline = deadline != clock::time_point::max();
+        if (has_deadline) deadlines_.emplace(deadline, id);
         watches_.try_emplace(
-            id, watch{std::move(to), label, at.get(), m.unlike, std::string{chars_of(m.query)}});
+            id, watch{std::move(to), label, at.get(), m.unlike, std::string{chars_of(m.query)},
+                      deadline, has_deadline && deadline <= clock::now()});
         ask(id, {}, request_kind::read);
         return {};
     }
@@ -71,19 +80,48 @@ public:
             remove(at->second, error_reply(errc::cancelled, "the watch was cancelled"));
         }
     }
-    /// Ends the watches whose clients have gone. Call it periodically.
+    std::size_t size() const { return watches_.size(); }
+    /// Asks the watches whose deadline has passed for the last time. Call it periodically. That
+    /// read is local, so it wakes no group, and a node without a leader has ended its watches.
+    void expire(clock::time_point now) {
+        while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
+            auto const id = deadlines_.extract(deadlines_.begin()).value().second;
+            auto& w = watches_.at(id);
+            w.is_expired = true;
+            if (w.is_asked) continue;
+            w.at->schedule.ask_again(id);
+            enqueue(*w.at, clock::now());
+        }
+        advance();
+    }
+    /// Ends watches whose clients have gone. Call it periodically. Each check costs a system call,
+    /// so each call checks only the next few, unless the watches are at their limit.
     void sweep() {
-        end_if({errc::cancelled, "the client has closed its end of the connection"},
-               [](watch const& w) { return w.to->is_waiting && !w.to->is_waiting(); });
+        auto at = watches_.upper_bound(swept_);
+        auto const most = watches_.size() < limits_.watches_max ? sweep_max : watches_.size();
+        for (auto left = most; left != 0 && at != watches_.end(); --left) {
+            swept_ = at->first;
+            auto const& to = *at->second.to;
+            bool const has_gone = to.is_waiting && !to.is_waiting();
+            if (has_gone)
+                end(swept_, error_reply(errc::cancelled, "the client closed the connection"));
+            at = has_gone ? watches_.upper_bound(swept_) : std::next(at);
+        }
+        if (at == watches_.end()) swept_ = 0;
+        flush();
     }
     /// Ends all watches with not_running, and takes no further one.
     void close() {
         is_closed_ = true;
-        end_if(shutting_down(), [](watch const&) { return true; });
+        auto const why = shutting_down();
+        while (!watches_.empty()) end(watches_.begin()->first, error_reply(why.code, why.text));
+        flush();
         timer_.cancel();
     }
 
 private:
+    static constexpr std::size_t sweep_max = 200;
+
     struct watched_node;
     using node_queue = std::multimap<clock::time_point, watched_node*>;
 
@@ -104,6 +142,8 @@ private:
         watched_node* at;
         std::uint64_t unlike;
         std::string query;
+        clock::time_point deadline;
+        bool is_expired = false;    ///< its next answer ends it
         bool is_asked = false;      ///< it has a read in flight
         std::uint64_t read_id = 0;  ///< of that read, if it has reached the node
     };
@@ -119,6 +159,26 @@ private:
         };
         return receiver_;
     }
+    void set_keys(watched_node& n, std::uint64_t id, bytes_view query) const {
+        watch_keys keys;
+        BOOST_TRY { calls_->machine().query_keys(query, keys); }
+        BOOST_CATCH(...) { keys.add_all(); }
+        BOOST_CATCH_END
+        if (keys.has_all()) n.schedule.set_keys(id, {});
+        else n.schedule.set_keys(id, keys.hashes());
+    }
+    /// False if anything may have changed since `after`. The node omits entries that a snapshot has
+    /// replaced, and may omit those that are no commands (rule: watches-miss-no-change).
+    bool find_changed_keys(log_index after, driver::applied_entries const& applied,
+                           watch_keys& keys) const {
+        if (applied.runs.empty() || applied.runs.front().first != next(after)) return false;
+        BOOST_TRY {
+            for (auto const& run : applied.runs) calls_->machine().changed_keys(run, keys);
+        }
+        BOOST_CATCH(...) { return false; }
+        BOOST_CATCH_END
+        return !keys.has_all();
+    }
     void ask(std::uint64_t id, read_mode const& mode, request_kind kind) {
         auto& w = watches_.at(id);
         w.is_asked = true;
@@ -132,7 +192,8 @@ private:
         if (found == watches_.end()) return;
         auto& w = found->second;
         end_read(id, w, now);
-        if (reply.error != errc::ok || tag_of(reply.value) != w.unlike) return end(id, reply);
+        if (reply.error != errc::ok || w.is_expired || tag_of(reply.value) != w.unlike)
+            return end(id, reply);
         w.at->cluster = reply.position.cluster;
         w.at->schedule.unchanged(id, reply.position.at);
     }
@@ -175,19 +236,25 @@ private:
     }
     void await_change(watched_node& n, log_position const& after) {
         auto done = [self = shared_from_this(), weak = n.weak_from_this(), after](
-                        error_code ec, log_position upto) {
+                        error_code ec, driver::applied_entries applied) {
             // A snapshot has replaced the entries that follow, so there are some.
-            if (ec == errc::log_cut) upto = {after.cluster, {after.at.value + 1}};
-            boost::asio::post(self->strand_, [self, weak, ec, upto] {
-                if (auto const watched = weak.lock()) self->changed(*watched, ec, upto);
+            if (ec == errc::log_cut) applied.upto = {after.cluster, next(after.at)};
+            if (!self->calls_->machine().changed_keys) applied.runs.clear();
+            boost::asio::post(self->strand_, [self, weak, ec, after, applied = std::move(applied)] {
+                if (auto const watched = weak.lock())
+                    self->changed(*watched, ec, after.at, applied);
             });
         };
         n.stop_awaiting = n.node.await_change(after, std::move(done));
     }
-    void changed(watched_node& n, error_code const& ec, log_position const& upto) {
+    void changed(watched_node& n, error_code const& ec, log_index after,
+                 driver::applied_entries const& applied) {
         n.stop_awaiting = {};
-        n.schedule.changed(upto.at);
-        enqueue(n, clock::now());
+        auto const now = clock::now();
+        if (watch_keys keys; find_changed_keys(after, applied, keys))
+            n.schedule.changed(applied.upto.at, keys.hashes(), n.node.seen().at, now);
+        else n.schedule.changed(applied.upto.at);
+        enqueue(n, now);
         // A node that is cut off or removed would never see a change (rule: watches-need-a-leader).
         if (ec && ec != errc::log_cut) {
             auto const text = message_of(ec);
@@ -196,14 +263,6 @@ private:
         advance();
     }
 
-    template <class Predicate>
-    void end_if(failure const& why, Predicate is_over) {
-        std::vector<std::uint64_t> ids;
-        for (auto const& [id, w] : watches_)
-            if (is_over(w)) ids.push_back(id);
-        for (auto const id : ids) end(id, error_reply(why.code, why.text));
-        flush();
-    }
     void end(std::uint64_t id, reply_message const& reply) {
         if (auto to = remove(id, reply); to && to->flush) to_flush_.push_back(std::move(to));
     }
@@ -213,6 +272,7 @@ private:
         if (!entry) return nullptr;
         auto& w = entry.mapped();
         ids_.erase({w.to.get(), w.label.number});
+        deadlines_.erase({w.deadline, id});
         // No limit of the port counts this read any more, so it must not stay at the node.
         if (w.read_id != 0) w.at->node.cancel(w.read_id);
         if (w.is_asked) end_read(id, w, clock::now());
@@ -246,7 +306,9 @@ private:
     node_queue due_;  ///< the nodes whose schedule may have a step, by its time
     std::map<std::uint64_t, watch> watches_;
     std::map<std::pair<reply_receiver const*, std::uint64_t>, std::uint64_t> ids_;
+    std::set<std::pair<clock::time_point, std::uint64_t>> deadlines_;
     std::uint64_t last_id_ = 0;
+    std::uint64_t swept_ = 0;  ///< the last watch that `sweep` has checked
     std::size_t query_bytes_ = 0;
     receiver_pointer receiver_;  ///< of the reads of all watches
     std::vector<receiver_pointer> to_flush_;

@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/types.hpp>
 #include <set>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -20,14 +21,19 @@
 namespace quorate::inline v1::service {
 
 /// Decides when the queries of one node's watches are asked again. After the state has changed, a
-/// round asks every watch whose answer is older. Rounds are at least 50 ms apart
-/// (rule: watches-are-paced). Pure.
+/// round asks every watch whose answer is older, or only those that share a key with the change.
+/// Rounds are at least 50 ms apart (rule: watches-are-paced). Pure.
 class watch_schedule {
 public:
     using time_point = std::chrono::steady_clock::time_point;
     using duration = std::chrono::steady_clock::duration;
     static constexpr std::chrono::milliseconds round_interval{50};
     static constexpr std::size_t slice_max = 32;  ///< watches that are asked at once
+    static constexpr std::size_t keys_max = 16;   ///< a watch with more depends on all keys
+    /// After changes that concern no watch, so that a busy node reports many at once.
+    static constexpr std::chrono::milliseconds quiet_interval{5};
+    /// If the reports of changed keys lag by more, asking all watches catches up.
+    static constexpr std::chrono::milliseconds lag_max{250};
 
     /// What to do now. Call `next` again after any other function, and at `wake_at`.
     struct step {
@@ -36,14 +42,30 @@ public:
         std::optional<log_index> await_change_after{};  ///< and report it to `changed`
     };
 
+    /// Call it once for each watch of a machine that names keys. Without keys, the watch depends
+    /// on all of them.
+    void set_keys(std::uint64_t id, std::span<std::uint64_t const> keys) {
+        if (keys.empty() || keys_max < keys.size()) keys = {&any_key, 1};
+        for (auto const key : keys)
+            if (by_key_.emplace(key, id).second) keys_.emplace(id, key);
+    }
     /// The query of this watch gave the answer that its client knows, on the state at this index.
     /// That is how a watch begins, too.
     void unchanged(std::uint64_t id, log_index at) {
+        may_skip_ = may_skip_ || read_at_.empty();
         read_at_[id] = at;
         // The change may have been reported while this read was in flight.
-        has_stale_ = has_stale_ || at < changed_at_;
+        if (at < changed_at_) stale_.insert(id);
+        else stale_.erase(id);
     }
-    void remove(std::uint64_t id) { read_at_.erase(id); }
+    /// The next round asks this watch even if nothing has changed.
+    void ask_again(std::uint64_t id) { stale_.insert(id); }
+    void remove(std::uint64_t id) {
+        read_at_.erase(id);
+        stale_.erase(id);
+        for (auto [at, end] = keys_.equal_range(id); at != end; at = keys_.erase(at))
+            by_key_.erase({at->second, id});
+    }
     /// A read of `step::ask` has ended, or was cancelled.
     void answered(std::uint64_t id, time_point now) {
         if (asked_.erase(id) != 0 && asked_.empty() && round_.empty())
@@ -52,8 +74,25 @@ public:
     /// The wait for a change has ended, with the state at this index.
     void changed(log_index upto) {
         is_awaiting_ = false;
-        has_stale_ = has_stale_ || changed_at_ < upto;
+        are_all_stale_ = are_all_stale_ || changed_at_ < upto;
         changed_at_ = std::max(changed_at_, upto);
+    }
+    /// The same if the entries since `step::await_change_after` have changed only these keys. The
+    /// node has entries up to `newest`.
+    void changed(log_index upto, std::vector<std::uint64_t> keys, log_index newest,
+                 time_point now) {
+        if (goal_ <= upto) {
+            goal_ = newest;
+            goal_due_ = now + lag_max;
+        }
+        if (goal_due_ < now) return changed(upto);
+        is_awaiting_ = false;
+        changed_at_ = std::max(changed_at_, upto);
+        keys.push_back(any_key);
+        std::ranges::sort(keys);
+        keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+        for (auto const key : keys) mark_stale(key);
+        if (stale_.empty()) pause_until_ = std::max(pause_until_, now + quiet_interval);
     }
     log_index changed_at() const { return changed_at_; }
 
@@ -62,28 +101,51 @@ public:
         if (now < pause_until_) return {.wake_at = pause_until_};
         step s;
         while (!round_.empty() && !read_at_.contains(round_.back())) round_.pop_back();
-        if (round_.empty() && std::exchange(has_stale_, false))
-            for (auto const& [id, at] : read_at_)
-                if (at < changed_at_) round_.push_back(id);
+        if (round_.empty()) begin_round();
         for (; !round_.empty() && s.ask.size() < slice_max; round_.pop_back())
             if (read_at_.contains(round_.back())) s.ask.push_back(round_.back());
         asked_.insert(s.ask.begin(), s.ask.end());
         if (!s.ask.empty() || std::exchange(is_awaiting_, true)) return s;
         // Changes up to the oldest answer will not be reported, so a watch that arrives with an
         // older answer must count as stale (rule: watches-miss-no-change).
-        changed_at_ = std::ranges::min_element(read_at_, {}, &entry::second)->second;
+        if (std::exchange(may_skip_, false))
+            changed_at_ = std::max(changed_at_,
+                                   std::ranges::min_element(read_at_, {}, &entry::second)->second);
         return {.await_change_after = changed_at_};
     }
 
 private:
     using entry = std::map<std::uint64_t, log_index>::value_type;
+    /// Every change has this key. A real key with the same value only causes needless reads.
+    static constexpr std::uint64_t any_key = 0x9E37'79B9'7F4A'7C15;
+
+    void mark_stale(std::uint64_t key) {
+        for (auto at = by_key_.lower_bound({key, 0}); at != by_key_.end() && at->first == key; ++at)
+            if (auto const read = read_at_.find(at->second);
+                read != read_at_.end() && read->second < changed_at_)
+                stale_.insert(at->second);
+    }
+    void begin_round() {
+        if (std::exchange(are_all_stale_, false)) {
+            may_skip_ = true;
+            for (auto const& [id, at] : read_at_)
+                if (at < changed_at_ || stale_.contains(id)) round_.push_back(id);
+        } else round_.assign(stale_.begin(), stale_.end());
+        stale_.clear();
+    }
 
     std::map<std::uint64_t, log_index> read_at_;
     std::vector<std::uint64_t> round_;  ///< not asked yet
     std::set<std::uint64_t> asked_;
-    log_index changed_at_;
+    std::set<std::uint64_t> stale_;                             ///< for the next round
+    std::multimap<std::uint64_t, std::uint64_t> keys_;          ///< of each watch
+    std::set<std::pair<std::uint64_t, std::uint64_t>> by_key_;  ///< key and watch
+    log_index changed_at_;  ///< the changes up to here have marked their watches as stale
+    log_index goal_;        ///< the reports of changed keys must reach it by `goal_due_`
+    time_point goal_due_;
     time_point pause_until_ = time_point::min();
-    bool has_stale_ = false;
+    bool are_all_stale_ = false;
+    bool may_skip_ = false;  ///< all answers may be newer than `changed_at_`; checking is linear
     bool is_awaiting_ = false;
 };
 

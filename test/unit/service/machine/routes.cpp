@@ -161,4 +161,26 @@ BOOST_AUTO_TEST_CASE(a_write_that_may_have_run_is_never_called_rejected) {
                "\n");
 }
 
+// (rule: watches-end-in-time)
+BOOST_AUTO_TEST_CASE(a_watch_has_a_time_limit) {
+    auto const wait_of = [](std::string const& preferences) -> std::int64_t {
+        request_parameters p;
+        auto const bad = read_into(p, machine_route::kind::query, "unlike=" + tag_text(1),
+                                   {{"prefer", preferences}});
+        return bad.empty() ? p.wait.count() : -1;
+    };
+    BOOST_TEST(wait_of("respond-async") == 25);
+    BOOST_TEST(wait_of("wait=0") == 0);
+    BOOST_TEST(wait_of(R"(waiter=1, Wait = "90"; x=y, wait=2)") == 90);
+    for (auto const* bad : {"wait", "wait=-1", "wait=5s", "wait=4294967296"})
+        BOOST_TEST(wait_of(bad) == -1, bad);
+}
+
+BOOST_AUTO_TEST_CASE(only_administrators_limit_sessions) {
+    machine_port p;
+    BOOST_TEST(p.ask("POST", "/v1/sessions/limit", 'w') == 403U);
+    BOOST_TEST((machine_route_of("/v1/groups/7/sessions/limit", p.machine, true).value().needs() ==
+                right::admin));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -149,4 +149,32 @@ BOOST_AUTO_TEST_CASE(a_query_need_not_be_a_variant_and_its_answer_is_part_of_its
     BOOST_TEST(!agree(interface_of<without_result>.queries, interface_of<other_answer>.queries));
 }
 
+BOOST_AUTO_TEST_CASE(keys_are_found_in_each_form) {
+    struct whole : tally {
+        static void changed_keys(command const& c, quorate::watch_keys& keys) {
+            keys.add(c.index());
+        }
+    };
+    struct partial : tally {
+        static void changed_keys(add const& c, quorate::watch_keys& keys) { keys.add(c.amount); }
+    };
+    struct with_default : tally {
+        static void changed_keys(command const&, quorate::watch_keys&) {}
+        static void changed_keys(add const& c, quorate::watch_keys& keys) { keys.add(c.amount); }
+    };
+    auto const keys_of = []<class M>(M const&, tally::command const& c) {
+        quorate::watch_keys keys;
+        key_function<changed_keys_name, M, tally::command>::call(c, keys);
+        std::string text = keys.has_all() ? "all" : "";
+        for (auto const key : keys.hashes()) text += std::to_string(key);
+        return text;
+    };
+    BOOST_TEST(keys_of(whole{}, tally::tick{}) == "2");
+    BOOST_TEST(keys_of(partial{}, tally::add{7}) == "7");
+    BOOST_TEST(keys_of(partial{}, tally::reset{}) == "all");
+    BOOST_TEST(keys_of(with_default{}, tally::add{7}) == "7");
+    BOOST_TEST(keys_of(with_default{}, tally::reset{}) == "");
+    BOOST_TEST(!names_keys<tally>());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -6,8 +6,10 @@
 #include <deque>
 #include <map>
 #include <memory>
+#include <quorate/driver/entry_batch.hpp>
 #include <quorate/service/machine/table_of.hpp>
 #include <quorate/service/machine/watch_desk.hpp>
+#include <stdexcept>
 #include <string>
 #include <support/served_machine.hpp>
 #include <utility>
@@ -72,7 +74,7 @@ constexpr node_calls::functions functions{
 
 /// Both desks. This node has the group 0, and `other` has the group 2.
 struct desks_at_a_node : scripted_node {
-    explicit desks_at_a_node(bool is_host = false) {
+    explicit desks_at_a_node(bool is_host = false, machine_table const& served = table) {
         auto const find = [this](quorate::group_id group, node_calls& out) -> quorate::failure {
             if (group && group.value != 2) return {errc::wrong_group, "none"};
             std::shared_ptr<scripted_node> const unowned{std::shared_ptr<void>{}, this};
@@ -81,7 +83,7 @@ struct desks_at_a_node : scripted_node {
         };
         served_nodes nodes{find};
         if (is_host) nodes.ping_host = [](auto const&) {};
-        calls = std::make_shared<call_desk>(strand, nodes, table, limits);
+        calls = std::make_shared<call_desk>(strand, nodes, served, limits);
         watches = std::make_shared<watch_desk>(strand, calls, limits);
         client->deliver = [this](pending_request const& request, reply_message const& reply) {
             BOOST_TEST(replies.emplace(request.label.number, reply.error).second);
@@ -141,6 +143,47 @@ struct desks_at_a_host : desks_at_a_node {
     std::string const add = command_bytes(tally::add{1});
 };
 
+/// The total has the key 1, and `add` changes the key that is its amount.
+struct keyed_tally : tally {
+    static void query_keys(total, quorate::watch_keys& keys) { keys.add(1); }
+    static void changed_keys(add const& c, quorate::watch_keys& keys) {
+        if (c.amount == 13) throw std::runtime_error{"thirteen"};
+        keys.add(c.amount);
+    }
+};
+
+/// It has one watch of the total.
+struct desks_with_keys : desks_at_a_node {
+    desks_with_keys() : desks_at_a_node{false, keyed} {
+        watch(1, 0);
+        answer_reads();
+    }
+    /// Reports one entry, and returns how many queries that causes.
+    std::uint64_t queries_after(machine::command const& c,
+                                quorate::entry_kind kind = quorate::entry_kind::command) {
+        auto const bytes = quorate::encode_value(c);
+        quorate::bytes_view const payloads[] = {bytes};
+        auto run = driver::seal_run({.term = {1}, .index = {++applied}}, kind, payloads);
+        return queries_after({}, {{{1, 1}, {applied}}, {}, {std::move(run)}});
+    }
+    std::uint64_t queries_after(error_code const& ec, driver::applied_entries entries) {
+        auto const before = last_id;
+        std::exchange(changed, {})(ec, std::move(entries));
+        while (!changed) {
+            context.restart();
+            BOOST_REQUIRE(context.run() != 0);  // with the pause between rounds
+            complete_reads();
+        }
+        return last_id - before;
+    }
+
+    static constexpr machine_table keyed{.operations = {},
+                                         .types = {},
+                                         .answer = &answer_query<machine>,
+                                         .query_keys = &add_query_keys<keyed_tally>,
+                                         .changed_keys = &add_changed_keys<machine, keyed_tally>};
+};
+
 using outcomes = std::map<std::uint64_t, errc>;
 
 }  // namespace
@@ -162,7 +205,7 @@ BOOST_FIXTURE_TEST_CASE(a_watch_ends_when_its_answer_changes, desks_at_a_node) {
 BOOST_FIXTURE_TEST_CASE(watches_fail_at_a_node_that_is_cut_off, desks_at_a_node) {
     watch(1, 0);
     answer_reads();
-    std::exchange(changed, {})({}, {{1, 1}, {1}});
+    std::exchange(changed, {})({}, {{{1, 1}, {1}}, {}, {}});
     poll();
     BOOST_TEST(replies.empty());
     std::exchange(changed, {})(errc::no_leader, {});
@@ -280,7 +323,7 @@ BOOST_FIXTURE_TEST_CASE(a_watch_that_is_cancelled_in_a_round_stops_no_other, des
     watch(1, 0);
     watch(2, 0);
     answer_reads();
-    std::exchange(changed, {})({}, {{1, 1}, {++applied}});
+    std::exchange(changed, {})({}, {{{1, 1}, {++applied}}, {}, {}});
     poll();
     BOOST_TEST(reads.size() == 2U);
     watches->cancel(*client, 1);
@@ -339,6 +382,45 @@ BOOST_FIXTURE_TEST_CASE(the_requests_of_all_groups_share_one_limit, desks_at_a_h
     BOOST_TEST(reads.size() + other->reads.size() == limits.memory_bytes_max / 1024);
     answer_reads();
     BOOST_TEST((replies.at(0) == errc::ok && replies.at(199) == errc::queue_full));
+}
+
+// (rule: watches-miss-no-change)
+BOOST_FIXTURE_TEST_CASE(keys_spare_a_watch_only_if_all_changes_are_known, desks_with_keys) {
+    auto const in_session = [](std::int32_t amount) {
+        return quorate::once<tally::command>{{{1, 1}, 1}, 1, tally::add{amount}};
+    };
+    BOOST_TEST(queries_after(tally::add{2}) == 0U);
+    BOOST_TEST(queries_after(in_session(2)) == 0U);
+    BOOST_TEST(queries_after(quorate::open_session{}) == 0U);
+    BOOST_TEST(queries_after(tally::add{1}) == 1U);
+    BOOST_TEST(queries_after(in_session(1)) == 1U);
+    BOOST_TEST(queries_after(tally::reset{}) == 1U);  // it has no overload
+    BOOST_TEST(queries_after(tally::add{13}) == 1U);
+    BOOST_TEST(queries_after(tally::add{2}, quorate::entry_kind::configuration) == 1U);
+    ++applied;  // the node omits an entry
+    BOOST_TEST(queries_after(tally::add{2}) == 1U);
+    applied += 10;  // it has loaded a snapshot
+    BOOST_TEST(queries_after(errc::log_cut, driver::applied_entries{}) == 1U);
+    BOOST_TEST(queries_after(tally::add{2}) == 0U);
+}
+
+// (rule: watches-end-in-time)
+BOOST_FIXTURE_TEST_CASE(a_watch_gets_the_same_answer_at_its_deadline, desks_at_a_node) {
+    using namespace std::chrono_literals;
+    auto const now = std::chrono::steady_clock::now();
+    auto const query = query_bytes(tally::total{});
+    watch_message const m{tag_of(bytes_of(encoded<std::int64_t>(0))), bytes_of(query)};
+    watches->add(m, client, {1}, now);
+    watches->add(m, client, {2}, now + 1h);
+    watches->add(m, client, {3}, now + 2h);
+    answer_reads();
+    BOOST_TEST((replies == outcomes{{1, errc::ok}}));
+    watches->expire(now + 1h);
+    answer_reads();
+    BOOST_TEST((replies == outcomes{{1, errc::ok}, {2, errc::ok}}));
+    watches->cancel(*client);
+    watches->expire(now + 2h);
+    BOOST_TEST((replies.at(3) == errc::cancelled && reads.empty()));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

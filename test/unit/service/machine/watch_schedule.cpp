@@ -101,4 +101,38 @@ BOOST_AUTO_TEST_CASE(groups_share_one_slice_and_do_not_wait_long_for_a_stalled_o
     BOOST_TEST((pace.next_turn() <= start));
 }
 
+BOOST_AUTO_TEST_CASE(a_change_of_keys_asks_only_their_watches) {
+    watch_schedule s;
+    for (std::uint64_t id = 1; id <= 9000; ++id) {
+        s.set_keys(id, ids{id, id + 10'000});
+        s.unchanged(id, {1});
+    }
+    BOOST_TEST(s.next(start).await_change_after.value().value == 1U);
+    s.changed({2}, {20'000}, {2}, start);
+    BOOST_TEST(s.next(start + 5ms).await_change_after.value().value == 2U);
+    s.remove(8);
+    s.set_keys(9001, {});
+    s.set_keys(9002, ids(17, 1));
+    s.set_keys(9003, ids{1});
+    s.unchanged(9001, {2});
+    s.unchanged(9002, {2});
+    s.unchanged(9003, {1});  // (rule: watches-miss-no-change)
+    s.changed({3}, {7, 8, 10'007, 10'009}, {3}, start + 5ms);
+    BOOST_TEST(s.next(start + 5ms).ask == (ids{9003, 9002, 9001, 9, 7}));
+}
+
+BOOST_AUTO_TEST_CASE(changed_keys_that_lag_ask_all_watches_and_skip_ahead) {
+    watch_schedule s;
+    s.set_keys(1, ids{1});
+    s.unchanged(1, {1});
+    s.next(start);
+    s.changed({2}, {}, {900}, start);
+    BOOST_TEST(s.next(start + 1s).await_change_after.value().value == 2U);
+    s.changed({3}, {}, {950}, start + 1s);
+    BOOST_TEST(s.next(start + 1s).ask == ids{1});
+    s.answered(1, start + 1s);
+    s.unchanged(1, {950});
+    BOOST_TEST(s.next(start + 2s).await_change_after.value().value == 950U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

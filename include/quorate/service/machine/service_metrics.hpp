@@ -1,0 +1,199 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_MACHINE_SERVICE_METRICS_HPP
+#define QUORATE_SERVICE_MACHINE_SERVICE_METRICS_HPP
+
+#include <array>
+#include <atomic>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/observers/exposition.hpp>
+#include <quorate/service/http/port_meter.hpp>
+#include <quorate/service/machine/operation.hpp>
+#include <quorate/service/machine/responses.hpp>
+#include <quorate/service/machine/routes.hpp>
+#include <quorate/service/port/certificate_metrics.hpp>
+#include <quorate/service/stream/messages.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+/// The metrics of a server's port (doc/metrics.md). Labels come from the state machine's types,
+/// never from a request, so their number is fixed. The port's strand counts, and any thread may
+/// call `text`.
+class service_metrics {
+public:
+    using clock = std::chrono::steady_clock;
+    /// The indexes of the routes that every service has. Those of its own operations follow.
+    enum fixed_route : std::uint8_t { other, admin, ready, metrics, open, close };
+
+    /// `machine` has static lifetime.
+    explicit service_metrics(machine_operations const& machine) : machine_{machine} {
+        for (auto const* name :
+             {"other", "admin", "ready", "metrics", "sessions", "sessions/close"})
+            routes_.emplace_back().name = name;
+        for (auto const& c : machine.commands) add_route("commands", c);
+        for (auto const& q : machine.queries) add_route("queries", q);
+        for (auto const& q : machine.queries) add_route("watches", q);
+    }
+
+    /// The route of an HTTP request.
+    std::size_t route_of(machine_route const& route, bool is_watch) const {
+        using enum machine_route::kind;
+        if (route.is == open_session) return open;
+        if (route.is == close_session) return close;
+        if (route.is == set_session_limit) return admin;
+        if (!route.operation) return other;
+        if (route.is == command) return first_command + index_in(machine_.commands, route);
+        return (is_watch ? first_watch() : first_query()) + index_in(machine_.queries, route);
+    }
+    /// The route of a request on the stream.
+    std::size_t route_of(write_message const& m) const {
+        return route_in(machine_.commands, first_command, m.command);
+    }
+    std::size_t route_of(read_message const& m) const {
+        return route_in(machine_.queries, first_query(), m.query);
+    }
+    std::size_t route_of(watch_message const& m) const {
+        return route_in(machine_.queries, first_watch(), m.query);
+    }
+    static std::size_t route_of(close_session_message const&) { return close; }
+    template <frame_kind Kind>
+    static std::size_t route_of(empty_message<Kind>) {
+        return Kind == frame_kind::open_session ? open : other;
+    }
+
+    void count(std::size_t route, http_response const& r, clock::duration took) {
+        auto const has = [&](std::string_view field) { return r.body.find(field) != r.body.npos; };
+        if (r.status < 400 || (is_watch(route) && has(R"("error":"cancelled")")))
+            return add(route, outcome::ok, took);
+        add(route, has(R"("outcome":"unknown")") ? outcome::unknown : outcome_of(r.status), took);
+    }
+    void count(std::size_t route, reply_message const& r, clock::duration took) {
+        add(route, outcome_of(route, r), took);
+    }
+
+    std::string text() const {
+        observers::exposition out;
+        put_requests(out);
+        out.gauge("quorate_service_connections", "Open connections.", port.connections);
+        out.gauge("quorate_service_connections_limit", "The maximum number of connections.",
+                  connections_limit);
+        out.counter("quorate_service_refused_connections_total",
+                    "Connections that were refused because the port was full.",
+                    port.refused_connections.value());
+        out.gauge("quorate_service_watches", "Watches that are waiting.", watches);
+        out.gauge("quorate_service_watches_limit", "The maximum number of watches.", watches_limit);
+        out.gauge("quorate_service_sessions", "Open sessions; on a host, of its fullest group.",
+                  sessions);
+        out.gauge("quorate_service_sessions_limit", "The maximum number of those sessions.",
+                  sessions_limit);
+        out.counter("quorate_service_refused_sessions_total",
+                    "New sessions that were refused because their limit was reached.",
+                    refused_sessions.value());
+        out.gauge("quorate_service_start_time_seconds", "When the port was opened, in Unix time.",
+                  started_);
+        out.gauge("quorate_service_time_seconds", "This server's clock, in Unix time.",
+                  unix_time());
+        put_port_certificate(out, "client", certificate ? certificate() : certificate_status{});
+        return out.take();
+    }
+
+    port_meter port;
+    std::atomic<std::uint64_t> watches{0};
+    std::atomic<std::uint64_t> sessions{0};
+    std::atomic<std::uint64_t> sessions_limit{0};
+    observers::counter refused_sessions;
+    // These three are set before the port opens.
+    std::uint64_t connections_limit = 0;
+    std::uint64_t watches_limit = 0;
+    std::function<certificate_status()> certificate;
+
+private:
+    enum class outcome : std::uint8_t { ok, invalid, rejected, unknown };
+    static constexpr std::array<std::string_view, 4> outcome_names{"ok", "invalid", "rejected",
+                                                                   "unknown"};
+    static constexpr std::size_t first_command = close + 1;
+    using operations = std::span<machine_operation const>;
+
+    struct route_numbers {
+        std::string name;
+        std::array<observers::counter, outcome_names.size()> requests;
+        observers::time_histogram latency;
+    };
+
+    static std::uint64_t unix_time() {
+        auto const now = std::chrono::system_clock::now().time_since_epoch();
+        return static_cast<std::uint64_t>(std::chrono::floor<std::chrono::seconds>(now).count());
+    }
+    void add_route(std::string_view base, machine_operation const& o) {
+        routes_.emplace_back().name = codecs::concat({base, o.name.empty() ? "" : "/", o.name});
+    }
+    std::size_t first_query() const { return first_command + machine_.commands.size(); }
+    std::size_t first_watch() const { return first_query() + machine_.queries.size(); }
+    bool is_watch(std::size_t route) const { return first_watch() <= route; }
+    static std::size_t index_in(operations all, machine_route const& route) {
+        return static_cast<std::size_t>(route.operation - all.data());
+    }
+    /// An encoded variant has the number of its alternative after the codec's version.
+    static std::size_t route_in(operations all, std::size_t first, bytes_view encoded) {
+        if (encoded.empty() || all.empty()) return other;
+        if (all.front().name.empty()) return first;
+        auto const index =
+            encoded.size() < 2 ? all.size() : std::to_integer<std::size_t>(encoded[1]);
+        return index < all.size() ? first + index : std::size_t{other};
+    }
+
+    static outcome outcome_of(unsigned status) {
+        return status < 500 ? outcome::invalid : outcome::rejected;
+    }
+    outcome outcome_of(std::size_t route, reply_message const& r) const {
+        using enum session_outcome;
+        // A client ends a watch at its deadline by cancelling it.
+        if (r.error == errc::cancelled && is_watch(route)) return outcome::ok;
+        if (r.error == errc::outcome_unknown) return outcome::unknown;
+        if (r.error != errc::ok) return outcome_of(http_status_of(r.error));
+        if (r.outcome == executed || r.outcome == opened || r.outcome == given_up ||
+            (r.outcome == ended && route == close))
+            return outcome::ok;
+        if (r.outcome == ended || r.outcome == passed) return outcome::unknown;
+        return r.outcome == busy ? outcome::rejected : outcome::invalid;
+    }
+    void add(std::size_t route, outcome o, clock::duration took) {
+        routes_[route].requests[static_cast<std::size_t>(o)].add();
+        if (!is_watch(route)) routes_[route].latency.add(took);
+    }
+    void put_requests(observers::exposition& out) const {
+        out.begin("counter", "quorate_service_requests_total",
+                  "Requests that were answered, over HTTP or the C++ client's stream.");
+        for (auto const& r : routes_)
+            for (std::size_t o = 0; o < outcome_names.size(); ++o)
+                out.sample(r.requests[o].value(),
+                           {{"route", r.name}, {"outcome", outcome_names[o]}});
+        out.begin("histogram", "quorate_service_request_seconds",
+                  "The time from a request's arrival to its response, except for watches.");
+        for (std::size_t i = 0; i < first_watch(); ++i)
+            out.sample(routes_[i].latency, {{"route", routes_[i].name}});
+    }
+
+    machine_operations const& machine_;
+    std::deque<route_numbers> routes_;
+    std::uint64_t started_ = unix_time();
+};
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif
