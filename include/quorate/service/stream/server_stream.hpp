@@ -14,6 +14,7 @@
 #include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/machine/call_desk.hpp>
 #include <quorate/service/machine/refusals.hpp>
+#include <quorate/service/machine/service_metrics.hpp>
 #include <quorate/service/machine/watch_desk.hpp>
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/stream/conversation.hpp>
@@ -32,6 +33,7 @@ struct machine_desks {
     std::shared_ptr<client_memory> memory;
     std::shared_ptr<call_desk> calls;
     std::shared_ptr<watch_desk> watches;
+    std::shared_ptr<service_metrics> metrics;
 };
 
 /// Asks for the view of a group, and calls back on the port's strand, unless it returns an error.
@@ -56,6 +58,9 @@ public:
                     [this] { flush(); }} {}
 
     void start() {
+        conversation_->on_refusal = [this](errc why) {
+            desks_.metrics->count(service_metrics::other, error_reply(why, {}), {});
+        };
         // The connection calls nothing after `close`, whose function owns this object.
         connection_.upgrade(
             stream_protocol,
@@ -75,8 +80,13 @@ private:
 
     void run() {
         auto const has_room = [this](std::size_t bytes) { return may_add(bytes); };
+        auto const now = service_metrics::clock::now();
         while (auto const request = conversation_->next(has_room))
-            std::visit([&](auto const& m) { on(request->label, m); }, request->what);
+            std::visit(
+                [&, &to = request->label](auto const& m) {
+                    on({to.number, to.group, desks_.metrics->route_of(m), now}, m);
+                },
+                request->what);
         memory_.hold(conversation_->bytes());
     }
     void take(std::string& out, std::size_t bytes_max) {
@@ -149,11 +159,15 @@ private:
         if (is_write) results_.end_write(has_value ? std::optional{size} : std::nullopt);
         // The error of a write is never replaced, because it tells the outcome.
         if ((is_write && !has_value) || size <= result_forecast::small_bytes || may_add(size))
-            return conversation_->answer(request.label, reply, is_watch);
+            return answer(request.label, reply, is_watch);
         refuse(request.label, is_write ? dropped_result() : lack_of_memory(), is_watch);
     }
     void refuse(request_label const& label, failure const& why, bool is_watch = false) {
-        conversation_->answer(label, error_reply(why.code, why.text), is_watch);
+        answer(label, error_reply(why.code, why.text), is_watch);
+    }
+    void answer(request_label const& to, reply_message const& reply, bool is_watch) {
+        desks_.metrics->count(to.route, reply, service_metrics::clock::now() - to.received_at);
+        conversation_->answer(to, reply, is_watch);
     }
     void flush() {
         if (!conversation_ || !std::exchange(has_news_, false)) return;
