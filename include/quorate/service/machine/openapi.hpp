@@ -152,8 +152,12 @@ private:
              "The answer may be this many milliseconds old."},
             false);
         write_parameter({"unlike", "query", tag_schema(),
-                         "A tag of an earlier answer. The server waits, without a time limit, "
-                         "until the answer has another tag."},
+                         "A tag of an earlier answer. The server waits until the answer has "
+                         "another tag, or until the time limit of `Prefer` has passed."},
+                        false);
+        write_parameter({"Prefer", "header", R"({"type":"string","default":"wait=25"})",
+                         "`wait=SECONDS` is the time limit of a query with `unlike`. After that "
+                         "time, the answer may have the same tag."},
                         false);
         write_integers_field();
         out_.end_array();

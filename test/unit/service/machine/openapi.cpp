@@ -87,7 +87,7 @@ BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
     BOOST_TEST(keys(write.at("responses")) == common + "422 500 507 520 ");
     BOOST_TEST(keys(read.at("responses")) == common + "500 ");
     BOOST_TEST(parameters(write) == "Quorate-Session Quorate-Number Quorate-Integers ");
-    BOOST_TEST(parameters(read) == "at_least within unlike Quorate-Integers ");
+    BOOST_TEST(parameters(read) == "at_least within unlike Prefer Quorate-Integers ");
     BOOST_TEST(parameters(at(all, {"paths", "/v1/sessions/close", "post"})) == "Quorate-Session! ");
     BOOST_TEST(at(all, {"components", "securitySchemes", "bearer", "scheme"}) == "bearer");
     BOOST_TEST(at(all, {"paths", "/ready", "get", "security"}).as_array().empty());
