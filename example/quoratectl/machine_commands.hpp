@@ -169,10 +169,23 @@ inline ending query(options const& o, service_caller& caller, machine_request co
     while (o.own.contains("--watch") && result.code == exit_code::done) {
         print("quoratectl", ending_of(result), o.json);
         if (std::ferror(stdout) != 0) return fail(exit_code::refused, "cannot write the answer");
-        auto const tag = percent_encoded(text_in(result.last.value, "tag"));
-        result = caller.call(request.path + "?unlike=" + tag, request.body, repetition::watch);
+        auto const tag = text_in(result.last.value, "tag");
+        // The time limit is shorter than a try. Older servers ignore it, and stay silent.
+        while (result.code == exit_code::done && text_in(result.last.value, "tag") == tag)
+            result = caller.call(request.path + "?unlike=" + percent_encoded(tag), request.body,
+                                 repetition::watch, "Prefer: wait=7\r\n");
     }
     return ending_of(result);
+}
+
+inline ending limit_sessions(options const& o, credentials const& own, server_link const& link) {
+    auto const limit = o.words.size() == 2 ? service::parse_integer(o.words[1]) : std::nullopt;
+    if (!limit) return fail(exit_code::wrong_arguments, "limit-sessions takes one number");
+    auto const number = std::to_string(*limit);
+    auto e = ending_of(service_caller{o, own, link}.call(
+        "/v1/sessions/limit", R"({"limit":)" + number + "}", repetition::harmless));
+    if (e.code == exit_code::done) e.text = "the limit of sessions is now " + number;
+    return e;
 }
 
 inline ending run_machine_command(options const& o, credentials const& own,

@@ -57,6 +57,7 @@ Commands and queries of a service (JSON may be - for standard input, or @FILE; t
   propose NAME [JSON]         execute a command at most once, and print its result
   query NAME [JSON] [--at-least POSITION | --within MS] [--watch]
                               print the answer to a query; --watch also prints each new answer
+  limit-sessions N            set the maximum number of client sessions (at first 10000)
 Omit NAME if the command or query is not a variant. --json also prints the position.
 
 Hosts of many groups (GROUPS is like 7 or 1-3000,4000; HOST is an ID; add a new host to --at):
@@ -144,6 +145,7 @@ ending run_node_command(options const& o, credentials const& own, server_link co
     }
     if (o.is_command("query")) return run_machine_command(o, own, link);
     if (o.is_command("propose")) return with_outcome(run_machine_command(o, own, link), "applied");
+    if (o.is_command("limit-sessions")) return limit_sessions(o, own, link);
     auto e = run_command(o, link);
     if (o.is_command("plan")) return with_outcome(e, "planned");
     return is_change(o) ? with_outcome(e, "applied") : e;
