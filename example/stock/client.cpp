@@ -4,6 +4,7 @@
 // A client of the stock service. It compiles no node, and may link quorate::client.
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <charconv>
 #include <chrono>
@@ -42,6 +43,20 @@ std::uint32_t number(std::string const& text) {
     return value;
 }
 
+/// Waits until the count is not `last`. Throws if the cluster stays unreachable.
+asio::awaitable<std::uint64_t> next_count(quorate::client<stock>& shop, stock::left left,
+                                          std::uint64_t last) {
+    for (;;) {
+        quorate::error_code ec;
+        auto count = co_await shop.async_watch(left, last, std::chrono::seconds{20},
+                                               asio::redirect_error(use_awaitable, ec));
+        if (ec && ec != quorate::errc::timed_out) throw boost::system::system_error{ec};
+        // After a timeout, a read shows whether the cluster still answers.
+        if (ec) count = co_await shop.async_read(left, use_awaitable);
+        if (count != last) co_return count;
+    }
+}
+
 asio::awaitable<int> run(quorate::client_options options, std::vector<std::string> args) {
     quorate::client<stock> shop{co_await asio::this_coro::executor, options};
     auto const& verb = args[0];
@@ -57,7 +72,7 @@ asio::awaitable<int> run(quorate::client_options options, std::vector<std::strin
         stock::left const left{args[1]};
         std::uint64_t count = co_await shop.async_read(left, use_awaitable);
         while (std::cout << count << std::endl && verb == "watch")
-            count = co_await shop.async_watch(left, count, use_awaitable);
+            count = co_await next_count(shop, left, count);
     } else if (verb == "load" && args.size() <= 3) {
         std::chrono::seconds const time{args.size() > 1 ? number(args[1]) : 0};
         load writes{shop, args.size() > 2 ? number(args[2]) : 64};

@@ -65,7 +65,9 @@ class Client:
         answer = self._call(f"queries/{query}", fields)
         while True:
             yield answer["result"]
-            answer = self._call(f"queries/{query}?unlike={answer['tag']}", fields, is_watch=True)
+            tag = answer["tag"]
+            while answer["tag"] == tag:  # the time limit of the watch has passed
+                answer = self._call(f"queries/{query}?unlike={tag}", fields, is_watch=True)
 
     def close(self) -> None:
         """Frees the session. Otherwise the cluster ends it when it needs the room."""
@@ -79,8 +81,10 @@ class Client:
         """Repeats a request until it is answered. `once` makes that safe for a write."""
         give_up_at = time.monotonic() + self.patience
         may_have_run = False
+        # A watch answers before the timeout of _post. Older servers ignore this, and stay silent.
+        headers = {"Prefer": "wait=3"} if is_watch else once or {}
         while True:
-            status, answer = self._post(route, body, once or {})
+            status, answer = self._post(route, body, headers)
             if status == 200 and "result" in answer:
                 return answer
             # Only "rejected" proves that a try has failed: a proxy makes its own 503.

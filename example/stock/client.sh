@@ -26,7 +26,8 @@ answer=$(post queries/left '{"article": "nail"}')
 echo "$answer"
 
 write 2 take '{"article": "nail", "count": 2}'
-# A watch waits until the answer differs from the one with this tag. Here it already does.
-post "queries/left?unlike=$(echo "$answer" | field tag)" '{"article": "nail"}'
+# A watch waits until the answer differs from the one with this tag, but at most 20 seconds.
+# Here it already differs.
+post "queries/left?unlike=$(echo "$answer" | field tag)" '{"article": "nail"}' -H 'Prefer: wait=20'
 
 post sessions/close '{}' -H "$session" >/dev/null
