@@ -162,7 +162,7 @@ public:
             if (r.use != request_use::write) return enqueue(ready_, r.call);
             // (rule: unknown-needs-a-session)
             auto const* const why =
-                link ? "its server has not answered" : "its connection has ended";
+                link ? "the server has not answered" : "the connection has ended";
             if (!lost) lost = errors_of({errc::not_running, why}).unknown;
             end_call(r.call, lost);
         });
@@ -193,7 +193,7 @@ private:
     std::string timeout_line(std::string const& trouble) const {
         auto line = "the deadline has passed; " + trouble;
         if (last_rejection_ == errc::ok) return line;
-        return line + "; its last error: " + to_string(last_rejection_);
+        return line + "; the last error was: " + to_string(last_rejection_);
     }
 
     /// Calls that have ended stay in a queue until their turn, or until they are the majority.

@@ -33,7 +33,8 @@ public:
         pool_.end_each(time_.now(), [this](server_link const& link) -> std::optional<failure> {
             if (!link.view() || !router_.uses_sessions() || link.view()->has_sessions)
                 return std::nullopt;
-            return failure{errc::wrong_version, "it has no sessions, unlike an earlier server"};
+            return failure{errc::wrong_version,
+                           "the server has no sessions, unlike an earlier server; upgrade it"};
         });
     }
     /// Call it after the router has chosen.

@@ -87,7 +87,8 @@ private:
     }
     void on_found(transports::endpoints all, std::string const& error) {
         if (is_closed_) return;
-        if (all.empty()) return fail({errc::not_running, "its name does not resolve: " + error});
+        if (all.empty())
+            return fail({errc::not_running, "the host name does not resolve: " + error});
         endpoints_ = std::move(all);
         dial(0);
     }
@@ -146,7 +147,7 @@ private:
         owner_->step();
     }
 
-    static constexpr char const* eof = "it has closed the connection";
+    static constexpr char const* eof = "the server has closed the connection";
 
     boost::intrusive_ptr<Owner> owner_;
     link_id link_;

@@ -126,7 +126,7 @@ public:
     std::string trouble(link_pool& pool, group_id group) const {
         auto unreachable = pool.trouble();
         if (!pool.has_answering_link()) return unreachable;
-        auto line = codecs::concat({"no host has offered group ", group.value});
+        auto line = codecs::concat({"no host is serving group ", group.value});
         for (auto const& c : contacts_)
             if (auto const* link = pool.find(c.link);
                 link && c.error != errc::ok && !c.denied_since)

@@ -151,7 +151,8 @@ public:
             if (!link.view() && time.has_come(link.began() + connect_timeout_))
                 return failure{errc::not_running, "no answer within connect_timeout"};
             if (link.silent_since() && time.has_come(*link.silent_since() + silence_))
-                return failure{errc::not_running, "no answer to a ping"};
+                return failure{errc::not_running,
+                               "no answer to a ping; the server hangs or is unreachable"};
             return std::nullopt;
         });
     }

@@ -149,7 +149,7 @@ private:
     static constexpr char const* parent_closed_text =
         "the parent client is closed; keep it as long as the clients of its groups";
     static constexpr char const* reserved_text =
-        "the group numbers 0 and 2^64 - 1 are reserved; for single nodes use the client itself";
+        "the group numbers 0 and 2^64 - 1 are reserved; call for_group only for groups of hosts";
 
     static hello_message hello_of(interface_types const& t) {
         return {{t.commands.begin(), t.commands.end()},
@@ -235,7 +235,10 @@ private:
         return true;
     }
     void end_as_corrupt(server_link const& link, instant now) {
-        lost(link.id(), {errc::frame_corrupt, "it sent a malformed frame"}, now);
+        lost(link.id(),
+             {errc::frame_corrupt,
+              "the server sent a malformed frame; check the address and any proxy"},
+             now);
     }
     /// Frees the place of a request in its stream. Returns its client, or null if that is gone.
     client_state* take_answered(server_link& link, std::uint64_t number) {

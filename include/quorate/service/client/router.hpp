@@ -125,11 +125,11 @@ public:
             return current_ == 0 ? pool.find(one.link) != nullptr : one.link == current_;
         });
         if (o == offers_.end()) return {};
-        return pool.find(o->link)->address().text + (!o->cluster  ? ": it belongs to no cluster yet"
-                                                     : !o->leader ? ": it knows no leader"
-                                                     : !o->is_ready
-                                                         ? ": it is not ready"
-                                                         : ": it is ready, but gave no result");
+        return pool.find(o->link)->address().text +
+               (!o->cluster    ? ": the server is not a member of a cluster yet"
+                : !o->leader   ? ": the server knows no leader; check that a quorum is running"
+                : !o->is_ready ? ": the server is not ready; its /ready route has the reason"
+                               : ": the server is ready, but gave no result");
     }
 
 private:

@@ -70,12 +70,14 @@ public:
     failure accept(server_address const& at, view_message const& view) {
         auto const check = book_.check(at, view.node, view.cluster);
         if (check == server_check::other_cluster)
-            return {errc::wrong_cluster,
-                    "it belongs to another cluster than the first server that answered: correct "
-                    "the addresses, or after a restore make a new client"};
+            return {
+                errc::wrong_cluster,
+                "the server belongs to another cluster than the first one that answered: correct "
+                "the addresses, or after a restore make a new client"};
         if (check == server_check::other_node)
             return {errc::wrong_identity,
-                    codecs::concat({"it is node ", view.node.value, ", not ", at.node.value})};
+                    codecs::concat({"the server at this address is node ", view.node.value,
+                                    ", not ", at.node.value})};
         if (auto* const e = find(at)) {
             e->answered = view.node;
             e->why = {};

@@ -66,12 +66,15 @@ inline failure refusal_of(std::int64_t status, std::string_view body) {
         auto const line = server_line(e, text.empty() ? otherwise : text);
         return failure{e, codecs::concat({"HTTP ", status, ": ", line})};
     };
-    if (status == 401) return with(errc::not_authenticated, "give a token of its access file");
+    if (status == 401)
+        return with(errc::not_authenticated, "give a token from the server's access file");
     if (status == 403) return with(errc::access_denied, "");
     if (status == 408 || status == 429 || 500 <= status)
-        return with(errc::not_running, "it accepts no client now");
-    auto wrong = with(errc::wrong_version, "it serves no stream");
-    wrong.text += " (is this the client port of a quorate server?)";
+        return with(errc::not_running, "the server, or its proxy, is not accepting clients now");
+    auto wrong = with(errc::wrong_version, "the server did not open a stream");
+    wrong.text +=
+        " (is this the client port of a quorate server? A proxy must pass on the Upgrade header "
+        "field)";
     return wrong;
 }
 
@@ -82,8 +85,8 @@ inline std::optional<upgrade_answer> parse_upgrade(std::string_view bytes) {
     constexpr std::string_view version = "HTTP/1.";
     auto const no_http = [] {
         return upgrade_answer{{errc::frame_corrupt,
-                               "it does not answer in HTTP: give the client port of a quorate "
-                               "server, and use TLS if it does"}};
+                               "the server does not answer in HTTP: give the client port of a "
+                               "quorate server, and set the option tls if that port has TLS"}};
     };
     if (!version.starts_with(bytes.substr(0, version.size()))) return no_http();
     auto const end = bytes.substr(0, part_bytes_max).find("\r\n\r\n");

@@ -360,7 +360,7 @@ BOOST_AUTO_TEST_CASE(the_end_of_a_short_election_is_noticed_soon) {
 BOOST_AUTO_TEST_CASE(a_server_without_a_cluster_gets_no_request) {
     rig r{{.servers = {"a:1"}}};
     r.a.cluster = {};
-    BOOST_TEST(mentions(r.end_of(r.write("w", 1s), 1s), "a:1: it belongs to no cluster"));
+    BOOST_TEST(mentions(r.end_of(r.write("w", 1s), 1s), "a:1: the server is not a member"));
     r.a.cluster = our_cluster;
     BOOST_TEST(!r.end_of(r.write("w"), 100ms));
 }
