@@ -12,22 +12,23 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.job }}: nobody leads, so clients can neither read nor write"
+          summary: "{{ $labels.job }}: there is no leader, so clients can neither read nor write"
       - alert: QuorateNodeDown
         expr: >
           up{job=~"quorate.*"} == 0
           or changes(process_start_time_seconds{job=~"quorate.*"}[10m]) > 2
+          or changes(quorate_service_start_time_seconds[10m]) > 2
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer, or restarts again and again"
+          summary: "{{ $labels.instance }} is down, or keeps restarting"
       # It runs without its cluster: it has stopped by itself, lost its disk, or reaches nobody.
       - alert: QuorateNodeAlone
         expr: quorate_leader_id == 0 and on (job) max by (job) (quorate_leader_id) > 0
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} takes no part in its cluster; its status says why"
+          summary: "{{ $labels.instance }} is cut off from its cluster; run quoratectl status"
       - alert: QuorateStalled
         expr: quorate_stalled == 1
         for: 1m
@@ -40,12 +41,15 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: its nodes belong to different clusters"
       - alert: QuorateClientsGetErrors
-        # The range is shorter than "for": what is over wakes nobody.
-        expr: sum by (job, instance) (rate(quorate_kv_failures_total[2m])) > 0
+        # The range is shorter than "for", so a short burst of errors pages nobody.
+        expr: >
+          sum by (job, instance) (rate(quorate_service_requests_total{outcome=~"rejected|unknown",
+            route=~"(commands|queries|sessions).*"}[2m])) > 0
+          or sum by (job, instance) (rate(quorate_kv_failures_total[2m])) > 0
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }}: commands of clients have been failing for minutes"
+          summary: "{{ $labels.instance }}: client requests have been failing for minutes"
       - alert: QuorateManyElections
         # To restart five nodes takes up to five. A host counts the elections of all its groups.
         expr: >
@@ -53,14 +57,14 @@ groups:
           unless on (job) quorate_host_groups
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.job }}: leaders change again and again"
+          summary: "{{ $labels.job }}: the leader keeps changing; check the disks and the network"
       - alert: QuorateSlowDisk
         expr: >
           histogram_quantile(0.99, rate(quorate_disk_call_seconds_bucket{call="sync"}[5m])) > 0.1
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: of 100 syncs one takes {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: the 99th percentile of disk syncs is {{ $value | humanizeDuration }}"
       - alert: QuorateNodeLags
         expr: >
           max by (job) (quorate_commit_index) - on (job) group_right () quorate_applied_index
@@ -74,14 +78,16 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has lost a part of its log, and no vote until it is back"
+          summary: "{{ $labels.instance }} is repairing its log, and cannot vote"
       - alert: QuorateStatesDiffer
         expr: increase(quorate_states_differ_total[1h]) > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} saw that members have different states: its log names them"
+          summary: "{{ $labels.instance }} found members with different states; see its log"
       - alert: QuorateCertificateExpires
-        expr: quorate_certificate_needs_renewal == 1 or quorate_kv_certificate_needs_renewal == 1
+        expr: >
+          quorate_certificate_needs_renewal == 1 or quorate_port_certificate_needs_renewal == 1
+          or quorate_kv_certificate_needs_renewal == 1
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires soon, or has expired"
@@ -95,20 +101,35 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} makes or gets no snapshot, so its log grows"
+          summary: "{{ $labels.instance }} cannot save or receive a snapshot, so its log grows"
       - alert: QuorateClientsRefused
-        expr: increase(quorate_kv_refused_connections_total[5m]) > 0
+        expr: >
+          increase(quorate_service_refused_connections_total[5m]) > 0
+          or increase(quorate_kv_refused_connections_total[5m]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has as many clients as it may, and refuses others"
+          summary: "{{ $labels.instance }} has reached its connection limit, and refuses clients"
+      - alert: QuorateWatchesNearLimit
+        expr: quorate_service_watches > 0.9 * quorate_service_watches_limit
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} watches, which is near its limit"
+      - alert: QuorateSessionsRefused
+        expr: increase(quorate_service_refused_sessions_total[5m]) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} refuses new sessions; run quoratectl limit-sessions"
       - alert: QuorateClockAhead
-        expr: max by (job) (quorate_kv_time_seconds) - time() > 5
+        expr: max by (job) (quorate_kv_time_seconds or quorate_service_time_seconds) - time() > 5
         for: 5m
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: a clock is or was {{ $value | humanizeDuration }} ahead"
       - alert: QuorateClockWrong
-        expr: quorate_kv_clock_differs_seconds > 5
+        expr: >
+          abs(quorate_service_time_seconds - timestamp(quorate_service_time_seconds)) > 5
+          or quorate_kv_clock_differs_seconds > 5
         for: 5m
         labels: {severity: ticket}
         annotations:
@@ -129,9 +150,9 @@ groups:
         expr: quorate_host_disk_hung == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} cannot sync its log, so it keeps its links down"
+          summary: "{{ $labels.instance }} cannot sync its log, so it has disconnected from the other hosts"
       - alert: QuorateHostFull
         expr: quorate_host_full == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} is full, so it takes no more writes"
+          summary: "{{ $labels.instance }} is full, so it rejects writes"

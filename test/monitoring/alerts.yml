@@ -45,7 +45,29 @@ tests:
       - {series: 'quorate_kv_time_seconds{job="quorate", instance="b"}', values: '0x30'}
       - series: 'quorate_kv_clock_differs_seconds{job="quorate", instance="a"}'
         values: '1x30'
+      - series: 'quorate_service_start_time_seconds{job="quorate", instance="a"}'
+        values: '1x10 600x20'
+      - series: 'quorate_service_requests_total{route="commands/add", outcome="invalid"}'
+        values: '0+9x30'
+      - series: 'quorate_service_requests_total{route="ready", outcome="rejected"}'
+        values: '0+9x30'
+      - series: 'quorate_service_requests_total{route="commands/add", outcome="unknown"}'
+        values: '0x13 7x17'
+      - series: 'quorate_service_refused_connections_total{job="quorate", instance="a"}'
+        values: '9x30'
+      - series: 'quorate_service_refused_sessions_total{job="quorate", instance="a"}'
+        values: '9x30'
+      - series: 'quorate_service_watches{job="quorate", instance="a"}'
+        values: '80x30'
+      - series: 'quorate_service_watches_limit{job="quorate", instance="a"}'
+        values: '100x30'
+      - series: 'quorate_service_time_seconds{job="quorate", instance="c"}'
+        values: '0+60x30'
+      - series: 'quorate_port_certificate_needs_renewal{job="quorate", instance="a", port="client"}'
+        values: '0x30'
     alert_rule_test:
+      - {eval_time: 29m, alertname: QuorateWatchesNearLimit}
+      - {eval_time: 29m, alertname: QuorateSessionsRefused}
       - {eval_time: 29m, alertname: QuorateNoLeader}
       - {eval_time: 29m, alertname: QuorateNodeDown}
       - {eval_time: 29m, alertname: QuorateNodeAlone}
@@ -95,25 +117,56 @@ tests:
       - {series: 'quorate_kv_time_seconds{job="quorate", instance="r"}', values: '3600+60x30'}
       - series: 'quorate_kv_clock_differs_seconds{job="quorate", instance="s"}'
         values: '60x30'
+      - series: 'quorate_service_start_time_seconds{job="quorate", instance="t"}'
+        values: '0+60x30'
+      - series: 'quorate_service_requests_total{instance="t", route="sessions", outcome="rejected"}'
+        values: '0+9x30'
+      - series: 'quorate_service_refused_connections_total{job="quorate", instance="t"}'
+        values: '0+1x30'
+      - series: 'quorate_service_refused_sessions_total{job="quorate", instance="t"}'
+        values: '0+1x30'
+      - series: 'quorate_service_watches{job="quorate", instance="t"}'
+        values: '95x30'
+      - series: 'quorate_service_watches_limit{job="quorate", instance="t"}'
+        values: '100x30'
+      - series: 'quorate_service_time_seconds{job="quorate-1", instance="t"}'
+        values: '120+60x30'
+      - series: 'quorate_port_certificate_needs_renewal{job="quorate", instance="t", port="client"}'
+        values: '1x30'
     alert_rule_test:
+      - eval_time: 29m
+        alertname: QuorateWatchesNearLimit
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: ticket}
+            exp_annotations:
+              summary: "t has 95 watches, which is near its limit"
+      - eval_time: 29m
+        alertname: QuorateSessionsRefused
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: page}
+            exp_annotations:
+              summary: "t refuses new sessions; run quoratectl limit-sessions"
       - eval_time: 29m
         alertname: QuorateNoLeader
         exp_alerts:
           - exp_labels: {job: quorate-1, severity: page}
             exp_annotations:
-              summary: "quorate-1: nobody leads, so clients can neither read nor write"
+              summary: "quorate-1: there is no leader, so clients can neither read nor write"
       - eval_time: 29m
         alertname: QuorateNodeDown
         exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: page}
+            exp_annotations:
+              summary: "t is down, or keeps restarting"
           - exp_labels: {job: quorate, instance: b, severity: page}
-            exp_annotations: {summary: "b does not answer, or restarts again and again"}
+            exp_annotations: {summary: "b is down, or keeps restarting"}
           - exp_labels: {job: quorate, instance: q, severity: page}
-            exp_annotations: {summary: "q does not answer, or restarts again and again"}
+            exp_annotations: {summary: "q is down, or keeps restarting"}
       - eval_time: 29m
         alertname: QuorateNodeAlone
         exp_alerts:
           - exp_labels: {job: quorate, instance: c, severity: page}
-            exp_annotations: {summary: "c takes no part in its cluster; its status says why"}
+            exp_annotations: {summary: "c is cut off from its cluster; run quoratectl status"}
       - eval_time: 29m
         alertname: QuorateStalled
         exp_alerts:
@@ -127,18 +180,21 @@ tests:
       - eval_time: 29m
         alertname: QuorateClientsGetErrors
         exp_alerts:
+          - exp_labels: {instance: t, severity: page}
+            exp_annotations:
+              summary: "t: client requests have been failing for minutes"
           - exp_labels: {job: quorate, instance: g, severity: page}
-            exp_annotations: {summary: "g: commands of clients have been failing for minutes"}
+            exp_annotations: {summary: "g: client requests have been failing for minutes"}
       - eval_time: 29m
         alertname: QuorateManyElections
         exp_alerts:
           - exp_labels: {job: quorate, severity: ticket}
-            exp_annotations: {summary: "quorate: leaders change again and again"}
+            exp_annotations: {summary: "quorate: the leader keeps changing; check the disks and the network"}
       - eval_time: 29m
         alertname: QuorateSlowDisk
         exp_alerts:
           - exp_labels: {instance: i, call: sync, severity: ticket}
-            exp_annotations: {summary: "i: of 100 syncs one takes 296ms"}
+            exp_annotations: {summary: "i: the 99th percentile of disk syncs is 296ms"}
       - eval_time: 29m
         alertname: QuorateNodeLags
         exp_alerts:
@@ -148,16 +204,19 @@ tests:
         alertname: QuorateRepairs
         exp_alerts:
           - exp_labels: {job: quorate, instance: l, severity: ticket}
-            exp_annotations: {summary: "l has lost a part of its log, and no vote until it is back"}
+            exp_annotations: {summary: "l is repairing its log, and cannot vote"}
       - eval_time: 29m
         alertname: QuorateStatesDiffer
         exp_alerts:
           - exp_labels: {job: quorate, instance: l, severity: page}
             exp_annotations:
-              summary: "l saw that members have different states: its log names them"
+              summary: "l found members with different states; see its log"
       - eval_time: 29m
         alertname: QuorateCertificateExpires
         exp_alerts:
+          - exp_labels: {job: quorate, instance: t, port: client, severity: ticket}
+            exp_annotations:
+              summary: "t: its certificate expires soon, or has expired"
           - exp_labels: {job: quorate, instance: o, severity: ticket}
             exp_annotations: {summary: "o: its certificate expires soon, or has expired"}
           - exp_labels: {job: quorate, instance: p, severity: ticket}
@@ -166,20 +225,29 @@ tests:
         alertname: QuorateSnapshotFails
         exp_alerts:
           - exp_labels: {job: quorate, instance: m, severity: ticket}
-            exp_annotations: {summary: "m makes or gets no snapshot, so its log grows"}
+            exp_annotations: {summary: "m cannot save or receive a snapshot, so its log grows"}
       - eval_time: 29m
         alertname: QuorateClientsRefused
         exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: ticket}
+            exp_annotations:
+              summary: "t has reached its connection limit, and refuses clients"
           - exp_labels: {job: quorate, instance: n, severity: ticket}
-            exp_annotations: {summary: "n has as many clients as it may, and refuses others"}
+            exp_annotations: {summary: "n has reached its connection limit, and refuses clients"}
       - eval_time: 29m
         alertname: QuorateClockAhead
         exp_alerts:
+          - exp_labels: {job: quorate-1, severity: ticket}
+            exp_annotations:
+              summary: "quorate-1: a clock is or was 2m 0s ahead"
           - exp_labels: {job: quorate, severity: ticket}
             exp_annotations: {summary: "quorate: a clock is or was 1h 0m 0s ahead"}
       - eval_time: 29m
         alertname: QuorateClockWrong
         exp_alerts:
+          - exp_labels: {job: quorate-1, instance: t, severity: ticket}
+            exp_annotations:
+              summary: "t: its clock is 2m 0s ahead or behind"
           - exp_labels: {job: quorate, instance: s, severity: ticket}
             exp_annotations: {summary: "s: its clock is 1m 0s ahead or behind"}
   - name: a disk runs low
@@ -215,7 +283,7 @@ tests:
         alertname: QuorateHostDiskHung
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
-            exp_annotations: {summary: "a cannot sync its log, so it keeps its links down"}
+            exp_annotations: {summary: "a cannot sync its log, so it has disconnected from the other hosts"}
       - eval_time: 15m
         alertname: QuorateGroupsInTrouble
         exp_alerts:
@@ -230,4 +298,4 @@ tests:
         alertname: QuorateHostFull
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
-            exp_annotations: {summary: "a is full, so it takes no more writes"}
+            exp_annotations: {summary: "a is full, so it rejects writes"}

@@ -2,9 +2,11 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // What a server tells monitors: over HTTP, in its trace, and to `kv_ctl top`.
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <quorate/observers/host_metrics.hpp>
+#include <quorate/service/machine/service_metrics.hpp>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -50,7 +52,8 @@ std::string missing(std::string file, std::string const& scrape) {
         std::istringstream labels{file.substr(end + 1, file.find('}', end) - end - 1)};
         for (std::string label; std::getline(labels >> std::ws, label, ',');) {
             if (label.starts_with("job=")) continue;  // Prometheus adds it
-            if (auto const is_not = label.find("!="); is_not != label.npos)
+            if (auto const is_not = std::min(label.find("!="), label.find("=~"));
+                is_not != label.npos)
                 label = label.substr(0, is_not) + "=\"";
             if (!has_sample(scrape, name, label)) out += name + " " + label + "\n";
         }
@@ -87,8 +90,12 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
     has("quorate_kv_clients 1");
     BOOST_TEST(scrape.find("\nprocess_start_time_seconds ") != scrape.npos);
     quorate::observers::exposition of_host;
-    quorate::observers::put_host(of_host, {});
-    auto const all = scrape + of_host.take();
+    quorate::host_status linked;
+    linked.links.emplace_back();
+    quorate::observers::put_host(of_host, linked);
+    static constexpr quorate::service::machine_operations any_service;
+    auto const all =
+        scrape + of_host.take() + quorate::service::service_metrics{any_service}.text();
     for (auto const* file : {"dashboard.json", "alerts.yml"}) {
         auto const text = file_text(std::string{QUORATE_TEST_DIR "/../doc/monitoring/"} + file);
         BOOST_TEST(text.find("quorate_leader_id") != text.npos);
