@@ -22,6 +22,7 @@
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/http/options.hpp>
+#include <quorate/service/http/port_meter.hpp>
 #include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/client_memory.hpp>
@@ -89,6 +90,7 @@ struct http_service {
     /// The budget for bodies and responses. Null if the limits keep those small.
     std::shared_ptr<client_memory> memory{};
     unsigned unknown_status = unknown_outcome_status;  ///< is sent for an unknown outcome
+    std::shared_ptr<port_meter> meter{};               ///< null if nothing is counted
 };
 
 /// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
@@ -112,6 +114,7 @@ public:
           conversation_{service.limits, service.style},
           deadline_{clock::now() + service.limits.head_time} {
         if (service.memory) memory_.emplace(service.memory);
+        if (service.meter) start_metering(*service.meter);
     }
 
     void start() { advance(); }
@@ -184,6 +187,13 @@ private:
     static constexpr int reads_at_once = 16;
     static constexpr std::size_t kept_bytes_max = 16U << 10U;  ///< of an idle output buffer
 
+    void start_metering(port_meter& meter) {
+        ++meter.connections;
+        conversation_.on_response = [this, &meter](auto const& head, auto const& response) {
+            auto const now = clock::now();
+            meter.answered(head, response, now - std::exchange(asked_at_, {}).value_or(now));
+        };
+    }
     bool is_still_admitted() const {
         return conversation_.is_confirmed_by(service_.judge(conversation_.head(), client_));
     }
@@ -253,6 +263,7 @@ private:
         service_.run(std::move(*request), client_, http_responder{weak_from_this()});
     }
     http_verdict admit(http_head const& head) {
+        if (service_.meter) asked_at_ = clock::now();
         if (stream_.tls()) client_.certificate_names = stream_.tls()->client_names();
         auto verdict = service_.judge(head, client_);
         is_.known = is_.known || verdict.may != right::none;
@@ -376,6 +387,7 @@ private:
         report_change();
         if (std::exchange(is_.closed, true)) return;
         end_long_request();
+        if (service_.meter) --service_.meter->connections;
         conversation_.discard();
         memory_.reset();
         if (upgrade_) upgrade_->close();
@@ -392,7 +404,8 @@ private:
     std::optional<memory_share> memory_;
     body_source source_;  ///< of the body that is being sent
     std::uint64_t source_left_ = 0;
-    std::size_t body_bytes_ = 0;  ///< reserved for the body that is arriving
+    std::optional<clock::time_point> asked_at_;  ///< of the request in progress, if it is metered
+    std::size_t body_bytes_ = 0;                 ///< reserved for the body that is arriving
     clock::time_point check_client_at_{};
     clock::time_point deadline_;  ///< for what the connection waits for now
     struct {

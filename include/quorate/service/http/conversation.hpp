@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/service/http/chunked_body.hpp>
@@ -148,6 +149,9 @@ public:
         if (output_.empty() && output_.capacity() > limits_.head_bytes_max) output_.shrink_to_fit();
     }
 
+    /// Optional. Called for each response that is written, including refusals.
+    std::function<void(http_head const&, http_response const&)> on_response;
+
 private:
     /// True if a head was read.
     bool read_head() {
@@ -231,6 +235,7 @@ private:
         output_ += head_text(r, continues, std::chrono::system_clock::now(), fields_);
         if (has_body) output_ += r.body;
         ++responses_;
+        if (on_response) on_response(head, r);
         phase_ = continues ? phase::idle : phase::ended;
         return has_body && r.source && r.source_size != 0;
     }

@@ -81,7 +81,10 @@ private:
         socket.set_option(boost::asio::ip::tcp::no_delay{true}, ignored);
         auto const c =
             std::make_shared<http_connection>(std::move(socket), service_, handshakes_, usage_);
-        if (!make_room(*c)) return;
+        if (!make_room(*c)) {
+            if (service_.meter) service_.meter->refused_connections.add();
+            return;
+        }
         connections_.insert(connections_.end(), c);
         c->start();
         if (!std::exchange(is_timing_, true)) check_times_later();
