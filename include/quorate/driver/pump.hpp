@@ -280,7 +280,8 @@ private:
             disk_.begin_write(w.number);
             codecs::match(w.what, [&](auto const& what) { stage(what, entries); });
         }
-        for (auto& m : effects.messages) network_.send(parcel{std::move(m), {}, {}});
+        for (auto& m : effects.messages)
+            if (!waiters_.holds_back(m, *raft_)) network_.send(parcel{std::move(m), {}, {}});
         // What stays here was sent in part: the rest may go at once (replicate).
         auto& loads = effects.loads;
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),

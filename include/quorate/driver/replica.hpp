@@ -136,6 +136,7 @@ public:
 
         // 6. The state machine, and the answers that it gave.
         bool const has_more_to_apply = use_machine(engine);
+        if (is_open() && pump_.works()) waiters_.writes->advance_drain(*pump_.raft(), network_);
         send();
 
         // 7. Operators' calls, the status, and the end of the node if it has come.

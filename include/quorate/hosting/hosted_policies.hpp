@@ -117,7 +117,8 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
             .snapshot_bytes_per_second = o.node.snapshot_bytes_per_second,
             .forward_timeout = o.node.forward_timeout,
             .leader_wait = o.node.leader_wait,
-            .addresses = o.addresses};
+            .addresses = o.addresses,
+            .drain_before_transfer = o.node.drain_before_transfer};
 }
 
 }  // namespace quorate::inline v1::hosting

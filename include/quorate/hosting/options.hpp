@@ -32,6 +32,7 @@ struct group_options {
     duration forward_timeout = std::chrono::seconds{5};
     /// Not zero by default: a group without a leader may hold its election only once it is called.
     duration leader_wait = std::chrono::seconds{5};
+    bool drain_before_transfer = false;
 };
 
 /// What a `host` is constructed with.

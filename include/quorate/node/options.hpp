@@ -122,6 +122,10 @@ struct node_options {
     /// Make it larger than the writes of half a second.
     /// 0: the disk is not measured, and the node stops when it is full.
     std::uint64_t disk_reserve_bytes = 256U << 20U;
+    /// Before this node transfers its leadership, as in `async_stop`, it lets the writes in flight
+    /// at all members complete, for up to half an election timeout. New writes at followers wait
+    /// for the next leader. Otherwise a transfer ends writes with outcome_unknown.
+    bool drain_before_transfer = false;
 };
 
 /// A failure (option_invalid) that names the option which is out of its bounds, or success. The

@@ -130,6 +130,8 @@ public:
     void on_parcel(parcel&& p, Raft const& raft) {
         if (std::holds_alternative<messages::forward>(p.message.body))
             writes->on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
+        else if (std::get<messages::forward_reply>(p.message.body).number == 0)
+            writes->drain().receive(p.message, raft, now_);
         else writes->on_forward_reply(p, raft.start(), machine_.seen());
     }
     /// Notes whether the sender's disk is full.
@@ -173,6 +175,12 @@ public:
 
     // ---- from the pump
 
+    /// Whether this message of the core has to wait for the writes in flight. It is kept then.
+    template <class Raft>
+    bool holds_back(message const& m, Raft const& raft) {
+        return std::holds_alternative<messages::timeout_now>(m.body) &&
+               options_.drain_before_transfer && writes->drain().hold(m, raft, network_);
+    }
     /// The core's answer to the reads of a token. A follower with a full disk may never get the
     /// entries after `last`, so it sends the readers to another node.
     void released(core::read_released r, log_index last) {

@@ -15,6 +15,7 @@
 #include <quorate/driver/waiters/forwarding.hpp>
 #include <quorate/driver/waiters/leader_queue.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
+#include <quorate/driver/waiters/transfer_drain.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/message.hpp>
@@ -53,7 +54,12 @@ public:
     /// Whether no write is pending.
     bool empty() const {
         return !has_proposals() && sent_.empty() && queue_.empty() && unplaced_.empty() &&
-               arrived_.empty();
+               arrived_.empty() && drain_.empty(queue_.now());
+    }
+    transfer_drain& drain() { return drain_; }
+    template <class Raft, class Endpoint>
+    void advance_drain(Raft const& raft, Endpoint& endpoint) {
+        drain_.advance(has_proposals() || !sent_.empty(), raft, queue_.now(), endpoint);
     }
     void begin_batch(instant now) { queue_.begin_batch(now); }
 
@@ -200,6 +206,10 @@ public:
                 refuse(own, w, to ? errc::queue_full : errc::no_leader);
                 continue;
             }
+            if (drain_.is_paused(queue_.now())) {
+                await_successor(own, w, succeeded);
+                continue;
+            }
             auto const command = shared_bytes::copy_of(command_of(own, w));
             parcel p{{raft.self(), to, raft.current_term(), raft.start(),
                       messages::forward{sent_.next_number()}},
@@ -261,13 +271,14 @@ public:
     /// The connection with the leader broke, or it does not lead any more.
     void lose_leader(error_code const& unknown = errc::outcome_unknown) {
         sent_.end_all(budget_, unknown);
+        drain_.resume();
     }
     void expire(instant now) {
         sent_.expire(now, budget_);
         for (auto& write : queue_.expired()) write.end(budget_, errc::no_leader);
     }
     instant deadline() const {
-        auto first = std::min(sent_.deadline(), queue_.deadline());
+        auto first = std::min({sent_.deadline(), queue_.deadline(), drain_.deadline()});
         for (auto const& w : unplaced_)
             if (w.token == 0) first = std::min(first, w.ask_at);
         return first;
@@ -393,6 +404,7 @@ private:
     forwarded_writes sent_;
     leader_queue<kept_write> queue_;
     forward_notes& notes_;
+    transfer_drain drain_;
     std::vector<unplaced_write> unplaced_;
     std::vector<arrival> arrived_;      ///< forwarded to this leader, not appended yet
     due_handlers applied_;              ///< of the last turn, for callers here

@@ -49,6 +49,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
         n.transport.mode = o.peer_tls.certificate.empty() ? mode::plain : with_tls;
     }
     n.disk = disk;
+    n.drain_before_transfer = true;
     n.nobody_else = o.nobody_else;
     for (auto const& m : o.peers) n.addresses[m.id] = m.address;
     return n;
