@@ -82,10 +82,10 @@ public:
 private:
     template <class Raft>
     static parcel notice(Raft const& raft, member_id to, errc what) {
-        return {{raft.self(), to, raft.current_term(), raft.start(),
-                 messages::forward_reply{0, what}},
-                {},
-                {}};
+        return {
+            {raft.self(), to, raft.current_term(), raft.start(), messages::forward_reply{0, what}},
+            {},
+            {}};
     }
     template <class Raft, class Endpoint>
     void ask_members(Raft const& raft, Endpoint& endpoint) {
