@@ -114,7 +114,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: its clock is {{ $value | humanizeDuration }} ahead or behind"
       - alert: QuorateGroupsInTrouble
-        expr: quorate_host_groups_in_trouble{trouble!="degraded"} > 0
+        expr: quorate_host_groups_in_trouble{trouble!~"degraded|lagging"} > 0
         for: 5m
         labels: {severity: page}
         annotations:
@@ -125,6 +125,12 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value }} groups with a missing replica or an old address"
+      - alert: QuorateGroupsLagging
+        expr: quorate_host_groups_in_trouble{trouble="lagging"} > 0
+        for: 30m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value }} replicas that have not caught up"
       - alert: QuorateHostDiskHung
         expr: quorate_host_disk_hung == 1
         labels: {severity: page}

@@ -202,6 +202,8 @@ tests:
         values: 0 0 0 0 0 0 900 900 0 3+0x20
       - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="degraded"}'
         values: 2+0x29
+      - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="lagging"}'
+        values: 4+0x39
       - series: 'quorate_host_disk_hung{job="quorate", instance="a"}'
         values: 0+0x9 1+0x9
       - series: 'quorate_host_full{job="quorate", instance="a"}'
@@ -209,6 +211,12 @@ tests:
     alert_rule_test:
       - {eval_time: 7m, alertname: QuorateGroupsInTrouble}
       - {eval_time: 7m, alertname: QuorateGroupsDegraded}
+      - {eval_time: 7m, alertname: QuorateGroupsLagging}
+      - eval_time: 35m
+        alertname: QuorateGroupsLagging
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, trouble: lagging, severity: ticket}
+            exp_annotations: {summary: "a has 4 replicas that have not caught up"}
       - {eval_time: 7m, alertname: QuorateHostFull}
       - {eval_time: 7m, alertname: QuorateHostDiskHung}
       - eval_time: 15m

@@ -65,7 +65,7 @@ BOOST_AUTO_TEST_CASE(writes_go_on_without_the_leader_whose_disk_hangs) {
     std::string answer;
     BOOST_TEST((balancer.connect(monitors) && balancer.send_raw("GET /ready HTTP/1.1\r\n\r\n") &&
                 balancer.wait_closed(&answer)));
-    BOOST_TEST(answer.ends_with("\r\n\r\nits disk stands still\n"), answer);
+    BOOST_TEST(answer.ends_with("\r\n\r\nthis node's disk is stalled; check the disk\n"), answer);
     // The disk comes back, and the node goes on as a follower.
     std::filesystem::remove(hangs);
     BOOST_TEST(eventually([&] { return nodes.field(1, "applied") == nodes.field(2, "applied"); }),

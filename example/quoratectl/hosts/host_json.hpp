@@ -30,7 +30,8 @@ inline std::optional<seen_host> read_host(json::value const& v) {
                 .is_full = flag_in(v, "full"),
                 .leading = number("leading"),
                 .resting = number("resting")};
-    for (auto const* const name : {"stopped", "orphans", "stalled", "leaderless", "degraded"})
+    for (auto const* const name :
+         {"stopped", "orphans", "stalled", "leaderless", "degraded", "lagging"})
         h.in_trouble += number(name);
     for (auto const& l : array_in(v, "links"))
         if (node_id const id{number_in(l, "id").value_or(0)})

@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/hosting/catch_up.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/compaction_planner.hpp>
 #include <quorate/hosting/host_board.hpp>
@@ -253,6 +254,7 @@ private:
         auto const now = options_.clock.now();
         log_->check_space(now);
         compact_early(now);
+        check_catch_up();
         auto const reached = replicas_->limits();
         board_.update([&](host_status& s) {
             s.is_full = reached.live_bytes || reached.disk;
@@ -263,6 +265,12 @@ private:
                                             "; until then its groups reject writes"
                                       : "this host is below live_bytes_max again");
         return reached;
+    }
+    void check_catch_up() {
+        if (state_ != run_state::running) return;
+        catch_up_.step([this](auto... range) { return board_.replicas(range...); },
+                       options_.clock.now());
+        board_.update([&](host_status& s) { s.is_catching_up = !catch_up_.is_complete(); });
     }
     void compact_early(instant now) {
         auto const& disk = log_->space();
@@ -282,6 +290,7 @@ private:
                            announcements::complete(a.client, l.dialled_at),
                            announcements::complete(a.admin, l.dialled_at)});
         }
+        catch_up_.on_links(all, options_.clock.now());
         board_.update([&](host_status& s) { s.links.swap(all); });
     }
     void report_down(node_id id, link const& l) {
@@ -294,6 +303,8 @@ private:
     /// Goes on with the opening or the stop, if the replicas have come far enough.
     void on_progress() {
         if (state_ == run_state::starting && replicas_->opening() == 0) {
+            catch_up_.restart(options_.clock.now());
+            board_.update([&](host_status& s) { s.is_catching_up = replicas_->nodes() != 0; });
             enter(run_state::running);
             end_call(opener_, {});
         } else if (hand_over_timer_ && replicas_->handing_over() == 0) {
@@ -368,6 +379,7 @@ private:
     run_state state_ = run_state::idle;
     failure failure_;
     compaction_planner planner_;
+    catch_up catch_up_{options_.node.core.election_timeout};
     bool is_at_live_limit_ = false;  ///< as the operator was told
     bool is_disk_hung_ = false;
     bool is_closing_ = false;

@@ -44,6 +44,9 @@ enum class trouble : std::uint8_t {
     /// It works, but a member's host lacks the group, as after the loss of a disk, or the group has
     /// an outdated address for this host.
     degraded,
+    /// It knows its leader, but lacks committed entries, as after a restart or during a move. Until
+    /// it has caught up, its group may not survive the stop of another host.
+    lagging,
 };
 
 inline char const* to_string(trouble t) {
@@ -53,6 +56,7 @@ inline char const* to_string(trouble t) {
         case trouble::stalled: return "stalled";
         case trouble::leaderless: return "leaderless";
         case trouble::degraded: return "degraded";
+        case trouble::lagging: return "lagging";
     }
     return "unknown";
 }
@@ -81,7 +85,7 @@ struct host_status {
     std::size_t groups = 0;  ///< all replicas, including those that are starting
     std::size_t leading = 0;
     std::size_t resting = 0;
-    // Each replica in trouble counts in exactly one of these five.
+    // Each replica in trouble counts in exactly one of these five, or in `lagging`.
     std::size_t stopped = 0;
     std::size_t orphans = 0;
     std::size_t stalled = 0;
@@ -92,6 +96,9 @@ struct host_status {
     /// A sync of its log has lasted ten election timeouts. Its links are down until the sync ends.
     bool is_disk_hung = false;
     disk_status disk{};
+    std::size_t lagging = 0;
+    /// Its replicas have not all caught up since it was opened, or cut off from all other hosts.
+    bool is_catching_up = false;
 };
 
 }  // namespace quorate::inline v1
@@ -109,8 +116,8 @@ struct replica_status {
 /// Counts a replica in trouble, and lists it if it is among the worst. `text()` says why.
 template <class Text>
 void count_trouble(host_status& all, group_id group, trouble what, Text text) {
-    std::size_t* const counts[] = {&all.stopped, &all.orphans, &all.stalled, &all.leaderless,
-                                   &all.degraded};
+    std::size_t* const counts[] = {&all.stopped,    &all.orphans,  &all.stalled,
+                                   &all.leaderless, &all.degraded, &all.lagging};
     ++*counts[static_cast<std::size_t>(what)];
     auto const at = std::ranges::upper_bound(all.troubles, what, {}, &group_trouble::what);
     if (at == all.troubles.end() && all.troubles.size() == host_status::troubles_max) return;
@@ -128,6 +135,8 @@ inline std::string const* outdated_address(node_status const& s) {
     return nullptr;
 }
 
+inline bool is_lagging(node_status const& s) { return s.behind || s.snapshots.from; }
+
 /// Calls `add(trouble, text)` if the replica is in trouble. `text()` says why.
 template <class Add>
 void diagnose(replica_status const& r, std::span<link_status const> links, Add add) {
@@ -135,10 +144,12 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
     if (!r.node) return;
     auto const& s = *r.node;
     if (run_state::running < s.state)
-        return add(trouble::stopped, [&] { return s.failure ? s.failure.text : "it was stopped"; });
+        return add(trouble::stopped,
+                   [&] { return s.failure ? s.failure.text : "the replica was stopped"; });
     if (s.stalled.disk || s.stalled.machine)
         return add(trouble::stalled, [&]() -> std::string {
-            return s.stalled.disk ? "the disk hangs" : "the state machine applies nothing";
+            return s.stalled.disk ? "the disk is stalled; check it"
+                                  : "the state machine is stalled";
         });
     node_id lacking;
     node_id unreachable;
@@ -148,41 +159,47 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         else if (std::ranges::find(r.absent, m.who.id) != r.absent.end()) lacking = m.who.id;
     }
     auto const lacks = [&](char const* advice) {
-        return codecs::concat({"host ", lacking.value, " runs no replica of it; ", advice});
+        return codecs::concat({"host ", lacking.value, " runs no replica of this group; ", advice});
     };
     auto const* const old_address = outdated_address(s);
     auto const has_moved = [&] {
-        return codecs::concat({"the group looks for this host at ", *old_address, ", not at ",
-                               s.address, "; run 'quoratectl address ", s.id.value,
-                               "', or advertise the former"});
+        return codecs::concat({"the group has the outdated address ", *old_address,
+                               " for this host, which is now at ", s.address,
+                               "; run 'quoratectl address ", s.id.value,
+                               "', or advertise the old address"});
     };
     if (s.leader) {
         if (!lacking && old_address) return add(trouble::degraded, has_moved);
+        if (!lacking && is_lagging(s))
+            return add(trouble::lagging, [] {
+                return "the replica is catching up with its group; wait before you stop another "
+                       "host";
+            });
         if (!lacking) return;
         return add(trouble::degraded, [&] {
             return lacks(
-                "see whether its node has stopped there; if that host lost its disk, move the "
-                "replica to a host with a new id");
+                "check whether the replica has stopped there. If that host lost its disk, move the "
+                "replica to a host with a new ID");
         });
     }
     if (lacking && !unreachable)
         return add(trouble::orphan, [&] {
             return lacks(
-                "drop it only if the group was destroyed or has moved, because "
+                "drop this replica only if the group was destroyed or has moved, because "
                 "that host may instead have lost its disk");
         });
     add(trouble::leaderless, [&]() -> std::string {
         if (s.state != run_state::running)
-            return "its creation or move is not finished; check the links, and repeat the call or "
-                   "drop it";
+            return "the group's creation or move is not finished; check the links between the "
+                   "hosts, and then repeat the command or drop this replica";
         if (s.members.empty())
-            return "it has received no entry; check the links, or drop it with force if it is not "
-                   "a member";
-        if (!unreachable) return "it knows no leader";
-        auto text =
-            codecs::concat({"it knows no leader, and host ", unreachable.value, " is unreachable"});
+            return "the replica has received no entry; check the links between the hosts, or drop "
+                   "it with force if it is not a member";
+        if (!unreachable) return "the replica knows no leader; wait for an election";
+        auto text = codecs::concat(
+            {"the replica knows no leader, and host ", unreachable.value, " is unreachable"});
         if (old_address) text += "; if hosts have moved, give each the new addresses of the others";
-        return lacking ? text + "; " + lacks("it may be an orphan") : text;
+        return lacking ? text + "; " + lacks("this replica may be an orphan") : text;
     });
 }
 

@@ -32,6 +32,7 @@ inline void put_host(exposition& out, host_status const& now) {
     out.sample(now.stalled, {{"trouble", to_string(trouble::stalled)}});
     out.sample(now.leaderless, {{"trouble", to_string(trouble::leaderless)}});
     out.sample(now.degraded, {{"trouble", to_string(trouble::degraded)}});
+    out.sample(now.lagging, {{"trouble", to_string(trouble::lagging)}});
     out.begin("gauge", "quorate_host_link_up", "1 if the link to that host is up.");
     for (link_status const& l : now.links)
         out.sample(l.is_up, {{"peer", std::to_string(l.id.value)}});

@@ -30,6 +30,17 @@ BOOST_AUTO_TEST_CASE(an_orphan_has_no_leader_and_an_absent_member) {
     BOOST_TEST(all.troubles[0].group.value == 2U);
 }
 
+BOOST_AUTO_TEST_CASE(a_replica_that_knows_its_leader_may_lag) {
+    host_status all;
+    auto s = member_of_two();
+    s.leader = {2};
+    hosting::count_replica(all, {{1}, s, {}, {}});
+    s.behind = true;
+    hosting::count_replica(all, {{2}, s, {}, {}});
+    BOOST_TEST(all.lagging == 1U);
+    BOOST_TEST(to_string(all.troubles.at(0).what) == "lagging");
+}
+
 // Its data may be needed for a quorum when that member returns.
 BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
     host_status all;
@@ -39,8 +50,8 @@ BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
     hosting::count_replica(all, {{1}, s, {}, {{2}}});
     BOOST_TEST(all.orphans == 0U);
     BOOST_TEST(all.troubles.at(0).text ==
-               "it knows no leader, and host 3 is unreachable; host 2 runs no replica of it; it "
-               "may be an orphan");
+               "the replica knows no leader, and host 3 is unreachable; host 2 runs no replica of "
+               "this group; this replica may be an orphan");
 }
 
 // It knows no member to ask, so it never learns that it was removed.
@@ -50,7 +61,7 @@ BOOST_AUTO_TEST_CASE(a_replica_without_entries_is_listed_with_advice) {
     s.state = run_state::running;
     hosting::count_replica(all, {{1}, s, {}, {}});
     BOOST_TEST(all.leaderless == 1U);
-    BOOST_TEST(all.troubles.at(0).text.starts_with("it has received no entry"));
+    BOOST_TEST(all.troubles.at(0).text.starts_with("the replica has received no entry"));
 }
 
 BOOST_AUTO_TEST_CASE(many_groups_without_a_leader_do_not_hide_worse_ones) {
@@ -89,7 +100,10 @@ BOOST_AUTO_TEST_CASE(a_replica_whose_group_has_an_old_address_of_its_host_is_deg
     BOOST_TEST(is_degraded("a:7,b:8", "a:8"));
     BOOST_TEST_REQUIRE(is_degraded("10.0.0.1:7", "10.0.0.2:7"));
     auto const text = hosting::trouble_of({{1}, s}, {}).value().text;
-    BOOST_TEST(text.find("10.0.0.1:7, not at 10.0.0.2:7; run 'quoratectl address 1'") != text.npos);
+    BOOST_TEST(
+        text.find(
+            "10.0.0.1:7 for this host, which is now at 10.0.0.2:7; run 'quoratectl address 1'") !=
+        text.npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

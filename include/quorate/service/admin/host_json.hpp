@@ -27,7 +27,7 @@ inline void write_host_status(json_writer& out, host_status const& s, std::strin
     out.text_or_null("why_not_ready", why_not).text_or_null("failure", s.failure.text);
     out.text_or_null("certificate_warning", s.certificate.warning);
     out.field("full", s.is_full).field("disk", to_string(s.disk.level));
-    out.field("disk_hung", s.is_disk_hung);
+    out.field("disk_hung", s.is_disk_hung).field("lagging", s.lagging);
     out.field("groups", s.groups).field("groups_max", groups_max).field("leading", s.leading);
     out.field("resting", s.resting).field("stopped", s.stopped).field("orphans", s.orphans);
     out.field("stalled", s.stalled).field("leaderless", s.leaderless).field("degraded", s.degraded);

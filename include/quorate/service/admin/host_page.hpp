@@ -19,12 +19,12 @@
 namespace quorate::inline v1::service {
 
 inline std::size_t groups_in_trouble(host_status const& s) {
-    return s.stopped + s.orphans + s.stalled + s.leaderless + s.degraded;
+    return s.stopped + s.orphans + s.stalled + s.leaderless + s.degraded + s.lagging;
 }
 
-/// An orphan and a degraded replica keep no client waiting.
+/// An orphan, a degraded and a lagging replica do not stop their group.
 inline severity severity_of(trouble t) {
-    return t == trouble::orphan || t == trouble::degraded ? severity::warning : severity::bad;
+    return t == trouble::orphan || trouble::degraded <= t ? severity::warning : severity::bad;
 }
 
 inline page_verdict verdict_of(host_status const& s) {

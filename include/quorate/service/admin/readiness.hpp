@@ -10,7 +10,7 @@
 namespace quorate::inline v1::service {
 
 inline constexpr char const* removal_text =
-    "this node was removed from its cluster: ask a member; stop this one";
+    "this node was removed from its cluster: send requests to a member, and stop this node";
 
 /// Whether the node knows that its cluster continues without it.
 inline bool is_removed(node_status const& status) {
@@ -31,17 +31,21 @@ inline std::string why_not_ready(node_status const& status) {
         case run_state::running: break;
     }
     if (is_removed(status)) return removal_text;
-    if (status.stalled.disk) return "its disk stands still";
-    if (status.stalled.machine) return "its machine stands still";
+    if (status.stalled.disk) return "this node's disk is stalled; check the disk";
+    if (status.stalled.machine) return "this node's state machine is stalled";
     if (!status.leader) return "no leader is known";
-    if (disk_level::full <= status.disk.level && !status.is_leader()) return "its disk is full";
-    return status.behind ? "it is far behind in applying the log" : "";
+    if (disk_level::full <= status.disk.level && !status.is_leader())
+        return "this node's disk is full; free some space";
+    return status.behind ? "this node is far behind in applying the log" : "";
 }
 
-/// The same for a host, which is ready while it runs and syncs, even if some groups are in trouble.
+/// The same for a host, which stays ready once it has caught up, even if groups are in trouble.
 inline std::string why_not_ready(host_status const& status) {
     if (status.failure) return "this host has stopped: " + status.failure.text;
-    if (status.state == run_state::running) return status.is_disk_hung ? "its disk hangs" : "";
+    if (status.state == run_state::running) {
+        if (status.is_disk_hung) return "this host's disk hangs; check the disk";
+        return status.is_catching_up ? "this host's replicas are still catching up" : "";
+    }
     return status.state < run_state::running ? "this host is starting"
                                              : "this host is shutting down";
 }

@@ -40,6 +40,7 @@ inline view_message replica_view(node_status const& s, std::optional<cluster_vie
 /// `own`: the client address that this host has announced.
 inline view_message client_view(host_status status, cluster_id cluster, std::string const& own,
                                 bool is_local_client) {
+    status.is_catching_up = false;  // the view of each group has its own readiness
     view_message view{status.id, cluster, {}, why_not_ready(status).empty()};
     link_status self{.id = status.id, .address = status.address, .why = {}};
     self.client_address = announcements::complete(own, status.address);

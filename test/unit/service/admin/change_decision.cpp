@@ -104,9 +104,9 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_far_behind_is_not_ready) {
     auto s = status();
     BOOST_TEST(service::why_not_ready(s) == "");
     s.behind = true;
-    BOOST_TEST(service::why_not_ready(s) == "it is far behind in applying the log");
+    BOOST_TEST(service::why_not_ready(s) == "this node is far behind in applying the log");
     s.disk.level = quorate::disk_level::full;
-    BOOST_TEST(service::why_not_ready(s) == "its disk is full");
+    BOOST_TEST(service::why_not_ready(s) == "this node's disk is full; free some space");
 }
 
 BOOST_AUTO_TEST_CASE(a_host_whose_disk_hangs_is_not_ready) {
@@ -114,7 +114,7 @@ BOOST_AUTO_TEST_CASE(a_host_whose_disk_hangs_is_not_ready) {
     host.state = quorate::run_state::running;
     BOOST_TEST(service::why_not_ready(host) == "");
     host.is_disk_hung = true;
-    BOOST_TEST(service::why_not_ready(host) == "its disk hangs");
+    BOOST_TEST(service::why_not_ready(host) == "this host's disk hangs; check the disk");
 }
 
 BOOST_AUTO_TEST_CASE(a_transfer_tells_who_leads_and_for_how_long) {
