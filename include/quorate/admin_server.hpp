@@ -83,6 +83,8 @@ public:
     }
 
 private:
+    friend service::port_access;
+
     template <class Owner>
     failure open(Owner& owner, admin_options options) {
         auto announced = options.advertise;

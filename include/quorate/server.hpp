@@ -40,7 +40,9 @@ namespace quorate::inline v1 {
 /// cannot safely repeat a write whose outcome is unknown. Whoever reaches the node's peer port can
 /// propose any command, so protect that port too.
 ///
-/// It runs on its own strand of the node's executor, starts no thread and touches no signal.
+/// It runs on its own strand of the node's executor, starts no thread, and by default catches no
+/// signal.
+///
 /// Construct it before the node starts, because peers learn its address when they connect. Destroy
 /// it before the execution context; the node may be destroyed first, even a `threaded_node`. It
 /// counts as work of that context until the node stops, or it is stopped, closed or destroyed.
@@ -119,6 +121,18 @@ public:
             else done();
         };
         return boost::asio::async_initiate<Token, void(error_code)>(std::move(begin), token);
+    }
+
+    /// Catches SIGINT and SIGTERM, and then stops as `serve` does (doc/proxies.md): fails /ready,
+    /// keeps serving for `options.delay`, rejects new requests, waits up to `options.timeout` for
+    /// the accepted ones, and calls `owner.async_stop`. A second signal ends both waits.
+    ///
+    /// `owner` is this server's node or host, and must live while the execution context runs. Set
+    /// `drain_before_transfer` in its options, so that writes at other servers complete too.
+    template <class Owner>
+    void stop_on_signal(Owner& owner, service::stop_options const& options = {}) {
+        if (port_.stop_on_signal)
+            port_.stop_on_signal(options, [&owner] { owner.async_stop([](error_code) {}); });
     }
 
     /// Closes the port and its connections without further answers, in the background.

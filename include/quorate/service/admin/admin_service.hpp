@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_ADMIN_ADMIN_SERVICE_HPP
 
 #include <boost/asio/post.hpp>
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -23,7 +24,9 @@
 #include <quorate/service/http/port.hpp>
 #include <quorate/service/port/access.hpp>
 #include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/port/drain.hpp>
 #include <quorate/service/port/exposure.hpp>
+#include <quorate/service/process/planned_stop.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -59,6 +62,7 @@ public:
         : admin_service{host.executor, "host ", host.status().id, backup_source{host},
                         std::move(options)} {
         when_stopped_ = host.when_stopped;
+        host.status = showing_stop(std::move(host.status));
         host_ = std::make_shared<host_desk>(std::move(host), nodes_, hooks_, bool{options_.tls});
     }
 
@@ -91,13 +95,20 @@ public:
         return {};
     }
     port_executor const& strand() const { return strand_; }
+    std::shared_ptr<drain_progress> const& drain() const { return drain_; }
     /// Precondition: `open` has succeeded.
     opened_port controls() {
         auto const self = shared_from_this();
-        return {address_, [self] { self->close(); }, [self] { return self->reload(); },
+        return {address_,
+                [self] { self->close(); },
+                [self] { return self->reload(); },
                 [self](callback<> done) {
                     boost::asio::post(self->strand_,
                                       [self, done = std::move(done)] { self->finish(done); });
+                },
+                drainer(),
+                [self](stop_options const& o, callback<> const& stop) {
+                    self->stop_on_signal(o, stop);
                 }};
     }
 
@@ -130,6 +141,44 @@ private:
                     : "admin: the credentials were read again");
         });
         return bad;
+    }
+
+    port_drainer drainer() {
+        return on_strand<stop_stage, callback<bool>>(
+            *this, [](admin_service& s, stop_stage stage, callback<bool> const& done) {
+                done(s.enter(stage));
+            });
+    }
+    /// Returns whether the port is drained.
+    bool enter(stop_stage stage) {
+        auto const port = port_.lock();
+        if (!port) return true;
+        auto const now = std::chrono::steady_clock::now();
+        drain_->enter(stage, now);
+        port->begin_stop();
+        if (more_ && drain_->is_draining()) more_->finish();
+        return drain_->is_complete(port->owes_answers(), now);
+    }
+    /// From any thread. The signals are caught when this returns.
+    void stop_on_signal(stop_options const& o, callback<> const& stop) {
+        auto warn = [hooks = hooks_](std::string const& line) { hooks->log(line); };
+        auto const plan = std::make_shared<planned_stop>(
+            strand_, o, planned_stop::parts{[] {}, stop, std::move(warn)});
+        plan->add_port(drainer());
+        boost::asio::post(strand_, [self = shared_from_this(), plan] {
+            if (self->planned_stop_) self->planned_stop_->cancel();
+            self->planned_stop_ = plan;
+            if (!self->port_.expired()) plan->await_signal();
+        });
+    }
+    /// The node or host runs until the port is drained, but monitors must see the stop before that.
+    template <class Report>
+    std::function<Report()> showing_stop(std::function<Report()> status) const {
+        return [drain = drain_, status = std::move(status)] {
+            auto s = status();
+            if (drain->has_begun() && s.state < run_state::stopping) s.state = run_state::stopping;
+            return s;
+        };
     }
 
     /// Reads the access file and the files of TLS, each whatever is wrong with the other.
@@ -166,12 +215,18 @@ private:
         if (finished_.size() > 1) return;
         if (more_) more_->finish();
         if (host_) host_->finish();
-        port->finish([self = shared_from_this()] {
-            self->close_port();
-            for (auto const& each : std::exchange(self->finished_, {})) each();
-        });
+        auto last_answers = [self = shared_from_this(), port] {
+            port->finish([self] {
+                self->close_port();
+                for (auto const& each : std::exchange(self->finished_, {})) each();
+            });
+        };
+        if (!drain_->has_begun()) return last_answers();
+        port->await_requests(std::chrono::steady_clock::now() + std::chrono::seconds{1},
+                             std::move(last_answers));
     }
     void close_port() {
+        if (planned_stop_) planned_stop_->cancel();
         if (auto const port = std::exchange(port_, {}).lock()) port->close();
         if (more_) more_->close();
         if (host_) host_->close();
@@ -208,6 +263,9 @@ private:
     void run(http_request const& r, http_client const& client, http_responder const& respond) {
         if (more_ && more_->run(r, client, respond)) return;
         auto const route = route_of(r.head, owner());
+        if (route.is_post && drain_->is_draining())
+            return respond(rejection(
+                503, {errc::not_running, "this server is shutting down: use another one"}));
         admin_call const call{route, r, client, respond};
         if (!host_) {
             if (!route.group || route.group == node_->group) return run_at(*node_, call);
@@ -219,6 +277,13 @@ private:
         respond(missing_group_response(host_->host().why_missing(route.group)));
     }
     void run_at(node_handle const& node, admin_call const& call) {
+        if (!drain_->has_begun() || call.route.is == admin_route::kind::metrics)
+            return run_route(node, call);
+        auto stopping = node;
+        stopping.status = showing_stop(node.status);
+        run_route(stopping, call);
+    }
+    void run_route(node_handle const& node, admin_call const& call) {
         using enum admin_route::kind;
         switch (call.route.is) {
             case ready: return call.respond(readiness_response(why_not_ready(node.status())));
@@ -252,6 +317,8 @@ private:
     std::string address_;
     std::function<void()> stop_waiting_;
     std::mutex reload_guard_;
+    std::shared_ptr<drain_progress> drain_ = std::make_shared<drain_progress>();
+    std::shared_ptr<planned_stop> planned_stop_;  ///< null unless `stop_on_signal` was called
 };
 
 inline failure open_alone(std::shared_ptr<admin_service> const& service, opened_port& out) {

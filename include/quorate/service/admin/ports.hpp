@@ -10,6 +10,8 @@
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/admin/options.hpp>
+#include <quorate/service/port/drain.hpp>
+#include <quorate/service/process/options.hpp>
 #include <string>
 
 /// Declares the functions that open the HTTP ports. They are templates only so that a program can
@@ -23,6 +25,17 @@ struct opened_port {
     std::function<failure()> reload;  ///< reads its files again; blocks
     /// Closes after the answers that are owed, and then calls its argument on the port's strand.
     std::function<void(callback<>)> finish{};
+    port_drainer drain{};
+    /// See `server::stop_on_signal`. The callback stops the node or the host.
+    std::function<void(stop_options, callback<>)> stop_on_signal{};
+};
+
+/// Gives the service layer the port of an `admin_server`.
+struct port_access {
+    template <class Server>
+    static opened_port const& of(Server const& s) {
+        return s.port_;
+    }
 };
 
 /// See `admin_server`. Defined in admin_service.hpp.

@@ -72,6 +72,7 @@ struct http_service {
     any_tls tls{};
     /// The budget for bodies and responses. Null if the limits keep those small.
     std::shared_ptr<client_memory> memory{};
+    bool is_stopping = false;  ///< each response ends its connection
 };
 
 /// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
@@ -99,6 +100,16 @@ public:
     bool is_gone() { return !stream_.socket().is_open(); }
     /// Whether it is open, and none of its requests has been admitted with a right.
     bool is_stranger() const { return !is_.known && !is_.closed; }
+    /// Whether it has a request in flight.
+    bool owes_answer() const {
+        return !is_.closed && (conversation_.now() == phase::answer || source_ ||
+                               (upgrade_ && upgrade_->state().is_busy));
+    }
+    /// Whether its first request, or the rest of a later one, has yet to arrive.
+    bool awaits_request() const {
+        return !is_.closed &&
+               (conversation_.now() == phase::head || conversation_.now() == phase::body);
+    }
     /// Takes no further request, and closes after the answers that it owes.
     void finish_soon() {
         if (is_.closed) return;
@@ -219,6 +230,7 @@ private:
     void respond(http_response r) {
         if (is_.closed) return;
         hold(r.body.size());
+        if (service_.is_stopping) conversation_.finish();
         if (conversation_.respond(r)) {
             source_ = std::move(r.source);
             source_left_ = r.source_size;

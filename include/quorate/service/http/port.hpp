@@ -50,6 +50,26 @@ public:
     void check_rights() {
         for (auto const& c : connections_) c->check_rights();
     }
+    /// From now on each response ends its connection, so that clients and proxies do not reuse a
+    /// connection just as it is closed.
+    void begin_stop() { service_.is_stopping = true; }
+    bool owes_answers() const {
+        return std::ranges::any_of(connections_, [](auto const& c) { return c->owes_answer(); });
+    }
+    /// Lets no new connection begin, and calls `done` when the requests that are on their way have
+    /// arrived, or at `until`. Call `finish` then.
+    void await_requests(std::chrono::steady_clock::time_point until, std::function<void()> done) {
+        listener_.stop_handshakes();
+        last_answers_.expires_after(std::chrono::milliseconds{10});
+        last_answers_.async_wait([self = shared_from_this(), until,
+                                  done = std::move(done)](boost::system::error_code) mutable {
+            auto const awaits = [](auto const& c) { return c->awaits_request(); };
+            if (until <= std::chrono::steady_clock::now() ||
+                std::ranges::none_of(self->connections_, awaits))
+                return done();
+            self->await_requests(until, std::move(done));
+        });
+    }
     /// Closes the port, lets the connections send the answers that they owe, and calls `done` when
     /// they are gone, or after two seconds. Call `close` then. Call this only once.
     void finish(std::function<void()> done) {

@@ -92,7 +92,9 @@ private:
         auto const route = route_of(r.head);
         if (!route) return false;
         bool const is_local = is_loopback(client.from);
-        if (route->is == machine_route::kind::stream) {
+        if (desks_.drain->is_draining()) {
+            respond(rejection(503, shutting_down()));
+        } else if (route->is == machine_route::kind::stream) {
             std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
         } else if (route->is == machine_route::kind::openapi) {
             if (openapi_.empty())
@@ -257,6 +259,7 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
     machine_desks desks{machine, o.limits,
                         std::make_shared<client_memory>(strand, o.limits.memory_bytes_max), desk,
                         std::make_shared<watch_desk>(strand, desk, o.limits)};
+    desks.drain = admin->drain();
     auto const service = std::make_shared<machine_service>(strand, std::move(owner),
                                                            std::move(desks), needs_credentials);
     if (auto bad = admin->open(service->routes())) return bad;

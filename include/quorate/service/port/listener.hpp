@@ -14,6 +14,7 @@
 #include <list>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/port/syn_filter.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/tcp_socket.hpp>
@@ -87,6 +88,10 @@ public:
     /// Where it listens, with the port that the system chose for port 0.
     std::string address() const { return host_ + ":" + std::to_string(port_); }
     std::uint16_t port() const { return port_; }
+    /// Prepares `close`; see `ignore_new_connections`.
+    void stop_handshakes() {
+        for (auto& a : acceptors_) ignore_new_connections(a.port);
+    }
     void close() {
         error_code ignored;
         for (auto& a : acceptors_) {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_PROCESS_OPTIONS_HPP
 #define QUORATE_SERVICE_PROCESS_OPTIONS_HPP
 
+#include <chrono>
 #include <cstdint>
 #include <quorate/node/start.hpp>
 #include <quorate/types.hpp>
@@ -26,6 +27,14 @@ struct certificate_files {
     std::string certificate;  ///< empty if there is no TLS
     std::string key;
     std::string authorities;
+};
+
+/// The waits of a planned stop (doc/proxies.md). Each is from 0 to a day.
+struct stop_options {
+    /// How long the server keeps serving after /ready has begun to fail.
+    std::chrono::milliseconds delay{0};
+    /// How long it then waits for the requests that it has accepted.
+    std::chrono::milliseconds timeout{10'000};
 };
 
 /// The values of the flags in standard_flags.hpp, whose help describes them. An empty string means
@@ -75,6 +84,7 @@ struct process_options {
     std::string salvage;  ///< the backup to write
     std::vector<log_index> skipped_commands;
     std::uint32_t disk_reserve = 256;  ///< in MiB
+    stop_options stop{};
 };
 
 }  // namespace quorate::inline v1::service

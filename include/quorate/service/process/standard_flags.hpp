@@ -7,6 +7,7 @@
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/stop_flags.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -232,6 +233,7 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
            text_into(o.metrics)});
     t.add({"--trace", "FILE", "appends one line of JSON to FILE for each event of the node",
            text_into(o.trace)});
+    add_stop_flags(t, o.stop);
 }
 
 /// The part of `--help` between a program's summary and its own closing remarks.

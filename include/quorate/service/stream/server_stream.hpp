@@ -16,6 +16,7 @@
 #include <quorate/service/machine/refusals.hpp>
 #include <quorate/service/machine/watch_desk.hpp>
 #include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/port/drain.hpp>
 #include <quorate/service/stream/conversation.hpp>
 #include <quorate/service/stream/result_forecast.hpp>
 #include <string>
@@ -32,6 +33,7 @@ struct machine_desks {
     std::shared_ptr<client_memory> memory;
     std::shared_ptr<call_desk> calls;
     std::shared_ptr<watch_desk> watches;
+    std::shared_ptr<drain_progress> drain{};
 };
 
 /// Asks for the view of a group, and calls back on the port's strand, unless it returns an error.
@@ -101,6 +103,7 @@ private:
         write(label, {client_write::kind::close_session, m.session});
     }
     void write(request_label const& label, client_write w) {
+        if (!desks_.drain->admit()) return refuse(label, shutting_down());
         // A write that is refused now is harmless, unlike a result that is dropped later.
         if (auto const expected = results_.with_another_write();
             expected != 0 && (desks_.limits.memory_bytes_max / 4 < expected || !may_add(expected)))
@@ -111,6 +114,7 @@ private:
         desks_.calls->write(w, receiver(), label);
     }
     void on(request_label const& label, read_message const& m) {
+        if (!desks_.drain->admit()) return refuse(label, shutting_down());
         desks_.calls->read(m, receiver(), label);
     }
     void on(request_label const& label, watch_message const& m) {
@@ -130,8 +134,9 @@ private:
             return refuse(label, bad);
         pings_.emplace(label.group, label.number);
     }
-    void answer_pings(group_id group, view_message const& view) {
+    void answer_pings(group_id group, view_message view) {
         if (!conversation_) return;
+        if (desks_.drain->has_begun()) view.is_ready = false;
         for (auto [at, end] = pings_.equal_range(group); at != end; at = pings_.erase(at))
             conversation_->answer({at->second, group}, view);
         has_news_ = true;
