@@ -154,7 +154,8 @@ private:
         begin(s.time);
         quorate::session_id given;
         if (sessions_.open(cluster, s.time, given) == quorate::session_outcome::busy)
-            return error("TRYAGAIN all sessions that there may be were used within a minute");
+            return error(
+                "TRYAGAIN the limit of sessions is reached, and all were used within a minute");
         return {.kind = result_kind::text, .number = 0, .text = name_of(given)};
     }
     result execute(begin_session&& s) { return open(s, {}); }

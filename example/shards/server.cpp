@@ -4,10 +4,8 @@
 // A host whose groups are served over HTTP and to quorate::client (doc/serve.md). It starts without
 // groups; quoratectl creates, moves and backs them up.
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/signal_set.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <charconv>
-#include <csignal>
 #include <cstdint>
 #include <exception>
 #include <iostream>
@@ -19,6 +17,7 @@
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
+#include <quorate/service/process/stop_flags.hpp>
 #include <quorate/service/text/members.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -44,6 +43,7 @@ struct settings {
     quorate::backups::restore_host_options restore;  ///< its groups are also those of --salvage
     std::string salvage;
     std::vector<quorate::log_index> skipped_commands;
+    service::stop_options stop;
 };
 
 /// Reads a list such as "7,41-45".
@@ -117,6 +117,7 @@ service::flag_table flags_of(settings& s) {
            "with --lost: also makes this host the only member of those groups. Committed writes "
            "may be lost; read doc/groups.md first",
            service::assign_to(s.recovers, true)});
+    service::add_stop_flags(t, s.stop);
     return t;
 }
 
@@ -128,7 +129,8 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
         if (std::erase(groups, group) == 0)
             return {quorate::errc::wrong_group,
                     "--except " + std::to_string(group.value) +
-                        ": it is named twice or not lost here; --lost alone lists the lost groups"};
+                        ": this group is named twice, or is not lost on this host; --lost alone "
+                        "lists the lost groups"};
     if (s.recovers && groups.empty())
         return {quorate::errc::wrong_group,
                 "there is no group to recover: check that --lost names every lost host"};
@@ -153,8 +155,8 @@ quorate::failure restore(settings const& s, quorate::host_options<> const& optio
         std::cout << "group " << group.value << ": restored as of entry "
                   << report.from.at.index.value << "; its quorum system was "
                   << report.old_quorum_system << '\n';
-    std::cout << "This host is now their only voter. To make each a majority again: quoratectl add "
-                 "GROUPS HOSTS\n";
+    std::cout << "This host is now the only voter of these groups. To add members, run "
+                 "quoratectl add GROUPS HOSTS\n";
     return {};
 }
 
@@ -176,6 +178,7 @@ quorate::failure run(settings const& s) {
                                     .directory = s.directory,
                                     .transport = {.listen = s.peer},
                                     .disk = disk.get_executor()};
+    options.node.drain_before_transfer = true;
     for (auto const& peer : s.peers) options.addresses[peer.id] = peer.address;
     if (!s.lost.empty()) return recover(s, options);
     if (!s.salvage.empty()) return salvage(s, options);
@@ -186,15 +189,10 @@ quorate::failure run(settings const& s) {
     port.hints.listen_option = "--listen";
     port.hints.open_port_remedy = "this example has no TLS, so listen on 127.0.0.1";
     quorate::server server{host, port};  // it closes when the host stops
-
-    asio::signal_set signals{context, SIGINT, SIGTERM};
-    signals.async_wait([&](error_code cancelled, int) {
-        if (!cancelled) host.async_stop([](error_code) {});
-    });
+    server.stop_on_signal(host, s.stop);
     host.async_open([&](error_code ec) {
         if (!ec) std::cout << "listening on " << server.local_address() << std::endl;
     });
-    host.async_wait_stopped([&](error_code) { signals.cancel(); });
     context.run();
     return host.status().failure;
 }

@@ -27,11 +27,14 @@ inline char const* text_of(quorate::session_outcome o) {
     using quorate::session_outcome;
     switch (o) {
         case session_outcome::ended:
-            return "ENDED there is no such session, so nothing was executed now; ask for another "
+            return "ENDED there is no such session, so this attempt was not executed; open a new "
                    "one with SESSION";
-        case session_outcome::passed: return "PASSED a later number of this session came before";
+        case session_outcome::passed:
+            return "PASSED this session has already used a later number, so the result is not "
+                   "known";
         case session_outcome::too_early:
-            return "EARLY the number before this one was not used: nothing was executed";
+            return "EARLY the session's previous number has not been used yet: nothing was "
+                   "executed";
         case session_outcome::given_up:
             return "GIVENUP the command of this number was not executed, and never will be";
         default: return "ERR this number was used with another command: nothing was executed";

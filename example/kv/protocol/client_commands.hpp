@@ -97,7 +97,7 @@ inline void client(client_state& c, request const& r, std::string& out) {
     std::string error;
     if (is("SETNAME", 3)) error = set_client_name(c, r[2]);
     else if (same_word(r[1], "TRACKING") && r.size() > 2) {
-        if (!same_word(r[2], "OFF")) error = "ERR CLIENT TRACKING here only knows OFF";
+        if (!same_word(r[2], "OFF")) error = "ERR CLIENT TRACKING supports only OFF";
     } else if (!is("SETINFO", 4))
         error = "ERR unknown subcommand or wrong number of arguments for '" + r[1].substr(0, 128) +
                 "'.";
@@ -132,7 +132,7 @@ inline void cluster(client_state& c, request const& r, std::string& out) {
     bool const slots = same_word(r[1], "SLOTS");
     if (r.size() != 2 || (!slots && !same_word(r[1], "SHARDS")))
         return reply::error(out,
-                            "ERR CLUSTER here knows SLOTS and SHARDS; the commands about the "
+                            "ERR CLUSTER supports only SLOTS and SHARDS; the commands about the "
                             "members are one word, such as CLUSTER.MEMBERS");
     reply::array(out, 1);
     if (slots) {
@@ -173,7 +173,7 @@ inline void command(client_state& c, request const& r, std::string& out);
 
 /// redis-benchmark asks for `save` and `appendonly` before it starts. No option can be set.
 inline void config(client_state& c, request const& r, std::string& out) {
-    if (!same_word(r[1], "GET")) return reply::error(out, "ERR CONFIG here only knows GET");
+    if (!same_word(r[1], "GET")) return reply::error(out, "ERR CONFIG supports only GET");
     if (r.size() < 3)
         return reply::error(out, "ERR wrong number of arguments for 'config|get' command");
     std::string text;

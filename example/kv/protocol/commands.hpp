@@ -237,7 +237,7 @@ inline void command(client_state& c, request const& r, std::string& out) {
     }
     bool const lists = is("LIST");
     if (r.size() > 1 && !lists && !is("COUNT") && !is("INFO"))
-        return reply::error(out, "ERR COMMAND here knows COUNT, DOCS, INFO and LIST");
+        return reply::error(out, "ERR COMMAND supports only COUNT, DOCS, INFO and LIST");
     std::string all;
     std::size_t count = 0;
     for (auto const& one : command_table) {

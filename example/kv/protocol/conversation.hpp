@@ -102,16 +102,16 @@ private:
         auto const most =
             r.size() == 3 && same_word(r[1], "LIMIT") ? parse_integer(r[2]) : std::nullopt;
         if (!most || *most < 1 || *most > 100'000)
-            return error_reply("ERR say SESSION, or SESSION LIMIT and a number from 1 to 100000");
+            return error_reply("ERR usage: SESSION [LIMIT number], with a number from 1 to 100000");
         if (client_.may != right::admin)
-            return error_reply("NOPERM SESSION LIMIT is for those who may do everything");
+            return error_reply("NOPERM SESSION LIMIT needs the admin right");
         return key_write{bound_sessions{static_cast<std::uint32_t>(*most)}};
     }
     /// ONCE session number command...; without a command the number is given up.
     next_step once(request&& r, std::int64_t now) {
         auto const session = parse_session(r[1]);
         auto const number = parse_integer(r[2]);
-        if (!session) return refuse("ERR ONCE needs a session, as SESSION gives it");
+        if (!session) return refuse("ERR ONCE needs a session ID that SESSION has returned");
         if (!number || *number < 1) return refuse("ERR ONCE needs a number: 1, 2, 3, ...");
         numbered n{*session, static_cast<std::uint64_t>(*number), 0, timed{now, {}}};
         r.erase(r.begin(), r.begin() + 3);
@@ -124,7 +124,7 @@ private:
         if (!executes && !std::holds_alternative<write_handler>(spec->handler))
             return refuse("ERR ONCE is for commands that change keys, and for EXEC");
         if (!executes && in_transaction_)
-            return refuse("ERR in a transaction ONCE stands before EXEC alone");
+            return refuse("ERR in a transaction, ONCE is allowed only before EXEC");
         auto step = std::visit([&](auto handler) { return begin(*spec, handler, std::move(r), 0); },
                                spec->handler);
         if (auto* const w = std::get_if<key_write>(&step)) {
@@ -207,7 +207,7 @@ private:
             return refuse("ERR Command not allowed inside a transaction");
         auto const bytes = sizeof(waiting_command) + size_of(r);
         if (bytes_ + bytes > bytes_max)
-            return refuse("ERR the commands of a transaction have at most 16 MiB");
+            return refuse("ERR the commands of this transaction exceed the limit of 16 MiB");
         if (!is_spoilt_) {
             bytes_ += bytes;
             waiting_.push_back({&spec, std::move(r)});

@@ -12,6 +12,7 @@
 #include <quorate/service/admin/backup_desk.hpp>
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/port/drain.hpp>
 #include <quorate/service/port/leader_wait.hpp>
 #include <quorate/service/port/read_gate.hpp>
 #include <quorate/service/port/turns.hpp>
@@ -55,6 +56,7 @@ struct backend {
     std::int64_t clients = 0;           ///< that have connected so far
     std::size_t clients_max = 0;        ///< at a time
     std::uint16_t port = 0;             ///< of the clients
+    drain_progress drain{};
 
     /// The error of a request that was certainly not executed.
     std::string rejected(boost::system::error_code const& ec) const {
@@ -64,7 +66,7 @@ struct backend {
         // A leader of the version before cannot read it.
         if (ec == quorate::errc::level_too_low || ec == quorate::errc::command_not_decodable)
             return "ERR some servers may not know this command yet: when all have the new version, "
-                   "say kv_ctl upgrade";
+                   "run kv_ctl upgrade";
         bool const permanent = ec == quorate::errc::command_too_large;
         bool const is_stopped = ec == quorate::errc::not_running && !stopped.empty();
         return (permanent ? "ERR " : "TRYAGAIN ") +

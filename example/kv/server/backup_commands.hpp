@@ -38,7 +38,7 @@ inline void read_backup(backup_desk& desk, std::string_view name, std::uint64_t 
                         callback<std::string> done) {
     auto const b = desk.find(name);
     if (!b || b->from.id.digest.chunks < number)
-        return done(error_reply("ERR this server has no such backup any more: begin anew"));
+        return done(error_reply("ERR this server no longer has that backup: start a new one"));
     if (number == b->from.id.digest.chunks) {
         quorate::writer head;
         b->from.head.encode(head);
@@ -47,7 +47,7 @@ inline void read_backup(backup_desk& desk, std::string_view name, std::uint64_t 
     }
     desk.read(b, static_cast<std::uint32_t>(number),
               [done = std::move(done)](quorate::failure const& bad, backup_chunk const& c) {
-                  done(bad ? error_reply("ERR " + bad.text + ": begin anew")
+                  done(bad ? error_reply("ERR " + bad.text + ": start a new backup")
                            : chunk_reply(c.checksum, c.bytes));
               });
 }
@@ -57,7 +57,8 @@ inline void run_backup(backup_desk& desk, request const& r, callback<std::string
     if (auto const number = r.size() == 3 ? parse_integer(r[2]) : std::nullopt; number >= 0)
         return read_backup(desk, r[1], static_cast<std::uint64_t>(*number), std::move(done));
     if (2 < r.size())
-        return done(error_reply("ERR CLUSTER.BACKUP [index-time], or name and number of a chunk"));
+        return done(
+            error_reply("ERR usage: CLUSTER.BACKUP [index-time], or CLUSTER.BACKUP name chunk"));
     desk.open(r.size() == 2 ? r[1] : "",
               [done = std::move(done)](quorate::failure const& bad, backup_pointer const& b) {
                   if (bad) return done(error_reply("TRYAGAIN " + bad.text));

@@ -46,7 +46,7 @@ struct changes_request {
 };
 
 inline constexpr char const* changes_usage =
-    "ERR say CHANGES, or CHANGES position [BLOCK milliseconds], of at most 60000";
+    "ERR usage: CHANGES [position [BLOCK milliseconds]], with at most 60000 milliseconds";
 
 inline std::optional<changes_request> parse_changes(request const& r, protocol version) {
     if (r.size() == 1) return changes_request{std::nullopt, {}, version};
@@ -138,7 +138,8 @@ private:
     /// Waits out an election as long as other requests do.
     void fail(error_code ec) {
         if (ec == quorate::errc::log_cut)
-            return finish(error_reply("CUT the log does not go back to there: look at all keys"));
+            return finish(
+                error_reply("CUT the log no longer has that position: read all keys again"));
         auto const now = steady::now();
         if (!patience_ends_) patience_ends_ = now + backend_.election_wait;
         if (*patience_ends_ <= now || !may_pass(ec, backend_.node.status()))

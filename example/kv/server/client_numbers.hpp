@@ -48,19 +48,20 @@ struct client_numbers {
     };
     void put(quorate::observers::exposition& out, connections const& c) const {
         // This name is that of all programs.
-        out.gauge("process_start_time_seconds", "When the server was started, in Unix time.",
+        out.gauge("process_start_time_seconds", "Start time of the process, in Unix seconds.",
                   static_cast<std::uint64_t>(started_at));
         out.gauge("quorate_kv_time_seconds",
-                  "The time on which the servers agree, in Unix time. Keys end by it.",
+                  "The cluster's time, by which keys expire, in Unix seconds.",
                   static_cast<std::uint64_t>(time_of_keys));
-        out.gauge(
-            "quorate_kv_clock_differs_seconds",
-            "By how much this machine's clock differs from the time on which the servers agree.",
-            clock_differs);
-        out.gauge("quorate_kv_clients", "Clients that are connected.", c.now);
-        out.counter("quorate_kv_connections_total", "Clients that have connected.", c.so_far);
+        out.gauge("quorate_kv_clock_differs_seconds",
+                  "Difference between this host's clock and the cluster's time, in seconds.",
+                  clock_differs);
+        out.gauge("quorate_kv_clients", "Number of connected clients.", c.now);
+        out.counter("quorate_kv_connections_total", "Number of client connections accepted.",
+                    c.so_far);
         out.counter("quorate_kv_refused_connections_total",
-                    "Clients that were refused, because there were too many.", refused_connections);
+                    "Number of connections refused at the limit of --maxclients.",
+                    refused_connections);
         out.counter("quorate_kv_refused_logins_total", "Logins with a wrong user or password.",
                     c.refused_logins);
         out.gauge("quorate_kv_certificate_needs_renewal",

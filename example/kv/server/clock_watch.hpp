@@ -20,11 +20,11 @@ public:
         // Told once, until the clock is right again or wrong by another number.
         if (std::abs(ahead - told_) < differs_max) return "";
         told_ = std::abs(ahead) < differs_max ? 0 : ahead;
-        if (told_ == 0) return "this machine's clock is right again";
-        return "this machine's clock is " + std::to_string(std::abs(ahead) / 1000) + " s " +
+        if (told_ == 0) return "this host's clock agrees with the cluster's time again";
+        return "this host's clock is " + std::to_string(std::abs(ahead) / 1000) + " s " +
                (ahead < 0 ? "behind" : "ahead of") +
-               " the time on which the servers agree: keys end on time all the same, but set the "
-               "clock, best by a time service";
+               " the cluster's time. Keys still expire on time, but synchronize the clock, for "
+               "example with NTP";
     }
 
 private:

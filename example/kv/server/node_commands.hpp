@@ -119,7 +119,8 @@ inline void run_node_command(backend& b, node_command command, request&& r,
         case node_command::members: break;
     }
     // Names are compared with each other, which would take minutes for a long list.
-    if (size_of(r) > 16U << 10U) return done(error_reply("ERR so many words name no members"));
+    if (size_of(r) > 16U << 10U)
+        return done(error_reply("ERR the arguments of a CLUSTER command exceed 16 KiB"));
     r[0].erase(0, r[0].find('.') + 1);
     auto parsed = parse_cluster(r, resp_hints);
     if (auto const* error = std::get_if<std::string>(&parsed))

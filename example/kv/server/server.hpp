@@ -57,6 +57,7 @@ public:
         if (!error.empty()) return process_.fail(error);
         watch_certificate();
         backend_.shut_down = [this] { process_.stop(); };
+        process_.drain_at_stop([this](stop_stage stage, auto const& done) { done(enter(stage)); });
         return process_.run(
             controls_of(node_),
             {.address = clients_.listener().address(),
@@ -120,6 +121,16 @@ private:
         admin.more_metrics = [this] { return backend_.own_metrics(); };
         admin.hints.quorum_choice = resp_hints.quorum_choice;
         return operators_.open(process_, node_, std::move(admin)).text;
+    }
+
+    /// Returns whether the client port is drained.
+    bool enter(stop_stage stage) {
+        auto const now = steady::now();
+        backend_.drain.enter(stage, now);
+        bool owes_answers = false;
+        if (backend_.drain.is_draining())
+            clients_.for_each([&](session& s) { owes_answers = s.drain() || owes_answers; });
+        return backend_.drain.is_complete(owes_answers, now);
     }
 
     void watch_certificate() {

@@ -62,6 +62,14 @@ public:
         advance();
     }
 
+    /// Ends a blocking CHANGES, and returns whether requests are in flight. Those of a client that
+    /// has read nothing for a second do not count, because they wait for that client.
+    bool drain() {
+        if (auto const feed = feed_.lock()) feed->stop_blocking();
+        bool const is_stuck = is_.writing && std::chrono::seconds{1} <= steady::now() - used_at_;
+        return !is_.gone && !is_stuck && !replies_.empty();
+    }
+
     /// Ends the connection if its user is no longer there, or has other rights or another password,
     /// or if its certificate would not pass now.
     void end_if_changed(quorate::transports::tls_identity const& now) {
@@ -259,15 +267,22 @@ private:
         return {t, bytes, conversation_.client().version};
     }
     void begin(ticket t, std::size_t bytes, key_read&& r) {
+        if (!backend_.drain.admit()) return reject_for_stop(t);
         operations_.push(make_slot(t, bytes), std::move(r));
     }
     void begin(ticket t, std::size_t bytes, key_write&& w) {
+        if (!backend_.drain.admit()) return reject_for_stop(t);
         operations_.push(make_slot(t, bytes + w.more_bytes), std::move(w));
     }
+    void reject_for_stop(ticket t) {
+        replies_.fulfil(t, error_reply("TRYAGAIN this server is shutting down: use another one"));
+    }
     void begin(ticket t, std::size_t, node_request&& r) {
+        bool const is_report = r.what == node_command::info || r.what == node_command::metrics;
+        if (!is_report && backend_.drain.is_draining()) return reject_for_stop(t);
         if (r.what == node_command::changes) return begin_changes(t, r.words);
         // These reports take long to format, so other clients and the node run between two of them.
-        if (r.what == node_command::info || r.what == node_command::metrics) {
+        if (is_report) {
             is_.yielding = true;
             advance_later();
         }
@@ -275,7 +290,8 @@ private:
         auto const bytes = r.what == node_command::backup ? backup_bytes_max : 0;
         if (bytes != 0) memory_.hold(held());
         if (bytes != 0 && !memory_.may_add(bytes))
-            return replies_.fulfil(t, error_reply("TRYAGAIN other clients need the memory now"));
+            return replies_.fulfil(
+                t, error_reply("TRYAGAIN the server's memory for clients is in use"));
         request_bytes_ += bytes;
         run_node_command(backend_, r.what, std::move(r.words),
                          commands_.add([self = shared_from_this(), t, bytes](std::string reply) {

@@ -29,19 +29,19 @@ inline constexpr std::ptrdiff_t passwords_max = 8;
 inline std::string add_user(text_line const& line, std::vector<user>& users) {
     auto const& words = line.words;
     if (words.size() != 3 || !is_user_name(words[0]))
-        return "is not a name, a right and a hash; kv_ctl user prints such a line";
+        return "expected a name, a right and a hash; kv_ctl user prints such a line";
     auto const may = parse_right(words[1]);
-    if (!may) return in_quotes(words[1]) + " is no right: read, write or admin";
+    if (!may) return in_quotes(words[1]) + " is not a right: use read, write or admin";
     if (!is_password_hash(words[2]))
-        return "has no hash that crypt(5) knows, or a part of one; kv_ctl user prints such a line";
+        return "the password hash is incomplete or unknown to crypt(5); kv_ctl user prints a line";
     user u{words[0], *may, words[2]};
     if (std::ranges::count(users, u) != 0) return "";
     auto const same = std::ranges::find(users, u.name, &user::name);
     if (same != users.end() && same->may != u.may)
-        return in_quotes(u.name) + " has another right in a line above: give all its lines one";
+        return in_quotes(u.name) + " has another right in an earlier line: use the same in all";
     if (std::ranges::count(users, u.name, &user::name) == passwords_max)
         return in_quotes(u.name) + " has more than " + std::to_string(passwords_max) +
-               " passwords: take out those that nobody uses any more";
+               " passwords: remove those that are no longer used";
     users.push_back(std::move(u));
     return "";
 }
@@ -63,10 +63,9 @@ inline std::string warn_of_old_hashes(std::vector<user> const& users) {
     std::string names;
     for (auto const& u : users)
         if (is_old_hash(u.hash)) names += (names.empty() ? "" : ", ") + u.name;
-    return names.empty()
-               ? ""
-               : "hashes of an old method, with which many passwords can be tried: " + names +
-                     "; kv_ctl user makes better ones";
+    return names.empty() ? ""
+                         : "these users have password hashes of a weak, old method: " + names +
+                               "; replace their lines with new ones from kv_ctl user";
 }
 
 }  // namespace kv

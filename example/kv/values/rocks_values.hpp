@@ -132,8 +132,8 @@ private:
         if (std::from_chars(text.data(), text.data() + size, number).ec != std::errc{} ||
             number < 1)
             throw std::runtime_error{path +
-                                     ": is damaged; remove the directory that it is in, and the "
-                                     "node begins with its newest snapshot"};
+                                     " is damaged; remove the directory that contains it, and the "
+                                     "node will start from its newest snapshot"};
         return number;
     }
     /// Nobody waits for this: a large state takes a while.

@@ -31,7 +31,7 @@ BOOST_AUTO_TEST_CASE(a_numbered_write_counts_once) {
     BOOST_TEST(run({"ONCE", s, "2", "INCR", "n"}) == ":2\r\n");
     BOOST_TEST(begins(run({"ONCE", s, "1", "INCR", "n"}), "-PASSED "));
     BOOST_TEST(begins(run({"ONCE", s, "2", "INCR", "other"}), "-ERR this number was used with"));
-    BOOST_TEST(begins(run({"ONCE", s, "4", "INCR", "n"}), "-EARLY the number before this one"));
+    BOOST_TEST(begins(run({"ONCE", s, "4", "INCR", "n"}), "-EARLY the session's previous"));
     BOOST_TEST(begins(run({"ONCE", s, "3"}), "-GIVENUP "));
     BOOST_TEST(begins(run({"ONCE", s, "3", "INCR", "n"}), "-GIVENUP "));
     auto other = s;
@@ -99,9 +99,9 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_numbered_is_refused) {
     BOOST_TEST(begins(run({"ONCE", s, "1", "NONE"}), "-ERR unknown command"));
     BOOST_TEST(run({"ONCE", s, "1", "INCRBY", "n", "x"}) ==
                "-ERR value is not an integer or out of range\r\n");
-    BOOST_TEST(begins(run({"SESSION", "LIMIT", "0"}), "-ERR say SESSION"));
+    BOOST_TEST(begins(run({"SESSION", "LIMIT", "0"}), "-ERR usage: SESSION"));
     BOOST_TEST(run({"SESSION", "LIMIT", "1"}) == "+OK\r\n");
-    BOOST_TEST(begins(run({"SESSION"}), "-TRYAGAIN all sessions"));
+    BOOST_TEST(begins(run({"SESSION"}), "-TRYAGAIN the limit of sessions"));
     BOOST_TEST(run({"ONCE", s, "1", "INCR", "n"}) == ":1\r\n");
 }
 

@@ -64,12 +64,12 @@ BOOST_FIXTURE_TEST_CASE(a_file_is_refused_with_the_reason, users_file) {
     auto const good = line("a", "admin", "x");
     write(good + "b admin\n");
     BOOST_TEST(error() ==
-               ", line 2: is not a name, a right and a hash; kv_ctl user prints such a line");
+               ", line 2: expected a name, a right and a hash; kv_ctl user prints such a line");
     write("a all $6$x$y\n");
-    BOOST_TEST(error() == ", line 1: 'all' is no right: read, write or admin");
+    BOOST_TEST(error() == ", line 1: 'all' is not a right: use read, write or admin");
     write("a admin secret\n");
     std::string const no_hash =
-        ", line 1: has no hash that crypt(5) knows, or a part of one; kv_ctl user prints such a "
+        ", line 1: the password hash is incomplete or unknown to crypt(5); kv_ctl user prints a "
         "line";
     BOOST_TEST(error() == no_hash);
     for (std::size_t lost : {2U, 3U, 40U}) {
@@ -78,12 +78,12 @@ BOOST_FIXTURE_TEST_CASE(a_file_is_refused_with_the_reason, users_file) {
     }
     write(good + line("a", "read", "x"));
     BOOST_TEST(error() ==
-               ", line 2: 'a' has another right in a line above: give all its lines one");
+               ", line 2: 'a' has another right in an earlier line: use the same in all");
     std::string many;
     for (int i = 0; i < 9; ++i) many += line("a", "admin", std::to_string(i));
     write(many);
     BOOST_TEST(error() ==
-               ", line 9: 'a' has more than 8 passwords: take out those that nobody uses any more");
+               ", line 9: 'a' has more than 8 passwords: remove those that are no longer used");
     write(good + good);
     BOOST_TEST(error() == "");
 }

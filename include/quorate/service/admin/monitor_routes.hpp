@@ -25,13 +25,13 @@ inline http_response readiness_response(std::string const& why_unfit) {
 /// network, so it must never gain a route (rule: old-ports-gain-nothing).
 inline http_response monitor_response(http_head const& head, monitor_answers const& answers) {
     if (!head.is_get() && head.method != "OPTIONS") {
-        auto refusal = text_response(405, "only GET, HEAD and OPTIONS\n");
+        auto refusal = text_response(405, "this port accepts only GET, HEAD and OPTIONS\n");
         refusal.fields = "Allow: GET, HEAD, OPTIONS\r\n";
         return refusal;
     }
     if (head.path == "/metrics") return text_response(200, answers.metrics());
     if (is_readiness_probe(head)) return readiness_response(answers.why_unfit());
-    return text_response(404, "here are /metrics and /ready\n");
+    return text_response(404, "this port serves only /metrics and /ready\n");
 }
 
 }  // namespace quorate::inline v1::service

@@ -60,6 +60,7 @@ public:
         failure bad;
         admin_.emplace(n, std::move(admin), bad);
         if (bad) return bad;
+        process.drain_at_stop(port_access::of(*admin_).drain);
         if (has_files) process.files.add({"--admin", [this] { return admin_->reload().text; }});
         process.log().info((has_tls ? "admin at https://" : "admin at http://") +
                            admin_->local_address() + "/");

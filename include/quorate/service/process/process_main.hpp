@@ -67,7 +67,7 @@ int process_main(int argc, char** argv, process_options& options, server_program
             return restore_command<Policies>(options, program.names, program.versions, *alone,
                                              program.make_machine);
     } catch (std::bad_alloc const&) {
-        log.warn("the system grants no more memory: see ulimit -v, or the container's limit");
+        log.warn("the process is out of memory: raise ulimit -v, or the container's memory limit");
     } catch (std::exception const& e) {
         log.warn(e.what());
     }

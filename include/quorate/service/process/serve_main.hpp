@@ -43,7 +43,7 @@ class serving_process {
         std::same_as<typename Policies::observer, server_observer> &&
             std::same_as<typename Policies::executor, boost::asio::io_context::executor_type>,
         "serve: derive the policies from quorate::serve_policies, and keep its executor "
-        "and its observer; quorate::server serves a node with any policies");
+        "and its observer. To use other policies, run the node yourself with quorate::server");
 
 public:
     serving_process(served_program<Policies> const& program, program_names const& names,
@@ -62,7 +62,7 @@ public:
                             {.address = port_.address,
                              .rejection = "503",
                              .tick = [this] { watch_certificate(); },
-                             // Requests are forwarded or rejected until the node has stopped.
+                             // Requests are rejected until the node has stopped.
                              .close = [] {},
                              .finish = [this] { port_.finish([this] { is_finished_ = true; }); },
                              .are_gone = [this] { return is_finished_; }});
@@ -103,7 +103,7 @@ private:
     failure open_ports(server_options options) {
         options.more_metrics = [own = std::move(options.more_metrics), started = unix_seconds()] {
             observers::exposition out;
-            out.gauge("process_start_time_seconds", "When the server was started, in Unix time.",
+            out.gauge("process_start_time_seconds", "Start time of the process, in Unix seconds.",
                       static_cast<std::uint64_t>(started));
             return out.take() + (own ? own() : "");
         };
@@ -116,6 +116,7 @@ private:
         certificate_ = options.tls.certificate;
         if (auto bad = open_server(node_.engine, program_.machine, std::move(options), port_))
             return bad;
+        process_.drain_at_stop(port_.drain);
         if (has_files) process_.files.add({"--client", [this] { return port_.reload().text; }});
         process_.log().info("status page at " + scheme + port_.address + "/");
         watch_certificate();

@@ -4,16 +4,17 @@
 #define QUORATE_SERVICE_PROCESS_SERVER_PROCESS_HPP
 
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/signal_set.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <chrono>
-#include <csignal>
 #include <functional>
+#include <memory>
+#include <quorate/service/port/drain.hpp>
 #include <quorate/service/process/exit_reasons.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/peer_place.hpp>
+#include <quorate/service/process/planned_stop.hpp>
 #include <quorate/service/process/reloader.hpp>
 #include <quorate/service/process/server_observer.hpp>
 #include <quorate/service/process/service_manager.hpp>
@@ -27,15 +28,15 @@ struct client_hooks {
     std::string address;           ///< where clients connect, with the real port
     std::string rejection;         ///< what they get from a node that has stopped, for the log
     std::function<void()> tick;    ///< called twice a second
-    std::function<void()> close;   ///< stop accepting connections
+    std::function<void()> close;   ///< the ports are drained, and the node stops next
     std::function<void()> finish;  ///< the node has stopped: send the last replies, and disconnect
-    std::function<bool()> are_gone;  ///< polled after `finish`, for at most two seconds
+    std::function<bool()> are_gone;  ///< polled after `finish`, for at most three seconds
 };
 
 /// The life of a server process: it starts the node, notifies systemd, reloads files on SIGHUP, and
-/// on SIGINT or SIGTERM stops the node and then the io_context. One thread must run that context,
-/// the node and all calls. Construct it before the node, and destroy it after the node, when the
-/// context no longer runs. The log must outlive it.
+/// on SIGINT or SIGTERM drains the ports, stops the node and then the io_context. One thread must
+/// run that context, the node and all calls. Construct it before the node, and destroy it after the
+/// node, when the context no longer runs. The log must outlive it.
 class server_process {
 public:
     server_process(boost::asio::io_context& network, server_log& log, program_names names,
@@ -47,7 +48,10 @@ public:
           options_{std::move(options)},
           place_{std::move(place)},
           manager_{network},
-          signals_{network, SIGINT, SIGTERM},
+          stop_{std::make_shared<planned_stop>(
+              network.get_executor(), options_.stop,
+              planned_stop::parts{[this] { announce_stop(); }, [this] { stop_node(); },
+                                  [&log](std::string const& line) { log.warn(line); }})},
           timer_{network} {}
 
     /// `node_options_of` with this process's observer. Throws if the trace cannot be opened.
@@ -58,6 +62,9 @@ public:
         return n;
     }
 
+    /// Adds a port to those that a stop drains. Call it before `run`.
+    void drain_at_stop(port_drainer port) { stop_->add_port(std::move(port)); }
+
     /// Announces the client address, starts the node, and runs the io_context until the process is
     /// stopped. Returns the exit code: 0, or 1 if the node did not start or has stopped by itself.
     int run(node_controls node, client_hooks clients) {
@@ -67,9 +74,7 @@ public:
         if (auto const bad =
                 node_.announce_client_address(given.empty() ? clients_.address : given))
             return fail(bad.text);
-        signals_.async_wait([this](error_code ec, int) {
-            if (!ec) stop();
-        });
+        stop_->await_signal();
         tick_later();
         node_.start(options_, [this](error_code ec, start_report const& report) {
             if (!is_stopping_) started(start_error(options_, ec, report));
@@ -80,20 +85,7 @@ public:
 
     /// Does what SIGTERM does: every operation completes, and clients that read get their replies.
     /// Precondition: `run` is running.
-    void stop() {
-        if (std::exchange(is_stopping_, true)) return;
-        if (why_stopped_.empty()) why_stopped_ = "this node is shutting down";
-        manager_.notify("STOPPING=1");
-        clients_.close();
-        timer_.cancel();
-        error_code ignored;
-        signals_.cancel(ignored);
-        files.cancel();
-        node_.stop([this](error_code) {
-            clients_.finish();
-            wait_for_clients(200);
-        });
-    }
+    void stop() { stop_->begin(); }
 
     /// Logs why the server cannot run, and returns the exit code 1.
     int fail(std::string const& reason) {
@@ -112,6 +104,31 @@ public:
     node_records records;
 
 private:
+    void announce_stop() {
+        manager_.notify("STOPPING=1");
+        if (!why_stopped_.empty()) return stop_node();  // it has accepted no request
+        why_stopped_ = "this node is shutting down";
+        // The unit's TimeoutStopSec need not follow the flags. The rest is for the node itself.
+        auto const& o = options_.stop;
+        std::chrono::microseconds const needed = o.delay + o.timeout + std::chrono::seconds{20};
+        manager_.notify("EXTEND_TIMEOUT_USEC=" + std::to_string(needed.count()));
+        if (o.delay.count() != 0)
+            log_.info(
+                "shutting down: /ready fails from now on, and requests are still served for " +
+                std::to_string(o.delay.count()) + " ms (--stop-delay)");
+    }
+    void stop_node() {
+        if (std::exchange(is_stopping_, true)) return;
+        stop_->cancel();
+        clients_.close();
+        timer_.cancel();
+        files.cancel();
+        node_.stop([this](error_code) {
+            clients_.finish();
+            wait_for_clients(300);
+        });
+    }
+
     void started(std::string const& error) {
         if (!error.empty()) return give_up(error);
         why_stopped_.clear();
@@ -132,6 +149,7 @@ private:
         manager_.notify("STATUS=" + why_stopped_);
     }
     void give_up(std::string const& reason) {
+        if (why_stopped_.empty()) why_stopped_ = "this node is shutting down";
         fail(reason);
         stop();
     }
@@ -160,7 +178,7 @@ private:
     process_options options_;
     peer_place place_;
     service_manager manager_;
-    boost::asio::signal_set signals_;
+    std::shared_ptr<planned_stop> stop_;
     boost::asio::steady_timer timer_;  // for the ticks, and after them for the last clients
     node_controls node_;
     client_hooks clients_;
