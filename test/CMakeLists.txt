@@ -118,6 +118,10 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
 
     quorate_program(serve_sample serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
     quorate_check(serve 300 "${here}/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_check(proxies 300 "${here}/serve/proxies.py" <stock>)
+    foreach(name stock kv shard_server)
+        quorate_check(stop_${name} 300 "${here}/serve/stop.py" <${name}> <quoratectl>)
+    endforeach()
     foreach(page 2dab5b9/membership_howto 7067f30f/backup_howto 7067f30f/monitoring
             7067f30f/tls_howto)
         cmake_path(GET page FILENAME name)

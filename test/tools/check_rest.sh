@@ -84,6 +84,7 @@ rest() {
     packages_install build demo all lint || exit 1
     install_optional browser clients stores service
     install_redis_py
+    proxies_unpack || echo "nginx and HAProxy cannot be downloaded, so their test is skipped"
     g++ -O1 -shared -fPIC test/tools/huge_pages.cpp -o build/huge_pages.so
     configure demo && configure gcc # the queue reads their build files
     queue_checks

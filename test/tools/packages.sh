@@ -72,9 +72,10 @@ boost_use_unpacked() {
     export CPLUS_INCLUDE_PATH="$BOOST_ROOT/include${CPLUS_INCLUDE_PATH:+:$CPLUS_INCLUDE_PATH}"
 }
 
-package_unpack() { # package_unpack NAME DIRECTORY: its files, without installing it
+package_unpack() { # package_unpack 'NAME...' DIRECTORY: their files, without installing them
     rm -rf "$2.new" && mkdir -p "$2.new" &&
-        (cd "$2.new" && apt-get -qq download "$1" && dpkg -x ./*.deb . && rm ./*.deb) &&
+        (cd "$2.new" && xargs apt-get -qq download <<<"$1" &&
+            for file in ./*.deb; do dpkg -x "$file" . && rm "$file" || exit 1; done) &&
         rm -rf "$2" && mv "$2.new" "$2"
 }
 
@@ -83,6 +84,15 @@ prometheus_unpack() {
     local to=${packages_beside%/*}/prometheus
     if command -v promtool >/dev/null || [ -x "$to/usr/bin/promtool" ]; then return 0; fi
     package_unpack prometheus "$to" || { apt-get -qq update && package_unpack prometheus "$to"; }
+}
+
+# The same for nginx and HAProxy, with the libraries that a system may lack.
+proxies_unpack() {
+    local to=${packages_beside%/*}/proxies
+    local names=(nginx haproxy liblua5.3-0 libopentracing-c-wrapper0 libopentracing1)
+    [ ! -x "$to/usr/sbin/haproxy" ] || return 0
+    package_unpack "${names[*]}" "$to" ||
+        { apt-get -qq update && package_unpack "${names[*]}" "$to"; }
 }
 
 # Debian's redis-py is old, and the current release has other defaults. The tests run with both.
