@@ -62,6 +62,8 @@ class Client:
         except (OSError, http.client.HTTPException) as error:
             self.connection.close()
             return repr(error)
+        if status == 503:
+            return "rejected"
         if not isinstance(answer, dict) or answer["outcome"] == "unknown":
             return f"{status} {answer}"
         return str(answer["outcome"])

@@ -18,8 +18,9 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator
 
-from cluster import (ADD, IDS, LEFT, Client, Cluster, Load, Stream, ask, cluster_of, free_port,
-                     is_listening, until)
+sys.dont_write_bytecode = True
+from cluster import (  # noqa: E402
+    ADD, IDS, LEFT, Client, Cluster, Load, Stream, ask, cluster_of, free_port, is_listening, until)
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 UNPACKED = ROOT / "build" / "proxies"

@@ -14,8 +14,9 @@ import sys
 import tempfile
 from collections.abc import Callable, Iterator
 
-from cluster import (ADD, IDS, LEFT, PATIENCE, Client, Cluster, Load, Stream, ask, cluster_of,
-                     until)
+sys.dont_write_bytecode = True
+from cluster import (  # noqa: E402
+    ADD, IDS, LEFT, PATIENCE, Client, Cluster, Load, Stream, ask, cluster_of, until)
 
 GROUPS = range(1, 5)
 FOREVER = str(10_000 * PATIENCE)
