@@ -30,6 +30,17 @@ BOOST_AUTO_TEST_CASE(an_orphan_has_no_leader_and_an_absent_member) {
     BOOST_TEST(all.troubles[0].group.value == 2U);
 }
 
+BOOST_AUTO_TEST_CASE(a_replica_that_knows_its_leader_may_lag) {
+    host_status all;
+    auto s = member_of_two();
+    s.leader = {2};
+    hosting::count_replica(all, {{1}, s, {}, {}});
+    s.behind = true;
+    hosting::count_replica(all, {{2}, s, {}, {}});
+    BOOST_TEST(all.lagging == 1U);
+    BOOST_TEST(to_string(all.troubles.at(0).what) == "lagging");
+}
+
 // Its data may be needed for a quorum when that member returns.
 BOOST_AUTO_TEST_CASE(a_replica_with_an_unreachable_member_is_no_orphan) {
     host_status all;
@@ -89,7 +100,10 @@ BOOST_AUTO_TEST_CASE(a_replica_whose_group_has_an_old_address_of_its_host_is_deg
     BOOST_TEST(is_degraded("a:7,b:8", "a:8"));
     BOOST_TEST_REQUIRE(is_degraded("10.0.0.1:7", "10.0.0.2:7"));
     auto const text = hosting::trouble_of({{1}, s}, {}).value().text;
-    BOOST_TEST(text.find("10.0.0.1:7, not at 10.0.0.2:7; run 'quoratectl address 1'") != text.npos);
+    BOOST_TEST(
+        text.find(
+            "10.0.0.1:7 for this host, which is now at 10.0.0.2:7; run 'quoratectl address 1'") !=
+        text.npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

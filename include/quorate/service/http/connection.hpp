@@ -91,6 +91,7 @@ struct http_service {
     std::shared_ptr<client_memory> memory{};
     unsigned unknown_status = unknown_outcome_status;  ///< is sent for an unknown outcome
     std::shared_ptr<port_meter> meter{};               ///< null if nothing is counted
+    bool is_stopping = false;                          ///< each response ends its connection
 };
 
 /// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
@@ -124,6 +125,16 @@ public:
     bool is_gone() { return !stream_.socket().is_open(); }
     /// Whether it is open, and none of its requests has been admitted with a right.
     bool is_stranger() const { return !is_.known && !is_.closed; }
+    /// Whether it has a request in flight.
+    bool owes_answer() const {
+        return !is_.closed && (conversation_.now() == phase::answer || source_ ||
+                               (upgrade_ && upgrade_->state().is_busy));
+    }
+    /// Whether its first request, or the rest of a later one, has yet to arrive.
+    bool awaits_request() const {
+        return !is_.closed &&
+               (conversation_.now() == phase::head || conversation_.now() == phase::body);
+    }
     /// Takes no further request, and closes after the answers that it owes.
     void finish_soon() {
         if (is_.closed) return;
@@ -287,6 +298,7 @@ private:
         end_long_request();
         hold(r.body.size());
         if (r.status == unknown_outcome_status) r.status = service_.unknown_status;
+        if (service_.is_stopping) conversation_.finish();
         if (conversation_.respond(r)) {
             source_ = std::move(r.source);
             source_left_ = r.source_size;
