@@ -25,11 +25,11 @@ struct opened_port {
     std::function<failure()> reload;  ///< reads its files again; blocks
     /// Closes after the answers that are owed, and then calls its argument on the port's strand.
     std::function<void(callback<>)> finish{};
-    /// Only for a `server`: the port's own metrics, in the text format of Prometheus.
-    std::function<std::string()> metrics{};
     port_drainer drain{};
     /// See `server::stop_on_signal`. The callback stops the node or the host.
     std::function<void(stop_options, callback<>)> stop_on_signal{};
+    /// Only for a `server`: the port's own metrics, in the text format of Prometheus.
+    std::function<std::string()> metrics{};
 };
 
 /// Gives the service layer the port of an `admin_server`.
