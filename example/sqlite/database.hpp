@@ -4,6 +4,7 @@
 #define QUORATE_EXAMPLE_SQLITE_DATABASE_HPP
 
 #include <cstdint>
+#include <exception>
 #include <filesystem>
 #include <memory>
 #include <optional>
@@ -58,6 +59,13 @@ public:
         job wanted{std::move(c), level_};
         return with_enough_stack([&](bool is_retry) {
             if (is_retry) restart_transaction();
+            try {
+                return attempt_or_repair(wanted);
+            } catch (needs_trial const&) {
+                undo_command();
+            }
+            if (auto error = try_on_copy(wanted.what)) return result{.error = std::move(error)};
+            wanted.memory = guard::budget::none;
             return attempt_or_repair(wanted);
         });
     }
@@ -109,13 +117,15 @@ public:
 
 private:
     struct storage {
-        explicit storage(std::shared_ptr<folder> f)
-            : files{std::move(f)}, db{guard::open(files->file())} {
+        /// Without a folder, the database is a temporary file that no later start can find.
+        explicit storage(std::shared_ptr<folder> f) : files{std::move(f)}, db{guard::open(file())} {
             db.run("PRAGMA journal_mode = WAL");
             db.run("PRAGMA synchronous = NORMAL");  // the node's log has what a power cut takes
             db.run("CREATE TABLE IF NOT EXISTS quorate_records(key INTEGER PRIMARY KEY, value)");
             create_orphan_table(db);
         }
+        std::string file() const { return files ? files->file() : ""; }
+
         std::shared_ptr<folder> files;
         connection db;
         deferred_keys deferred;
@@ -132,7 +142,9 @@ private:
         command what;
         std::uint32_t level = 0;
         bool repairs_indexes = false;
+        guard::budget memory = guard::budget::small;
     };
+    struct needs_trial : std::exception {};
 
     explicit database(std::shared_ptr<place> p) : place_{std::move(p)} {}
 
@@ -144,6 +156,21 @@ private:
     connection const& transaction() {
         if (!db().in_transaction()) db().run("BEGIN");
         return db();
+    }
+    /// Runs a command with the whole memory limit on a copy of the database; returns its error.
+    std::optional<std::string> try_on_copy(command const& what) const {
+        database copy{place_};
+        copy.storage_ = std::make_unique<storage>(nullptr);
+        copy.transaction().run("PRAGMA ignore_check_constraints = ON");
+        try {
+            copy_database(db(), copy.db());
+        } catch (refusal const& why) {
+            return why.what();
+        }
+        copy.db().run("PRAGMA ignore_check_constraints = OFF");
+        copy.db().run("COMMIT");
+        job trial{.what = what, .level = level_, .memory = guard::budget::whole};
+        return copy.attempt_or_repair(trial).error;
     }
     result attempt_or_repair(job& wanted) {
         try {
@@ -163,6 +190,7 @@ private:
         try {
             auto done = run(wanted);
             db().run("RELEASE command");
+            wanted.memory = guard::budget::none;  // a repetition may need a little more
             uncommitted_.push_back(std::move(wanted));
             return done;
         } catch (refusal const& why) {
@@ -176,7 +204,8 @@ private:
         auto const& statements = migrates ? std::get<migrate>(wanted.what).statements
                                           : std::get<execute>(wanted.what).statements;
         storage_->deferred.note(db(), statements);
-        guard rules{db(), migrates ? guard::access::migrate : guard::access::write, wanted.level};
+        guard rules{db(), migrates ? guard::access::migrate : guard::access::write, wanted.level,
+                    wanted.memory};
         result done;
         auto const refuse = [&](std::string const& why) {
             return refusal{"statements[" + std::to_string(done.statements.size()) + "]: " + why};
@@ -185,6 +214,7 @@ private:
                 auto rows = rules.run(s.sql, s.parameters).rows;
                 done.statements.push_back({rules.changes(), std::move(rows)});
             } catch (refusal const& why) {
+                if (rules.needs_trial()) throw needs_trial{};
                 throw refuse(why.what());
             } catch (sqlite_error const& error) {
                 if (error.code != SQLITE_CORRUPT || !wanted.repairs_indexes) throw;
@@ -206,7 +236,7 @@ private:
         auto const found = text_of(db().run("PRAGMA main.integrity_check(1)")[0][0]);
         db().run("PRAGMA ignore_check_constraints = OFF");
         if (found != "ok")
-            throw std::runtime_error{storage_->files->file() + " is damaged (" + found +
+            throw std::runtime_error{storage_->file() + " is damaged (" + found +
                                      "); delete its directory, and the node rebuilds it from a "
                                      "snapshot and the log"};
     }

@@ -39,6 +39,14 @@ public:
     static constexpr std::uint32_t newest_level = 2;
 
     enum class access : std::uint8_t { read, write, migrate };
+    /// The limit on a running statement. Its memory depends a little on the layout of the pages and
+    /// on the cache, which differ between nodes. So only a new copy of the database, which is the
+    /// same on every node, can decide about a command that might come near the limit.
+    enum class budget : std::uint8_t {
+        small,  ///< an eighth of the limit; see `needs_trial`
+        whole,  ///< for queries, and for a trial on a copy
+        none,   ///< for a command that is known to fit
+    };
 
     /// Opens a database without the SQL features whose results differ from node to node.
     static connection open(std::string const& path) {
@@ -58,9 +66,11 @@ public:
     }
 
     /// `db` comes from `open`. The guard applies to it, on this thread, until it is destroyed.
-    guard(connection const& db, access may, std::uint32_t level = newest_level)
+    guard(connection const& db, access may, std::uint32_t level = newest_level,
+          budget memory = budget::whole)
         : db_{db},
           may_{may},
+          budget_{memory},
           level_{level},
           bytes_left_{may == access::read ? query_bytes_max : command_bytes_max},
           old_length_{sqlite3_limit(db.handle(), SQLITE_LIMIT_LENGTH, row_bytes_max)},
@@ -108,6 +118,10 @@ public:
         // What follows the first objection may differ from node to node, so only that counts.
         if (refused_) throw refusal{refused_};
         return found;
+    }
+    /// Whether a statement has exceeded `budget::small`. Its refusal then means nothing.
+    bool needs_trial() const {
+        return needs_trial_ || (has_small_limit_ && memory_ && memory_->is_exceeded());
     }
     /// The rows that the last statement has inserted, updated or deleted.
     std::int64_t changes() const { return changes_; }
@@ -168,9 +182,8 @@ private:
             sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
         }
         if (level_ >= 2 && is_altering_) check_alter_memory(text);
-        // Blocks up to the size of a row depend on the layout of pages, which differs from node to
-        // node. So a running command is charged only for larger ones, such as JSON aggregates.
-        limit_memory(may_ == access::read ? 0 : 2 * row_bytes_max);
+        if (budget_ == budget::none) end_memory_limit();
+        else limit_memory(budget_);
         auto const changes_before = sqlite3_total_changes64(db_.handle());
         // Preparing may have read the schema, on some nodes only, so counting starts here.
         sqlite3_progress_handler(db_.handle(), steps_per_call, on_steps, nullptr);
@@ -196,7 +209,7 @@ private:
         db_.clear_schema_cache();
         db_.run("SELECT 1 FROM sqlite_schema, sqlite_temp_schema, temp.json_each, temp.json_tree");
         sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
-        limit_memory(0);
+        limit_memory(budget::whole);
         return {db_.handle(), text};
     }
     std::optional<cursor> prepare_small(std::string const& text) const {
@@ -209,13 +222,13 @@ private:
         }
         return std::nullopt;
     }
-    /// A running ALTER TABLE expands every view and trigger, in blocks too small to be charged. So
-    /// it first runs on a copy of the schema, where each block is the same on every node.
+    /// A running ALTER TABLE expands every view and trigger. It first runs on a copy of the schema,
+    /// where each block is the same on every node, and which costs less than a trial with all rows.
     void check_alter_memory(std::string const& text) {
         unwatch();
         if (!db_.run("SELECT 1 FROM sqlite_schema WHERE type IN ('view', 'trigger')").empty()) {
             connection const copy = copy_schema(db_);
-            limit_memory(0);
+            limit_memory(budget::whole);
             try {
                 copy.run(text);
             } catch (sqlite_error const& error) {  // the statement itself reports its own errors
@@ -226,11 +239,13 @@ private:
         }
         sqlite3_set_authorizer(db_.handle(), on_action, nullptr);
     }
-    void limit_memory(int block_bytes_min) {
+    void limit_memory(budget size) {
         end_memory_limit();
-        if (level_ >= 2) memory_.emplace(memory_bytes_max, block_bytes_min);
+        has_small_limit_ = size == budget::small;
+        if (level_ >= 2) memory_.emplace(memory_bytes_max / (has_small_limit_ ? 8 : 1));
     }
     void end_memory_limit() {
+        needs_trial_ = needs_trial();
         if (memory_ && memory_->is_exceeded()) object("it needs more than 256 MiB of memory");
         memory_.reset();
     }
@@ -371,6 +386,7 @@ private:
 
     connection const& db_;
     access may_;
+    budget budget_;
     std::uint32_t level_;
     std::size_t bytes_left_;
     int old_length_;
@@ -378,6 +394,8 @@ private:
     int steps_left_ = steps_max;
     char const* refused_ = nullptr;
     std::optional<memory_limit> memory_;
+    bool has_small_limit_ = false;
+    bool needs_trial_ = false;
     bool had_large_statement_ = false;
     bool has_unfinished_schema_change_ = false;
 

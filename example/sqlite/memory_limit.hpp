@@ -37,9 +37,7 @@ public:
         if (!is_installed) throw std::logic_error{"call memory_limit::install before using SQLite"};
     }
 
-    /// Blocks smaller than `block_bytes_min` do not count.
-    explicit memory_limit(int bytes_max, int block_bytes_min = 0)
-        : bytes_left_{bytes_max}, block_bytes_min_{block_bytes_min} {
+    explicit memory_limit(int bytes_max) : bytes_left_{bytes_max} {
         assert(!active);
         active = this;
     }
@@ -64,8 +62,7 @@ private:
     }
     static void* resize(void* block, int size) {
         if (!stack_limit::has_room()) return nullptr;
-        bool const counts = active && active->block_bytes_min_ <= size;
-        int const growth = (counts ? size : 0) - counted_bytes(block);
+        int const growth = size - counted_bytes(block);
         if (active && active->bytes_left_ < growth) {
             active->is_exceeded_ = true;
             return nullptr;
@@ -74,7 +71,7 @@ private:
                                           sizeof(header) + static_cast<std::size_t>(size));
         if (!memory) return nullptr;
         if (active) active->bytes_left_ -= growth;
-        return new (memory) header{counts ? active->id_ : 0, size} + 1;
+        return new (memory) header{active ? active->id_ : 0, size} + 1;
     }
     static void release(void* block) {
         if (active) active->bytes_left_ += counted_bytes(block);
@@ -86,7 +83,6 @@ private:
 
     std::uint64_t id_ = ++last_id;  // a block can outlive the limit that counted it
     int bytes_left_;
-    int block_bytes_min_;
     bool is_exceeded_ = false;
 };
 

@@ -281,6 +281,21 @@ BOOST_AUTO_TEST_CASE(aggregates_have_a_memory_limit) {
     BOOST_TEST(r.ask(select_from_texts("sum(length(v || i))", 3000)) == "300010893");
 }
 
+BOOST_AUTO_TEST_CASE(many_small_values_count_toward_the_memory_limit) {
+    auto const update = [](int values) {
+        std::string text = "UPDATE t SET n = n + 1 WHERE 0 < 0";
+        for (int i = 0; i < values; ++i)  // SQLite keeps the value of each subquery
+            text += " + length((SELECT v FROM t))";
+        return text;
+    };
+    replica r;
+    BOOST_TEST(r.run({"CREATE TABLE t AS SELECT 1 AS n, hex(zeroblob(500000)) AS v"}) == "");
+    BOOST_TEST(says(run_on_both(r, 2, {"UPDATE t SET n = 5", update(300)}), "256 MiB"));
+    BOOST_TEST(run_on_both(r, 2, {update(50)}) == "");  // after a trial on a copy
+    BOOST_TEST(r.run({"INSERT OR ROLLBACK INTO t(rowid) VALUES(1)"}) != "");  // repeats the others
+    BOOST_TEST(r.ask("SELECT n FROM t") == "2");
+}
+
 BOOST_AUTO_TEST_CASE(preparing_has_a_memory_limit) {
     replica r;
     BOOST_TEST(r.run({"CREATE TABLE t AS " + nested(6)}) == "");
