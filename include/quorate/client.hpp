@@ -108,7 +108,7 @@ public:
     ///
     /// Further errors of its calls: wrong_group, once all reachable hosts have lacked the group for
     /// a second, unless most of its last known members are unreachable; the next call searches
-    /// again. wrong_cluster: the group was restored or created again, so make another client.
+    /// again. wrong_cluster: the group was destroyed and created again, so make another client.
     client for_group(group_id group) const& { return client{engine_, group}; }
     /// A temporary parent would close the new client at once.
     client for_group(group_id) const&& = delete;

@@ -11,6 +11,7 @@
 #include <quorate/backups/restore_host.hpp>
 #include <quorate/backups/salvage_group.hpp>
 #include <quorate/backups/take_all.hpp>
+#include <quorate/membership/successor.hpp>
 #include <stdexcept>
 #include <string>
 #include <thread>
@@ -155,7 +156,7 @@ BOOST_FIXTURE_TEST_CASE(a_backup_under_load_has_every_earlier_write, fixture) {
     BOOST_TEST(level_of(9, {1}) == level);
     BOOST_TEST((restored.at({1}).old_cluster == old.cluster));
     BOOST_TEST((restored.at({1}).new_cluster == at(9).find({1})->status().cluster));
-    BOOST_TEST((restored.at({1}).new_cluster != old.cluster));
+    BOOST_TEST(membership::is_successor(restored.at({1}).new_cluster, old.cluster));
     BOOST_TEST((restored.at({1}).new_cluster != restored.at({2}).new_cluster));
 }
 

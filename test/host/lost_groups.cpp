@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <quorate/hosting/lost_groups.hpp>
+#include <quorate/membership/successor.hpp>
 #include <set>
 #include <vector>
 #include "tools.hpp"
@@ -56,7 +57,7 @@ BOOST_AUTO_TEST_CASE(a_survivor_recovers_its_groups_and_grows_again) {
     BOOST_TEST(read(1, {3}).all.size() == 1U);
     BOOST_REQUIRE(write(1, {1}, 2));
     BOOST_TEST((at(1).find({1})->status().cluster == done.at({1}).new_cluster));
-    BOOST_TEST((done.at({1}).new_cluster != done.at({1}).old_cluster));
+    BOOST_TEST(membership::is_successor(done.at({1}).new_cluster, done.at({1}).old_cluster));
 
     BOOST_REQUIRE(!open(4) && !open(2));
     BOOST_REQUIRE(!completed([&](auto h) { at(2).async_drop({2}, std::move(h)); }));

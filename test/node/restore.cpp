@@ -10,6 +10,7 @@
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/restore.hpp>
 #include <quorate/backups/take.hpp>
+#include <quorate/membership/successor.hpp>
 #include <string>
 #include <utility>
 #include "three_nodes.hpp"
@@ -73,7 +74,7 @@ BOOST_FIXTURE_TEST_CASE(a_backup_becomes_a_cluster_of_its_own_beside_the_old_one
     auto const [report, bad] = restore("9");
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     BOOST_TEST((report.old_cluster == nodes[0]->status().cluster));
-    BOOST_TEST((report.new_cluster != report.old_cluster));
+    BOOST_TEST(quorate::membership::is_successor(report.new_cluster, report.old_cluster));
     BOOST_TEST((report.at == quorate::log_id{{1}, report.from.at.index}));
     make(9);
     auto& restored = *nodes.back();

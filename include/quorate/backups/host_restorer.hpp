@@ -13,6 +13,7 @@
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/hosting/stopped_log.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>
@@ -93,8 +94,10 @@ private:
         if (auto f = check_version(versions, from.head(), group_file(backup_, g.group))) return f;
         auto& entropy = options_.entropy;
         member_id const self{options_.id, {entropy(), entropy() | 1U}};
-        auto [replica, refused] = plan<typename Policies::terms>(
-            from.head(), self, {entropy(), entropy() | 1U}, alone, address, how_.skip_ahead);
+        auto const fresh =
+            membership::successor_of(from.head().cluster, {entropy(), entropy() | 1U});
+        auto [replica, refused] = plan<typename Policies::terms>(from.head(), self, fresh, alone,
+                                                                 address, how_.skip_ahead);
         if (refused) return std::move(refused);
         if (auto f = trial_ ? check_loads(trial_, from, group_file(backup_, g.group), g.group, {},
                                           progress_)

@@ -26,6 +26,7 @@
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/node/default_parts.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
@@ -355,7 +356,8 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
         if (auto f = check_room(directory, from.id().digest.bytes)) return refuse(std::move(f));
 
     member_id const self{options.id, {options.entropy(), options.entropy()}};
-    cluster_id const fresh{options.entropy(), options.entropy()};
+    auto const fresh =
+        membership::successor_of(from.head().cluster, {options.entropy(), options.entropy()});
     auto const [node, refused] =
         plan<typename Policies::terms>(from.head(), self, fresh, alone, address, how.skip_ahead);
     if (refused) return refuse(refused);

@@ -12,6 +12,7 @@
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/stopped_log.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/node/default_parts.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/node/quorum_of.hpp>
@@ -78,9 +79,11 @@ template <class Policies>
         if (!image) return {errc::wrong_group, "this host has no replica of it"};
         auto [survivor, refused] = driver::plan_survival<terms>(log.contents_of(*image), alone);
         auto store = log.store_of(group);
-        if (!refused && writes)
-            refused =
-                driver::stage_survival<terms>(store, survivor, {o.entropy(), o.entropy() | 1U});
+        if (!refused && writes) {
+            auto const fresh = membership::successor_of(survivor.report.old_cluster,
+                                                        {o.entropy(), o.entropy() | 1U});
+            refused = driver::stage_survival<terms>(store, survivor, fresh);
+        }
         all[group] = std::move(survivor.report);
         return std::move(refused);
     };

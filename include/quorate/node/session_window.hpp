@@ -89,6 +89,13 @@ public:
         tidy();
     }
 
+    /// Gives up the session, as if it had ended, once all attempts are reported. Call it before
+    /// sending to another cluster, such as a restored one.
+    void end_session() {
+        has_ended_ = true;
+        tidy();
+    }
+
     /// The next attempt to send, if there is one now.
     std::optional<attempt> next(instant now) {
         if (writes_.empty() || has_ended_ || now < paused_until_) return std::nullopt;

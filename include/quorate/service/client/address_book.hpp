@@ -82,6 +82,11 @@ public:
         for (auto const& m : members)
             if (m.is_learned() && is_dialable(m.text)) note(m);
     }
+    /// Accepts only servers of this cluster from now on, and drops all learned addresses.
+    void follow(cluster_id successor) {
+        cluster_ = successor;
+        learned_.clear();
+    }
     /// Drops the learned address of this member.
     void forget(node_id node) {
         std::erase_if(learned_, [node](server_address const& a) { return a.node == node; });

@@ -168,6 +168,14 @@ public:
         });
         take_window_failures();
     }
+    /// The next requests go to a successor of the cluster, in a new session. A write that may have
+    /// reached the old cluster is not repeated. Precondition: no request is in flight.
+    void leave_cluster() {
+        window_.end_session();
+        take_window_failures(
+            errors_of({errc::wrong_cluster, "the cluster was restored or recovered meanwhile"})
+                .unknown);
+    }
 
 private:
     using call_state = call_table::state;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/service/client/call_queue.hpp>
 #include <quorate/service/client/call_table.hpp>
 #include <quorate/service/client/cluster_search.hpp>
@@ -71,6 +72,9 @@ public:
     /// Makes the decisions that are due, and sends what may be sent.
     void serve(wake_time& time) {
         if (close_by_) return serve_close(time);
+        if (auto const found = commons_.pool.servers().cluster();
+            !group_ && used_ == 0 && membership::is_successor(found, router_.cluster()))
+            follow(found);
         if (commons_.pool.is_shared()) route_in_shared_pool(time);
         else route_alone(time);
         auto* const link = commons_.pool.find(used_);
@@ -145,8 +149,10 @@ private:
         auto& pool = commons_.pool;
         router_.choose(pool, time, calls_.has_writes_in_flight());
         follow_router(time.now());
-        if (group_ && used_ == 0 && calls_.has_calls())
-            if (auto const why = search_.verdict(pool, group_, time)) calls_.fail_all(why);
+        if (group_ && used_ == 0 && calls_.has_calls()) {
+            if (auto const successor = search_.take_successor(pool, time.now())) follow(successor);
+            else if (auto const why = search_.verdict(pool, group_, time)) calls_.fail_all(why);
+        }
         calls_.expire(time, [this] { return trouble(); });
         if (group_ && calls_.has_calls())
             search_.probe(pool, router_, handle(), calls_.only_watches(), time);
@@ -157,6 +163,12 @@ private:
         used_ = router_.current();
         if (used_ != 0) commons_.pool.find(used_)->mark_used();
         else search_.restart();
+    }
+    /// The cluster was restored or recovered, so its sessions and positions mean nothing any more.
+    void follow(cluster_id successor) {
+        router_.follow(successor);
+        calls_.leave_cluster();
+        seen_ = {};
     }
     void become_idle() {
         calls_.shrink();

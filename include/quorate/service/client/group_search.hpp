@@ -11,6 +11,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/service/client/address_book.hpp>
 #include <quorate/service/client/call_table.hpp>
 #include <quorate/service/client/link_pool.hpp>
@@ -78,15 +79,17 @@ public:
     void take_view(link_id link, view_message const& view, client_router& router, instant now) {
         // (rule: given-addresses-stay)
         if (router.cluster() && view.cluster && view.cluster != router.cluster())
-            return take_error(link, errc::wrong_cluster, router, now);
+            return take_error(link, errc::wrong_cluster, router, now, view.cluster);
         if (auto* const c = find(link)) *c = {.link = link, .asked = c->asked};
         router.take_view(link, view, now);
         if (view.members.empty() || !(view.is_ready || members_.empty())) return;
         members_.resize(std::min(view.members.size(), address_book::learned_max));
         for (std::size_t i = 0; i != members_.size(); ++i) members_[i] = view.members[i].id;
     }
-    /// Takes the error with which a host has answered a ping.
-    void take_error(link_id link, errc e, client_router& router, instant now) {
+    /// Takes the error with which a host has answered a ping. `other` is the cluster that it has
+    /// under the group's number instead.
+    void take_error(link_id link, errc e, client_router& router, instant now,
+                    cluster_id other = {}) {
         bool const is_denial = e == errc::wrong_group || e == errc::wrong_cluster;
         if (is_denial) router.withdraw(link, now);
         else router.mark_not_ready(link);
@@ -94,24 +97,28 @@ public:
         if (!c) return;
         c->ping = progress::none;
         c->error = e;
+        c->successor = membership::is_successor(other, router.cluster()) ? other : cluster_id{};
         c->denied_since = is_denial ? c->denied_since.value_or(c->asked) : std::optional<instant>{};
         // A move between two questions can make two hosts deny a group that exists.
         c->is_denial_confirmed = is_denial && *c->denied_since + denial_min <= c->asked;
     }
 
+    /// Returns a successor of the group, and starts to search for it, if no reachable host has the
+    /// group itself (rule: clients-follow-only-successors). For a client without a current server.
+    cluster_id take_successor(link_pool& pool, instant now) {
+        auto const found = std::ranges::find_if(
+            contacts_, [&](contact const& c) { return c.successor && pool.find(c.link); });
+        if (found == contacts_.end() || !find_witness(pool) || !pool.has_tried_all(now)) return {};
+        auto const successor = found->successor;
+        for (auto& c : contacts_) c = {.link = c.link, .ping = c.ping};
+        members_.clear();
+        restart();
+        return successor;
+    }
     /// Why the calls must fail, if no host has the group. For a client without a current server.
     /// (rule: missing-group-is-confirmed)
     failure verdict(link_pool& pool, group_id group, wake_time& time) {
-        server_link const* witness = nullptr;
-        for (auto const& link : pool.links()) {
-            if (!link.view()) continue;
-            auto const* const c = find(link.id());
-            if (!c || !c->is_denial_confirmed) return {};
-            // Its view must be newer than the move, so that it names the group's new hosts.
-            if (link.confirmed() < *c->denied_since) return {};
-            if (!link.view()->is_ready) continue;  // a host that has stopped proves nothing
-            if (!witness || c->error == errc::wrong_cluster) witness = &link;
-        }
+        auto const* const witness = find_witness(pool);
         auto const unheard = std::ranges::count_if(members_, [&](node_id member) {
             auto const* const link = pool.link_to(member);
             return !link || !link->view()->is_ready;
@@ -143,7 +150,8 @@ private:
         std::optional<instant> denied_since{};
         bool is_denial_confirmed = false;  ///< by the answer to a ping sent `denial_min` later
         progress ping = progress::none;
-        errc error = errc::ok;  ///< of the last answer
+        errc error = errc::ok;   ///< of the last answer
+        cluster_id successor{};  ///< of the group, if the last answer named one
     };
 
     /// The times between pings. Those of an unsettled client grow, as thousands may be waiting.
@@ -158,6 +166,20 @@ private:
     contact* find(link_id link) {
         auto const found = std::ranges::find(contacts_, link, &contact::link);
         return found == contacts_.end() ? nullptr : &*found;
+    }
+    /// A ready host that lacks the group, if all hosts that answer have confirmed that they do.
+    server_link const* find_witness(link_pool& pool) {
+        server_link const* witness = nullptr;
+        for (auto const& link : pool.links()) {
+            if (!link.view()) continue;
+            auto const* const c = find(link.id());
+            if (!c || !c->is_denial_confirmed) return nullptr;
+            // Its view must be newer than the move, so that it names the group's new hosts.
+            if (link.confirmed() < *c->denied_since) return nullptr;
+            if (!link.view()->is_ready) continue;  // a host that has stopped proves nothing
+            if (!witness || c->error == errc::wrong_cluster) witness = &link;
+        }
+        return witness;
     }
     /// A contact stays until its ping is answered, so that each has one ping at most.
     template <class Predicate>

@@ -157,8 +157,10 @@ public:
     }
 
     /// Why no server will accept this client, if that has become clear while it was searching for
-    /// one. It is returned once.
+    /// one. It is returned once. A search that has found only a successor of the cluster goes on
+    /// there instead.
     failure take_refusal(bool is_searching) {
+        if (is_searching) servers_.follow_successor();
         auto why = is_searching ? servers_.refusal() : failure{};
         if (why || !is_searching) servers_.begin_round();
         return why;

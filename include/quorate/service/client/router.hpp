@@ -77,6 +77,11 @@ public:
                view.cluster, view.is_ready, view.has_sessions};
         if (link == current_) leaving_since_.reset();
     }
+    /// Uses only servers of this cluster from now on. Precondition: there is no current server.
+    void follow(cluster_id successor) {
+        cluster_ = successor;
+        avoided_.clear();
+    }
     /// The server has not confirmed its view.
     void mark_not_ready(link_id link) {
         auto const found = std::ranges::find(offers_, link, &offer::link);

@@ -7,10 +7,12 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/service/client/address_book.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/refusal.hpp>
@@ -40,6 +42,8 @@ public:
         failure why{};             ///< of the last attempt, if it failed
         bool has_failed = false;   ///< since `begin_round`
         bool was_reached = false;  ///< the connection that ended last had an answer
+        /// The cluster that a server there has named since `begin_round`; it may be none.
+        std::optional<cluster_id> named{};
     };
 
     server_list(client_options const& o, std::uint64_t seed)
@@ -51,7 +55,9 @@ public:
             if (!find(at)) entries_.push_back({at});
     }
 
-    /// Valid until `accept` or `forget`.
+    /// See address_book::cluster().
+    cluster_id cluster() const { return book_.cluster(); }
+    /// Valid until `accept`, `forget` or `follow_successor`.
     std::vector<entry> const& entries() const { return entries_; }
 
     /// Among the addresses that `is_wanted(entry)` accepts, the next one to dial, or null. After
@@ -69,6 +75,7 @@ public:
     /// Checks the server that has sent this view from that address, and learns its members.
     failure accept(server_address const& at, view_message const& view) {
         auto const check = book_.check(at, view.node, view.cluster);
+        if (auto* const e = find(at)) e->named = view.cluster;
         if (check == server_check::other_cluster)
             return {errc::wrong_cluster,
                     "it belongs to another cluster than the first server that answered: correct "
@@ -112,7 +119,25 @@ public:
 
     /// Earlier failures no longer count for `refusal`.
     void begin_round() {
-        for (auto& e : entries_) e.has_failed = false;
+        for (auto& e : entries_) {
+            e.has_failed = false;
+            e.named.reset();
+        }
+    }
+    /// Changes to a successor of the cluster at a given address, if this round has tried every
+    /// address without finding the cluster itself (rule: clients-follow-only-successors).
+    void follow_successor() {
+        auto const lacks_cluster = [](entry const& e) {
+            return e.has_failed || (e.named && !*e.named);
+        };
+        auto const found = std::ranges::find_if(entries_, [this](entry const& e) {
+            return !e.at.is_learned() && e.named && membership::is_successor(*e.named, cluster());
+        });
+        if (found == entries_.end() || !std::ranges::all_of(entries_, lacks_cluster)) return;
+        book_.follow(found->named.value_or(cluster_id{}));
+        found->endings = 0;
+        take_learned();
+        begin_round();
     }
     /// The reason why waiting will not help, if every address has failed in this round, and a given
     /// one has refused the client, or all given ones are wrong. Anything may listen at a learned

@@ -35,6 +35,7 @@ struct scripted_group {
     errc refuses = errc::ok;    ///< every frame
     bool is_full = false;       ///< it refuses all that it would append
     std::uint64_t incarnation = 1;
+    std::uint64_t restores = 0;
     std::uint64_t index = 0;
     int frames = 0;
     int sessions = 0;  ///< open ones
@@ -140,7 +141,7 @@ struct fleet {
         if (found == groups.end() || !found->second.hosts.contains(w.host))
             return answer(error_reply(errc::wrong_group, "not here"));
         auto& g = found->second;
-        quorate::cluster_id const cluster{f.group, g.incarnation};
+        quorate::cluster_id const cluster{f.group + g.restores, g.incarnation};
         if (g.hung_at == w.host) return;
         if (g.refuses != errc::ok) return answer(error_reply(g.refuses, ""));
         if (f.kind == frame_kind::ping) return answer(view_of(w.host, cluster, g, g.leader != 0));
@@ -401,6 +402,24 @@ BOOST_AUTO_TEST_CASE(a_group_that_was_created_again_is_another_cluster) {
     BOOST_TEST(fails_with(f.end_of(f.call(h, call_kind::read, "q"), 2s), errc::wrong_cluster,
                           "make a new client"));
     BOOST_TEST(!f.end_of(f.write(f.client.add_group({1}))));
+}
+
+// (rule: clients-follow-only-successors)
+BOOST_AUTO_TEST_CASE(a_restored_group_is_followed_although_its_old_hosts_are_gone) {
+    fleet f;
+    auto const h = f.add(1, {2, 3}, 2);
+    f.end_of(f.write(h, "first"), 1s);
+    f.groups[1].holds = true;
+    auto const sent = f.write(h, "sent");
+    f.settle();
+    f.down = {2, 3};
+    f.groups[1] = {.hosts = {4}, .leader = 4, .restores = 1};
+    BOOST_TEST((f.end_of(sent, 5s) == errc::outcome_unknown));
+    BOOST_TEST(!f.end_of(f.write(h, "next"), 1s));
+    BOOST_TEST((f.groups[1].executed == lines{"4next"} && f.groups[1].sessions == 1));
+
+    f.groups[1].restores = 0;  // the old group comes back
+    BOOST_TEST((f.end_of(f.call(h, call_kind::read, "q"), 5s) == errc::wrong_cluster));
 }
 
 BOOST_AUTO_TEST_CASE(the_wrong_kind_of_client_gets_advice) {

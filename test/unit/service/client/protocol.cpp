@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <quorate/membership/successor.hpp>
 #include <quorate/service/client/protocol.hpp>
 #include <string>
 #include <support/stream_peer.hpp>
@@ -133,7 +134,7 @@ struct rig {
     void execute(scripted_server const& s, link_id id, client_test::stream_peer::frame const& f) {
         if (s.rejects != errc::ok) return answer(id, f, error_reply(s.rejects, "no\x1b"));
         auto const payload = payload_of(f);
-        reply_message r{.position = {our_cluster, {++index}}, .value = bytes_of(payload)};
+        reply_message r{.position = {s.cluster, {++index}}, .value = bytes_of(payload)};
         if (f.kind == frame_kind::open_session) r.outcome = session_outcome::opened;
         if (f.kind == frame_kind::write && payload.empty()) r.outcome = session_outcome::given_up;
         r.session = our_session;
@@ -539,12 +540,54 @@ BOOST_AUTO_TEST_CASE(wrong_addresses_fail_the_calls_only_if_all_are_wrong) {
     }
 }
 
-BOOST_AUTO_TEST_CASE(after_a_restore_the_calls_fail_with_wrong_cluster) {
+BOOST_AUTO_TEST_CASE(at_a_foreign_cluster_the_calls_fail_with_wrong_cluster) {
     rig r{{.servers = {"a:1"}}};
     r.end_of(r.read());
     r.a.cluster = r.b.cluster = r.c.cluster = {8, 8};
     r.cut();
     BOOST_TEST((r.end_of(r.read(), 1s) == errc::wrong_cluster));
+}
+
+// (rule: clients-follow-only-successors)
+BOOST_AUTO_TEST_CASE(after_a_restore_it_goes_on_and_repeats_no_write) {
+    auto const restored = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
+    rig r{{.servers = {"a:1", "b:1", "c:1"}, .writes_in_flight = 1}};
+    r.index = 100;
+    r.end_of(r.write("first"));
+    r.a.is = mode::holds;
+    auto const sent = r.write("sent");
+    auto const waiting = r.write("waiting");
+    r.settle();
+    r.a.is = mode::dead;
+    r.b.cluster = restored;
+    r.c.cluster = {};  // it waits to be added
+    r.leader = 2;
+    r.index = 0;
+    r.kinds.clear();
+    BOOST_TEST((r.end_of(sent, 2s) == errc::outcome_unknown));
+    BOOST_TEST(!r.end_of(waiting));
+    BOOST_TEST(r.b.seen == lines{"waiting"});
+    BOOST_TEST(std::ranges::count(r.kinds, frame_kind::open_session) == 1);
+    BOOST_TEST((r.client.seen() == quorate::log_position{restored, {2}}));
+
+    r.a.is = mode::answers;  // the old cluster comes back
+    r.b.is = r.c.is = mode::dead;
+    r.settle();
+    BOOST_TEST((r.end_of(r.write("late", 5s), 5s) == errc::timed_out));
+    BOOST_TEST(r.a.seen == (lines{"first", "sent"}));
+}
+
+BOOST_AUTO_TEST_CASE(it_avoids_a_restored_copy_beside_its_cluster_or_at_a_learned_address) {
+    rig r{{.servers = {"a:1", "b:1"}}};
+    r.end_of(r.read());
+    r.a.cluster = r.c.cluster = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
+    r.b.is_ready = false;
+    r.cut();
+    BOOST_TEST(!r.end_of(r.write("w"), 10s));
+    r.a.is = r.b.is = mode::dead;
+    r.settle();
+    BOOST_TEST((r.end_of(r.write("late", 5s), 5s) == errc::timed_out));
+    BOOST_TEST((r.a.seen == lines{"q"} && r.b.seen == lines{"w"} && r.c.seen.empty()));
 }
 
 BOOST_AUTO_TEST_CASE(the_response_may_arrive_byte_by_byte) {
