@@ -5,6 +5,7 @@
 
 #include <cstdio>
 #include <quorate/entropy.hpp>
+#include <quorate/membership/successor.hpp>
 #include <quorate/node/lost_quorum.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
@@ -34,11 +35,14 @@ int recover_command(process_options const& o, program_names const& names,
                     quorum_of<Policies> const& alone) {
     typename Policies::log_store::options store;
     store.directory = o.directory;
-    system_entropy entropy;
-    cluster_id const fresh{entropy(), entropy()};
-    auto const [report, bad] = o.yes_lose_data
-                                   ? recover_from_lost_quorum<Policies>(store, o.id, alone, fresh)
-                                   : look_at_lost_quorum<Policies>(store, o.id, alone);
+    auto result = look_at_lost_quorum<Policies>(store, o.id, alone);
+    if (!result.second && o.yes_lose_data) {
+        system_entropy entropy;
+        auto const fresh =
+            membership::successor_of(result.first.old_cluster, {entropy(), entropy()});
+        result = recover_from_lost_quorum<Policies>(store, o.id, alone, fresh);
+    }
+    auto const& [report, bad] = result;
     if (bad) return print_error(names.program, bad.text);
     auto const text = quorate::to_text(report);
     if (o.yes_lose_data) {
