@@ -42,7 +42,7 @@ inline page_verdict verdict_of(host_status const& s) {
                 "It takes no more writes. Free space, or move or destroy some groups."};
     if (s.is_full)
         return {severity::bad, "This host is full",
-                "Its groups reject writes. Move or destroy some, or raise live_bytes_max."};
+                "It takes no writes. Move or destroy some groups, or raise live_bytes_max."};
     auto const down =
         static_cast<std::size_t>(std::ranges::count(s.links, false, &link_status::is_up));
     if (auto const troubled = groups_in_trouble(s); troubled != 0)
