@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <atomic>
 #include <boost/asio/deferred.hpp>
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
@@ -239,11 +240,12 @@ BOOST_AUTO_TEST_CASE(a_host_with_a_full_disk_stops_only_the_writes_that_need_it)
 #endif
 
 // (rule: full-hosts-stop-writes)
-BOOST_AUTO_TEST_CASE(a_full_follower_stops_the_writes_of_its_groups_until_one_has_moved) {
+BOOST_AUTO_TEST_CASE(a_host_at_its_memory_limit_stops_only_the_writes_that_need_it) {
     open_all(3);
-    auto led_by_1 = members();
-    led_by_1[0].priority = 1;
-    for (std::uint64_t g = 1; g <= 2; ++g) BOOST_REQUIRE(!create(1, {g}, led_by_1));
+    auto led_by_3 = members();
+    led_by_3[2].priority = 1;
+    BOOST_REQUIRE(!create(3, {1}, led_by_3));
+    BOOST_REQUIRE(!create(1, {2}, members({1, 3})));
     auto const rejects = [&](std::uint64_t id, group_id group, std::uint64_t number) {
         return propose(at(id), group, number) == errc::host_full;
     };
@@ -254,18 +256,87 @@ BOOST_AUTO_TEST_CASE(a_full_follower_stops_the_writes_of_its_groups_until_one_ha
     BOOST_REQUIRE(!stop(3));
     configure = [](auto& o) { o.live_bytes_max = 4096; };
     BOOST_REQUIRE(!open(3));
-    BOOST_REQUIRE(eventually([&] { return rejects(1, {1}, number); }));
-    BOOST_TEST(write(2, {1}, 0));                                     // frees space
-    BOOST_TEST(eventually([&] { return rejects(2, {1}, number); }));  // forwarded
-    BOOST_TEST(eventually([&] { return rejects(1, {2}, 1); }));
+    BOOST_REQUIRE(eventually([&] { return rejects(1, {2}, 1) && rejects(3, {2}, 1); }));
+    BOOST_TEST(write(3, {2}, 0));  // frees space
     BOOST_TEST((at(3).status().is_full && !at(1).status().is_full));
-    BOOST_TEST(read(3, {1}).all.contains(1));
     BOOST_TEST(says(create(3, {3}, members({3})), errc::host_full, "live_bytes_max"));
 
+    BOOST_REQUIRE(write(3, {1}, number + 1));
+    BOOST_TEST(leader({1}) != 3U);
+    BOOST_TEST(read(1, {1}).all.contains(number + 1));
+
     BOOST_REQUIRE(change({1}, {1, 2}));
-    BOOST_TEST(write(1, {1}, number));
     BOOST_TEST(eventually([&] { return !at(3).status().is_full; }));
     BOOST_TEST(write(3, {2}, 1));
+}
+
+/// A command sets the size of the state. The size 1 makes `save` wait until `may_save`.
+struct sized {
+    using command = std::uint64_t;
+    using result = void;
+
+    void apply(command n) { bytes.resize(n); }
+    void save(writer& out) const {
+        if (bytes.size() == 1) {
+            is_saving = true;
+            may_save.wait(false);
+        }
+        out(bytes);
+    }
+    void load(reader& in) { in(bytes); }
+
+    std::string bytes;
+    static inline std::atomic<bool> is_saving = false;
+    static inline std::atomic<bool> may_save = false;
+};
+struct sized_fleet : fleet<default_policies, sized> {
+    bool take_snapshot(std::uint64_t id, group_id group) {
+        return until_done(id, group, [](auto& n, auto h) { n.async_take_snapshot(std::move(h)); });
+    }
+};
+
+// (rule: full-members-take-smaller-snapshots)
+BOOST_FIXTURE_TEST_CASE(a_full_host_recovers_when_a_state_shrinks, sized_fleet) {
+    configure = [](auto& o) {
+        if (o.id.value == 3) o.live_bytes_max = 20'000;
+    };
+    open_all(3);
+    auto led_by_3 = members();
+    led_by_3[2].priority = 1;
+    BOOST_REQUIRE(!create(3, {1}, led_by_3));
+    BOOST_REQUIRE(write(3, {1}, 30'000));
+    // The log takes a small state when it is compacted, which happens after a second snapshot.
+    BOOST_REQUIRE(eventually([&] {
+        return write(3, {1}, 30'000) && take_snapshot(3, {1}) && at(3).status().is_full &&
+               leader({1}) % 3 != 0;
+    }));
+    BOOST_TEST(eventually([&] {
+        return write(1, {1}, 10) && take_snapshot(1, {1}) && take_snapshot(2, {1}) &&
+               !at(3).status().is_full;
+    }));
+}
+
+// (rule: stuck-snapshots-lose-their-turn)
+BOOST_FIXTURE_TEST_CASE(a_save_that_hangs_does_not_hold_up_other_groups, sized_fleet) {
+    configure = [](auto& o) {
+        o.node.core = {.election_timeout = 100ms, .heartbeat_interval = 10ms};
+    };
+    open_all(1);
+    for (std::uint64_t g = 1; g <= 2; ++g) {
+        BOOST_REQUIRE(!create(1, {g}, members({1})));
+        BOOST_REQUIRE(write(1, {g}, g));
+    }
+    auto const snapshot_of = [&](group_id group) {
+        return started([&](auto h) { at(1).find(group)->async_take_snapshot(std::move(h)); });
+    };
+    auto hung = snapshot_of({1});
+    BOOST_TEST(eventually([] { return sized::is_saving.load(); }));
+    auto other = snapshot_of({2});
+    BOOST_TEST((other.wait_for(patience) == std::future_status::ready));
+    sized::may_save = true;
+    sized::may_save.notify_all();
+    BOOST_TEST(!result_of(other));
+    BOOST_TEST(!result_of(hung));
 }
 
 BOOST_AUTO_TEST_CASE(a_host_is_opened_once_and_serves_only_then) {

@@ -127,6 +127,37 @@ BOOST_AUTO_TEST_CASE(a_member_with_a_full_disk_does_not_lead_and_lags_until_it_h
     }
 }
 
+// (rule: full-members-take-smaller-snapshots)
+BOOST_AUTO_TEST_CASE(a_full_member_gets_only_a_snapshot_that_fits_and_is_smaller) {
+    piles c;
+    auto const leader = c.leader();
+    auto const low = c.follower();
+    auto const change_and_compact = [&](std::int64_t n) {
+        for (auto const change : {n, std::int64_t{0}}) {
+            BOOST_REQUIRE(!c.write(leader, change));
+            BOOST_REQUIRE(!c.take_snapshot(leader));
+        }
+        c.pass(1300ms);
+    };
+    BOOST_REQUIRE(!c.write(low, 8000));
+    BOOST_REQUIRE(!c.take_snapshot(low));
+    c.leave_free(low, 200 * mebibyte);
+    auto const last = c[low].status().last_index;
+    change_and_compact(-100);
+    BOOST_TEST(c[low].status().last_index.value == last.value);
+
+    c.leave_free(low, 64 * mebibyte + 1000);  // nearly exhausted
+    change_and_compact(-6900);
+    BOOST_TEST(c[low].status().last_index.value == last.value);
+
+    // The old snapshot is all that keeps it full.
+    c.leave_free(low, 256 * mebibyte + 4000);
+    BOOST_REQUIRE(!c.write(leader, 1));
+    c.pass(1300ms);
+    BOOST_TEST((c[low].status().disk.level < disk_level::full));
+    BOOST_TEST(c.read(low) == 1001U);
+}
+
 BOOST_AUTO_TEST_CASE(leaders_whose_disks_fill_in_turn_keep_handing_over) {
     piles c;
     for (int turn = 0; turn < 24; ++turn) {
@@ -250,6 +281,18 @@ BOOST_AUTO_TEST_CASE(a_leader_that_cannot_compact_rejects_writes_until_it_can) {
     BOOST_TEST(c.write(c.follower(), -1) == error_code{errc::queue_full});
     c.disk(leader).snapshots.refuses = {};
     BOOST_TEST(c.until([&] { return !c.write(leader, 1); }));
+}
+
+// (rule: stuck-snapshots-lose-their-turn)
+BOOST_AUTO_TEST_CASE(a_leader_that_keeps_failing_to_compact_hands_over) {
+    piles c;
+    auto const stuck = c.leader();
+    c.disk(stuck).log_limit = limit;
+    c.disk(stuck).snapshots.refuses = {errc::store_io, "no disk"};
+    BOOST_REQUIRE(c.until([&] { return c.write(stuck, 1) == error_code{errc::queue_full}; }));
+    c.pass(5s);
+    BOOST_REQUIRE(c.leader() != stuck);
+    BOOST_TEST(!c.write(c.leader(), 1));
 }
 
 BOOST_AUTO_TEST_CASE(a_follower_that_cannot_compact_lags_and_the_others_go_on) {

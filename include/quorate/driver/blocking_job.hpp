@@ -92,6 +92,13 @@ struct blocking_job {
 
     void operator()() {
         engine->run_job(which);
+        report();
+    }
+    /// The two halves of the call operator. The function from `work` does not own the engine.
+    auto work() const {
+        return [e = engine.get(), l = which] { e->run_job(l); };
+    }
+    void report() {
         // The parked watch keeps the engine until `cut`, which waits for this call. With a share of
         // its own, this thread could still own the engine after the node has stopped.
         auto& home = engine->link_;

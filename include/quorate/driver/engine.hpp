@@ -261,7 +261,8 @@ void running_engine<Policies>::start_job(lane which) {
     if constexpr (queues_snapshot_jobs<Policies>)
         if (which != lane::disk && which != lane::machine)
             return Policies::post_snapshot_job(options_, std::move(job),
-                                               replica_.queue_snapshot_job(which));
+                                               replica_.queue_snapshot_job(which),
+                                               replica_.progress_of(which));
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));
 }

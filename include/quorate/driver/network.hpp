@@ -141,11 +141,13 @@ public:
     // Before the node listens it sends nothing: `send` gives false.
 
     bool send(parcel&& p) {
-        report_disk(p.message, disk_level_);
+        report_disk(p.message, disk_level_, snapshot_bytes_max_);
         return endpoint_ && endpoint_->send(std::move(p));
     }
     /// From now on, replies to heartbeats tell the leader if this level is full.
     void set_disk_level(disk_level level) { disk_level_ = level; }
+    /// They also ask for a snapshot of at most this size, unless it is 0.
+    void set_snapshot_bytes_max(std::uint64_t bytes) { snapshot_bytes_max_ = bytes; }
     void flush() {
         if (endpoint_) endpoint_->flush();
     }
@@ -309,6 +311,7 @@ private:
     cluster_id cluster_;  // none as long as this node is bound to none
     core::on_demand<parcel> kept_;
     disk_level disk_level_ = disk_level::ample;
+    std::uint64_t snapshot_bytes_max_ = 0;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -4,6 +4,8 @@
 #define QUORATE_DRIVER_PUMP_HPP
 
 #include <algorithm>
+#include <cassert>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/match.hpp>
@@ -170,9 +172,16 @@ public:
         step([&](auto& raft, auto& effects) { raft.wake(now(), effects); });
     }
 
-    /// See raft::note_disk_levels().
+    /// See raft::note_disk_levels(). A full member that gets a smaller snapshot counts as having
+    /// room, but only while no quorum needs a full member.
     disk_level note_disk_levels() {
-        return raft_->note_disk_levels([this](node_id id) { return waiters_.disk_level_of(id); });
+        auto const needed =
+            raft_->note_disk_levels([this](node_id id) { return waiters_.disk_level_of(id); });
+        if (needed != disk_level::low || waiters_.full().empty()) return needed;
+        return raft_->note_disk_levels([this](node_id id) {
+            auto const level = waiters_.disk_level_of(id);
+            return level == disk_level::full && gets_snapshot(id) ? disk_level::low : level;
+        });
     }
     /// See raft::note_queued_snapshots().
     template <class F>
@@ -250,6 +259,22 @@ public:
     }
 
 private:
+    /// Whether a full member accepts this leader's snapshot, and would get no entries instead
+    /// (rule: full-members-take-smaller-snapshots). Precondition: this node leads.
+    bool gets_snapshot(node_id id) const {
+        assert(raft_->current_role() == role::leader);
+        auto const& s = raft_->state();
+        if (id == s.self.id || !waiters_.full().accepts_snapshot(id, s.snapshot.digest.bytes))
+            return false;
+        auto const& peers = std::get<core::leader>(s.office).peers;
+        auto const base = raft_->base().index;
+        for (std::size_t at = 0; at < peers.size(); ++at) {
+            if (s.voters.members()[at].id != id) continue;
+            auto const& p = peers[at];
+            return p.mode == core::peer_mode::replicate ? p.next <= base : p.match < base;
+        }
+        return false;
+    }
     /// Heartbeats do not count: they name no more than this node has acknowledged.
     void note_leader_commit(message const& m) {
         if (m.term != raft_->current_term()) return;

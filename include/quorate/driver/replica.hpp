@@ -21,6 +21,7 @@
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/stuck_log.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
 #include <quorate/driver/waiters/status_waiters.hpp>
@@ -31,6 +32,7 @@
 #include <quorate/observer.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/space.hpp>
+#include <quorate/work_progress.hpp>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -216,6 +218,7 @@ public:
     }
     /// See snapshots::queue().
     bool queue_snapshot_job(lane which) { return snapshots_.queue(which); }
+    work_progress const* progress_of(lane which) const { return snapshots_.progress_of(which); }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
         if (which == lane::disk) end_disk();
@@ -300,7 +303,7 @@ private:
     void on_letter(mail::answered& a) { admin_.on_answer(a.id, a.peer, a.why); }
     void on_letter(mail::aged& a) {
         says_.show_certificate(a.certificate);
-        if (pump_.raft()) pump_.decline_office(a.certificate.is_expired);
+        if (pump_.raft()) pump_.decline_office(a.certificate.is_expired || stuck_.is_stuck());
     }
 
     // ---- the steps of a batch
@@ -473,9 +476,31 @@ private:
     void keep_log_bounded() {
         if (!is_open() || !pump_.works()) return;
         auto& store = disk_.store();
-        if constexpr (log_stores::bounded_log<store_type>) snapshots_.bound_log(store.quota());
+        if constexpr (log_stores::bounded_log<store_type>) {
+            snapshots_.bound_log(store.quota());
+            decline_if_stuck(store.quota().is_reached());
+        }
         if constexpr (requires { store.expect_snapshot(std::uint64_t{}); })
             store.expect_snapshot(snapshots_.bytes_needed());
+        if constexpr (measures_disk) ask_for_smaller_snapshot(space_.watch.room() / 2);
+        else if constexpr (requires { store.snapshot_room(); })
+            ask_for_smaller_snapshot(store.snapshot_room());
+    }
+    void decline_if_stuck(bool is_at_limit) {
+        auto const progress =
+            pump_.raft()->base().index.value + machine_.applied().value + snapshots_.bytes_saved();
+        auto const patience = core::stall_timeouts * options_.core.election_timeout;
+        if (stuck_.update(is_at_limit, progress, pump_.now(), patience))
+            pump_.decline_office(stuck_.is_stuck() || says_.board().now().certificate.is_expired);
+    }
+    /// A full member asks for a snapshot that fits into `room`, and is smaller than its own
+    /// (rule: full-members-take-smaller-snapshots). The size stays fixed during a transfer, which
+    /// itself uses up the room.
+    void ask_for_smaller_snapshot(std::uint64_t room) {
+        if (!waiters_.is_disk_full()) return network_.set_snapshot_bytes_max(0);
+        if (snapshots_.is_receiving()) return;
+        auto const own = says_.board().now().snapshots.bytes;
+        network_.set_snapshot_bytes_max(std::min(room, own / 8 * 7));
     }
     /// Whether this follower drops new entries, which its leader will send again. It does so only
     /// while it has committed entries to compact: otherwise it might need the new ones to commit
@@ -548,6 +573,7 @@ private:
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
     std::conditional_t<measures_disk, measured_space, unmeasured_space> space_;
+    stuck_log stuck_;
     status_waiters status_waiters_;
     failure types_failure_;       ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure

@@ -70,12 +70,6 @@ public:
         auto const* const p = find(id);
         return p && p->is_reached;
     }
-    /// Whether a host that gets this replica's entries has no room for more.
-    bool reaches_full_host(link_table const& links) const {
-        return std::ranges::any_of(peers_, [&](peer const& p) {
-            return p.is_reached && !links.limits_of(p.id).takes_writes();
-        });
-    }
     /// The cluster that this replica named for its session; none if it has no session.
     cluster_id cluster_of(member_id sender) const {
         auto const* const p = find(sender.id);

@@ -239,6 +239,7 @@ private:
                 .lacks = [this](group_id group) { return replicas_->lacks(group); }};
     }
     disk_health check_disk() {
+        log_->check_snapshot_jobs(options_.clock.now());
         auto const health = log_->check_disk();
         bool const is_hung = health == disk_health::hung;
         if (std::exchange(is_disk_hung_, is_hung) == is_hung) return health;
@@ -260,7 +261,7 @@ private:
         });
         if (std::exchange(is_at_live_limit_, reached.live_bytes) != reached.live_bytes)
             notice(reached.live_bytes ? refuse_replica(options_.id, {.live_bytes = true}).text +
-                                            "; until then its groups reject writes"
+                                            "; until then it stores no new writes"
                                       : "this host is below live_bytes_max again");
         return reached;
     }

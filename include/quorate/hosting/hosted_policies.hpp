@@ -13,6 +13,7 @@
 #include <quorate/observer.hpp>
 #include <quorate/observers/both.hpp>
 #include <quorate/transports/shared.hpp>
+#include <quorate/work_progress.hpp>
 #include <type_traits>
 #include <utility>
 
@@ -88,8 +89,12 @@ struct hosted_policies : Policies {
     static constexpr bool queues_snapshot_jobs = true;
     /// The engine calls it instead of posting the job to `disk`.
     template <class Options, class Job>
-    static void post_snapshot_job(Options const& o, Job job, bool is_long) {
-        group_store::log_of(o.store).post_snapshot_job(std::move(job), is_long);
+    static void post_snapshot_job(Options const& o, Job job, bool is_long,
+                                  work_progress const* progress) {
+        auto const work = job.work();
+        group_store::log_of(o.store).post_snapshot_job(
+            {work, [job = std::move(job)]() mutable { job.report(); }, progress, o.transport.group},
+            is_long);
     }
 };
 

@@ -275,9 +275,6 @@ public:
         backlog_.on_change(std::exchange(p.pending_writes, count), count);
     }
     bool may_write(port const& p) const { return backlog_.admits(p.pending_writes); }
-    bool has_full_member(port const& p) const {
-        return !reached_.takes_writes() || p.sessions.reaches_full_host(table_);
-    }
     disk_level disk_level_of(port& p, node_id id) {
         auto const found = full_disks_.find(id);
         if (found == full_disks_.end()) return disk_level::ample;

@@ -65,10 +65,10 @@ struct host_options {
     std::uint32_t groups_max = 100'000;
     /// Bounds the memory for the logs and small states of all groups (`log_figures::live_bytes`).
     /// At three quarters of it, the host compacts the longest logs. While it is reached, the host
-    /// takes no replica, and writes to its groups fail with host_full at all hosts, except those
-    /// that free space; reads, backups, moves and destruction go on. It is checked each heartbeat
-    /// interval, so the writes of about two intervals can exceed it. State machines are not
-    /// counted. At least 1.
+    /// takes no replica, and its replicas lag as they do on a full disk. Writes whose quorum needs
+    /// it fail with host_full, except those that free space; backups, moves and destruction go on.
+    /// It is checked each heartbeat interval, so the writes of about two intervals can exceed it.
+    /// State machines are not counted. At least 1.
     std::uint64_t live_bytes_max = std::uint64_t{4} << 30U;
     /// While this many groups are awake, a write or read that would wake another one is rejected
     /// with queue_full. A host whose timer is a heartbeat interval late admits a sixteenth of it.
@@ -99,7 +99,8 @@ struct host_options {
     std::uint64_t small_state_bytes_max = 64U << 10U;
     /// How many jobs on snapshots are posted to `disk` at a time. As many again may save or load
     /// states of more than 1 MiB. At least 1. The log never waits for a thread if `disk` has twice
-    /// this number, one more for backups, and one for the log.
+    /// this number, one more for backups, and one for the log. A save or load that makes no
+    /// progress for ten election timeouts no longer counts, but keeps its thread.
     std::uint32_t snapshot_jobs_max = 1;
     /// Bytes that stay free on the disk, besides room for the four largest snapshots; at most a
     /// quarter of the disk. With less, the host takes no replica, and its replicas behave as nodes

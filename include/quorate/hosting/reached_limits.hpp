@@ -12,18 +12,19 @@
 
 namespace quorate::inline v1::hosting {
 
-/// The limits that a host has reached. Its pulses tell the other hosts, whose leaders then reject
-/// writes (rule: full-hosts-stop-writes) or send it no entries (rule: full-disks-are-spared).
+/// The limits that a host has reached. Its pulses tell the other hosts, whose leaders then send it
+/// no entries, or reject the writes that need it (rule: full-hosts-stop-writes).
 struct reached_limits {
     bool live_bytes = false;  ///< `host_options::live_bytes_max`
     bool groups = false;      ///< `host_options::groups_max`
     bool disk = false;        ///< `host_options::disk_reserve_bytes`
     bool exhausted = false;   ///< the disk has no room even for writes that free space
 
-    bool takes_writes() const { return !live_bytes; }
     bool takes_replicas() const { return !live_bytes && !groups && !disk; }
+    /// Leaders treat a host at `live_bytes_max` like one with a full disk.
     disk_level level() const {
-        return exhausted ? disk_level::exhausted : disk ? disk_level::full : disk_level::ample;
+        if (exhausted) return disk_level::exhausted;
+        return (disk || live_bytes) ? disk_level::full : disk_level::ample;
     }
     friend bool operator==(reached_limits, reached_limits) = default;
 };

@@ -216,10 +216,25 @@ public:
     /// Posts a blocking job on snapshots to the disk's executor when its turn has come
     /// (rule: snapshots-yield-to-the-log). Long jobs have their own turns, so that a large state
     /// does not hold up the small ones.
-    void post_snapshot_job(std::function<void()> job, bool is_long) {
+    void post_snapshot_job(queued_job job, bool is_long) {
         auto& queue = is_long ? long_jobs_ : short_jobs_;
         if (settings_.disk) queue.post(*settings_.disk, std::move(job));
         else queue.post(link_.executor(), std::move(job));
+    }
+    /// See job_queue::check().
+    void check_snapshot_jobs(instant now) {
+        auto const patience =
+            hung_disk_timeouts *
+            std::min(settings_.election_timeout, clocks::timeout_max / hung_disk_timeouts);
+        for (auto* const queue : {&short_jobs_, &long_jobs_}) {
+            auto const stuck = settings_.disk ? queue->check(*settings_.disk, now, patience)
+                                              : queue->check(link_.executor(), now, patience);
+            if (!stuck) continue;
+            tell(events::notice{codecs::concat(
+                {"saving or loading a snapshot of group ", stuck->value,
+                 " makes no progress, so the other groups no longer wait for it; check the disk "
+                 "and the state machine, and restart this host if it does not finish"})});
+        }
     }
 
     /// The host stops. From now on a shortage fails the log, because it may last, and the nodes
@@ -374,7 +389,7 @@ private:
         link_.hold();
         driver::blocking_job<shared_log> job{pointer{this},
                                              driver::job_allocator<std::byte>{job_memory_}, which};
-        if (which == removal_lane) post_snapshot_job(std::move(job), false);
+        if (which == removal_lane) post_snapshot_job({std::move(job)}, false);
         else if (settings_.disk) boost::asio::post(*settings_.disk, std::move(job));
         else boost::asio::post(link_.executor(), std::move(job));
     }

@@ -79,7 +79,8 @@ public:
         if (port_) links_->set_pending_writes(*port_, count);
     }
     bool may_write() { return !port_ || links_->may_write(*port_); }
-    bool has_full_member() { return port_ && links_->has_full_member(*port_); }
+    /// A full host does not stop its groups by itself; `disk_level_of` reports it.
+    static bool has_full_member() { return false; }
     disk_level disk_level_of(node_id id) {
         return port_ ? links_->disk_level_of(*port_, id) : disk_level::ample;
     }

@@ -413,24 +413,21 @@ BOOST_AUTO_TEST_CASE(pending_writes_of_all_nodes_count_until_they_close) {
 }
 
 // (rule: full-hosts-stop-writes)
-BOOST_FIXTURE_TEST_CASE(a_full_host_counts_for_its_groups_while_its_link_is_up, linked) {
-    lone_replica elsewhere{host, 8};
+BOOST_FIXTURE_TEST_CASE(a_host_at_a_limit_on_its_data_counts_as_a_full_disk, linked) {
     auto const pulse = [&](hosting::reached_limits reached) {
         parcel p = message_of(2, 0);
         p.message.body = hosting::to_pulse(reached);
         host.receive(std::move(p));
     };
-    pulse({.groups = true});
-    BOOST_TEST(!node.end.has_full_member());
     pulse({.live_bytes = true});
-    BOOST_TEST((node.end.has_full_member() && !elsewhere.end.has_full_member()));
+    BOOST_TEST((node.end.disk_level_of({2}) == disk_level::full));
+    BOOST_TEST((node.end.disk_level_of({3}) == disk_level::ample));
+    pulse({.groups = true});
+    BOOST_TEST((node.end.disk_level_of({2}) == disk_level::ample));
     pulse({.disk = true});
-    BOOST_TEST((!node.end.has_full_member() && node.end.disk_level_of({2}) == disk_level::full));
+    BOOST_TEST((node.end.disk_level_of({2}) == disk_level::full));
     pulse({.live_bytes = true, .disk = true, .exhausted = true});
-    BOOST_TEST(
-        (node.end.has_full_member() && node.end.disk_level_of({2}) == disk_level::exhausted));
-    host.wire.on_lost({2}, true);
-    BOOST_TEST(!node.end.has_full_member());
+    BOOST_TEST((node.end.disk_level_of({2}) == disk_level::exhausted));
 }
 
 BOOST_AUTO_TEST_CASE(a_link_that_is_down_is_reported_only_when_a_group_needs_it) {

@@ -87,6 +87,7 @@ public:
     }
     /// The node stops: the snapshot under way fails soon.
     void stop() { saving_.must_end = true; }
+    work_progress const& progress() const { return saving_; }
     std::uint64_t bytes_saved() const {
         return is_busy() ? saving_.bytes.load(std::memory_order_relaxed) : 0;
     }

@@ -79,6 +79,7 @@ public:
     /// Is none left that is older than those of `kept`?
     bool is_tidy(kept_snapshots const& kept) const { return is_tidy_ && kept == kept_; }
     std::optional<core::fetch_request> const& wanted() const { return wanted_; }
+    work_progress const& progress() const { return loading_; }
     /// Bytes received and bytes loaded. While they rise, up to twice the size of the snapshot, the
     /// core waits.
     std::uint64_t done() const {

@@ -37,6 +37,7 @@
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
 #include <string>
 #include <utility>
 #include <variant>
@@ -143,6 +144,9 @@ public:
         if (schedule_.end_sending_pause(pump_.now()) || pump_.raft()->base().index < cut_to())
             leave_slowest();
     }
+    /// Of the snapshot that is being saved.
+    std::uint64_t bytes_saved() const { return maker_ ? maker_->bytes_saved() : 0; }
+    bool is_receiving() const { return receiver_.wanted().has_value(); }
     /// The disk space that snapshots will still take, if the state grows as fast as the log.
     std::uint64_t bytes_needed() const {
         if (!receiver_.is_tidy(kept())) return 0;  // an old one is being removed
@@ -210,6 +214,11 @@ public:
         if (which == lane::fetch) return receiver_.loads_large_state();
         return which == lane::save && maker_->handles_whole_state() &&
                1 < schedule_.newest().digest.chunks;
+    }
+    /// Of the job that has just begun, until its `end`; null if that lane never calls the machine.
+    work_progress const* progress_of(lane which) const {
+        if (which == lane::save) return &maker_->progress();
+        return which == lane::fetch ? &receiver_.progress() : nullptr;
     }
     void run(lane which) {
         if constexpr (queues_snapshot_jobs<Policies>) set_queued(which, false);
@@ -323,7 +332,7 @@ private:
         snapshot_status now;
         now.newest = schedule_.newest().at.index;
         now.bytes = schedule_.newest().digest.bytes;
-        now.saved = maker_ ? maker_->bytes_saved() : 0;
+        now.saved = bytes_saved();
         now.from = r ? r->from.id : node_id{};
         now.done = receiver_.done();
         now.of = r ? 2 * r->what.digest.bytes : 0;

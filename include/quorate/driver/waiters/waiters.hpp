@@ -139,6 +139,7 @@ public:
         if (auto const* c = raft.configuration(); c && c->is_member(from))
             full_members_.on_reply(from.id, reply);
     }
+    full_members const& full() const { return full_members_; }
     /// Of this node's own disk.
     void set_disk_level(disk_level level) { disk_level_ = level; }
     /// What is known of a member's disk, or of its host's.
@@ -294,8 +295,8 @@ private:
         if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
     }
     /// Rejects writes while this node's disk is full, or one that a quorum has `needed`
-    /// (rule: full-disks-are-spared), or a member's host (rule: full-hosts-stop-writes). False if
-    /// there is room.
+    /// (rule: full-disks-are-spared), or the transport reports a full member. False if there is
+    /// room.
     bool keep_to_space(gathered& g, member_id self, disk_level needed) {
         auto const own = disk_level_of(self.id);
         auto level = std::max(needed, own);
