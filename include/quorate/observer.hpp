@@ -69,6 +69,7 @@ struct office_changed {
     quorate::term term;
     node_id leader;                        ///< none: it knows none any more, or none yet
     leader_loss lost = leader_loss::none;  ///< why it knows none any more
+    bool is_transfer = false;  ///< the leader was lost in a planned transfer of leadership
 };
 /// Another configuration is the newest one in this node's log.
 struct configuration_changed {
@@ -131,10 +132,20 @@ struct applied {
     log_index upto;
     duration took{};
 };
+/// How urgent a message is. A message that ends a warning is a warning, too.
+enum class severity : std::uint8_t { info, warning, error };
 /// Something worth telling to a person, in one line: a refused peer, a repaired store. The same as
 /// `node_status::text`.
 struct notice {
     std::string_view text;
+    severity level = severity::warning;
+};
+/// A node, a host's replica or a host stops because of an error. It is not reported if the caller
+/// of the start gets that error. An observer without a function for this event receives it as a
+/// `notice`.
+struct failed : notice {
+    failed(node_id self, std::string_view why) : notice{why, severity::error}, id{self} {}
+    node_id id;  ///< this node or host
 };
 /// The node starts with a state machine that was passed to it, but that would be replaced by a
 /// default-constructed one when a snapshot is loaded (snapshottable_machine). Reported once. An
@@ -159,7 +170,7 @@ inline constexpr bool hears_any =
     hears_one_of<O, state_changed, opening, waiting, office_changed, configuration_changed,
                  change_ended, peer_met, peer_lost, peer_refused, disk_used, direct_write_ended,
                  work_stalled, snapshot_made, snapshot_installed, states_differ, applied, notice,
-                 machine_warning, overloaded>;
+                 machine_warning, overloaded, failed>;
 
 /// Tells the observer, if it wants to hear of this.
 template <class O, class Event>

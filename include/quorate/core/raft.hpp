@@ -534,6 +534,11 @@ public:
     bool is_repairing() const { return s_.is_repairing(); }
     /// Is a transfer of leadership under way? Then proposals are refused.
     bool is_handing_over() const { return s_.transfer.has_value(); }
+    /// Does this node campaign because its leader has asked it to?
+    bool is_taking_over() const {
+        auto const* const c = std::get_if<candidate>(&s_.office);
+        return c && c->transfer;
+    }
     /// What a leader knows of one member's log.
     struct progress {
         log_index match;           ///< it holds this leader's log up to here, durably

@@ -170,11 +170,16 @@ public:
     }
     /// Where this node is now, who it is, and the last thing worth telling.
     template <class Identity>
-    void tell(run_state state, Identity const& who, std::string text) {
-        if (!text.empty()) tell(events::notice{text});
+    void tell(run_state state, Identity const& who, std::string text,
+              events::severity level = events::severity::warning) {
+        if (!text.empty()) tell(events::notice{text, level});
         board_.tell(state, who, std::move(text));
     }
 
+    void report_failure(std::string text) {
+        tell(events::failed{board_.now().id, text});
+        board_.tell(std::move(text));
+    }
     void notice(std::string text) {
         tell(events::notice{text});
         board_.tell(std::move(text));
@@ -208,6 +213,10 @@ public:
             events::office_changed now{raft.current_role(), raft.current_term(), raft.leader().id};
             auto const& was = board_.now();
             now.lost = loss(was, now, raft.is_retired());
+            now.is_transfer =
+                now.lost == events::leader_loss::newer_term
+                    ? raft.is_handing_over()
+                    : now.lost == events::leader_loss::silent && raft.is_taking_over();
             if (now.role != was.role || now.term != was.term || now.leader != was.leader) tell(now);
         }
         if (auto const stalled = raft.stalled(); stalled != board_.now().stalled) tell(stalled);

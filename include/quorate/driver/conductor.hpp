@@ -105,9 +105,11 @@ public:
         }
     }
     /// Shows where this node is now, and the last thing worth telling.
-    void tell(std::string text) {
-        if (!text.empty()) says_.tell(life_.state(), identity_, std::move(text));
+    void tell(std::string text, events::severity level = events::severity::warning) {
+        if (!text.empty()) says_.tell(life_.state(), identity_, std::move(text), level);
     }
+    /// The same for a normal step of the start.
+    void inform(std::string text) { tell(std::move(text), events::severity::info); }
 
     // ---- what callers ask for
 
@@ -238,7 +240,8 @@ public:
     /// Stops the node for the failure that the pump keeps.
     void stop_for_failure() {
         // Who waits for the start hears it from there.
-        if (!calls_.is_starting()) says_.notice("this node stops by itself: " + pump_.bad().text);
+        if (!calls_.is_starting())
+            says_.report_failure("this node stops by itself: " + pump_.bad().text);
         advance(event::must_end);
     }
     /// Stops a leader that has handed over. True if it did.
@@ -314,8 +317,8 @@ private:
                     auto const now = pump_.now();
                     raft.bootstrap(*identity_.first_configuration(now), now, effects);
                 });
-                return tell("bootstrapped cluster " + to_text(identity_.cluster()) +
-                            identity_.without_vote());
+                return inform("bootstrapped cluster " + to_text(identity_.cluster()) +
+                              identity_.without_vote());
             case action::take_part: return take_part();
             case action::hand_over:
                 return pump_.step([&](auto& raft, auto& effects) {
@@ -339,13 +342,13 @@ private:
         if (bad) return pump_.fail(std::move(bad));
         auto report = identity_.take_report();
         if (life_.at() == stage::unnamed) report.text += "; it listens at " + identity_.address();
-        tell(report.text);
+        inform(report.text);
         calls_.end_start(errc::ok, std::move(report));
         if (life_.at() == stage::meeting) look_for_members();
     }
     void take_part() {
         network_.bind_cluster(identity_.cluster());
-        tell("bound to cluster " + to_text(identity_.cluster()));
+        inform("bound to cluster " + to_text(identity_.cluster()));
         // A node without a configuration has no use for a forwarded write or a chunk.
         auto const p = network_.take_kept();
         if (!p.message.is_about_forwarding() && !p.message.is_about_chunk()) pump_.on_parcel(p);

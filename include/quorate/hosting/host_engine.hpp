@@ -308,7 +308,9 @@ private:
     void fail(failure why) {
         if (state_ == run_state::stopped || failure_) return;
         failure_ = std::move(why);
-        notice("this host stops by itself: " + failure_.text);
+        auto const text = "this host stops by itself: " + failure_.text;
+        if (state_ == run_state::starting) notice(text);  // the caller of async_open gets the error
+        else events::notify(options_.observer, events::failed{options_.id, text});
         close();
     }
     /// The links close first. Otherwise each node would wake its group by saying that it stops.

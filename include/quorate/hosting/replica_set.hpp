@@ -260,6 +260,7 @@ private:
         bool is_claim_staged = false;                        ///< and not durable yet
         bool is_opening = false;
         bool hands_over = false;
+        bool has_started = false;  ///< the start of `node` has succeeded
     };
 
     struct without_status {
@@ -477,12 +478,22 @@ private:
         if (bad || machine) return bad;
         return {errc::wrong_group, "the program on this host has declined the group"};
     }
+    /// A node reports only the failures that follow its start.
+    void report_failed_start(group_id group, failure const& why) {
+        auto const text =
+            codecs::concat({"group ", group.value, ": the replica cannot start: ", why.text});
+        events::notify(host_.options.observer, events::failed{host_.options.id, text});
+    }
     void decline(group_id group, replica& r, failure const& why) {
         r.at = stage::stopped;
         end_creations(r, why);
         note_started(r);
-        if (host_.log->has(group)) host_.board.put(group, {}, why.text);
-        else erase(group);
+        if (host_.log->has(group)) {
+            host_.board.put(group, {}, why.text);
+            report_failed_start(group, why);
+        } else {
+            erase(group);
+        }
         host_.over->forget(group);
         host_.on_progress();
     }
@@ -500,6 +511,7 @@ private:
         };
         if (auto bad = call_program(make_node)) return decline(group, *r, bad);
         r->at = stage::starting;
+        r->has_started = false;
         ++nodes_;
         using request = driver::requests::start<quorum>;
         auto started = on_node(group, &replica_set::on_started);
@@ -513,6 +525,7 @@ private:
         wait(group, *r, has_left_its_group, &replica_set::on_removed);
     }
     void on_started(group_id group, replica& r, error_code ec, start_report const& report) {
+        r.has_started = !ec;
         if (ec || r.at != stage::starting) return;  // `on_stopped` follows
         r.at = stage::running;
         r.intent.bootstraps = report.kind == start_kind::bootstrapped;
@@ -610,6 +623,7 @@ private:
         if (last.state != run_state::stopped)
             return wait(group, r, until::stopped, &replica_set::on_stopped);
         r.at = stage::stopped;
+        if (last.failure && !r.has_started) report_failed_start(group, last.failure);
         r.grace.reset();
         --nodes_;
         if (std::exchange(r.hands_over, false)) --handing_over_;

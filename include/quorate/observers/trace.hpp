@@ -88,6 +88,7 @@ public:
             line_.number("term", e.term.value);
             line_.node("leader", e.leader);
             if (e.lost != events::leader_loss::none) line_.text("lost", to_string(e.lost));
+            if (e.is_transfer) line_.flag("transfer", true);
         });
     }
     void on(events::configuration_changed const& e) {
