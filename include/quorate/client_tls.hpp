@@ -3,6 +3,7 @@
 #ifndef QUORATE_CLIENT_TLS_HPP
 #define QUORATE_CLIENT_TLS_HPP
 
+#include <cstdint>
 #include <memory>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -14,6 +15,7 @@
 #include <quorate/transports/tls_session.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace quorate::inline v1 {
 
@@ -25,14 +27,21 @@ namespace quorate::inline v1 {
 /// that was dialled. Its common name counts only if it has no alternative names. Copies share what
 /// was read, and may be used from any thread.
 struct client_tls : service::any_client_tls {
+    enum class mode : std::uint8_t {
+        unattended,  ///< the key must not be encrypted, nor readable by other users
+        /// For a command-line tool: the password of an encrypted key is asked for on the terminal,
+        /// and the permissions of its file are not checked.
+        interactive,
+    };
+
     /// Reads the files, which are in PEM, and blocks for that. The constructor of the client
     /// reports what is wrong with them. Without `authorities`, those of the system are trusted.
     /// `certificate` and `key` are for servers that ask their clients for a certificate.
     explicit client_tls(std::string authorities = {}, std::string certificate = {},
-                        std::string key = {}) {
+                        std::string key = {}, mode how = mode::unattended) {
         auto own = std::make_shared<transports::tls_identity>();
-        problem =
-            read({std::move(certificate), std::move(key), std::move(authorities), false}, *own);
+        problem = read({std::move(certificate), std::move(key), std::move(authorities), false}, how,
+                       *own);
         begin_session = [own](std::string const& host) {
             auto const s = std::make_shared<transports::tls_session>(*own, host);
             s->shake_hands();
@@ -43,7 +52,24 @@ struct client_tls : service::any_client_tls {
     }
 
 private:
-    static failure read(transports::tls_files const& files, transports::tls_identity& own) {
+    static failure read_interactively(transports::tls_files const& files, SSL_CTX& context) {
+        using namespace transports;
+        std::vector<certificate_ptr> certificates;
+        std::vector<key_ptr> keys;
+        if (auto bad = read_certificates("certificate", files.certificate, certificates))
+            return bad;
+        if (auto bad = read_keys(files.key, keys)) {
+            bio_ptr const file{BIO_new_file(files.key.c_str(), "r")};
+            if (!file) return bad;
+            // Without a callback, OpenSSL prompts for the password.
+            if (!keys.emplace_back(PEM_read_bio_PrivateKey(file.get(), nullptr, nullptr, nullptr)))
+                return bad_tls_file("key", files.key,
+                                    "the file has no private key in PEM, or the password is wrong");
+        }
+        return tls_detail::use_certificate(files, certificates, keys, context);
+    }
+    static failure read(transports::tls_files const& files, mode how,
+                        transports::tls_identity& own) {
         namespace detail = transports::tls_detail;
         if (files.certificate.empty() != files.key.empty())
             return {errc::certificate_invalid, "TLS: give both a certificate and its key, or none"};
@@ -52,7 +78,9 @@ private:
         if (auto bad = detail::set_rules(files, context)) return bad;
         own.text = "missing";
         if (!files.certificate.empty()) {
-            if (auto bad = detail::read_own_files(files, context)) return bad;
+            if (auto bad = how == mode::interactive ? read_interactively(files, context)
+                                                    : detail::read_own_files(files, context))
+                return bad;
             own.text = transports::describe(*SSL_CTX_get0_certificate(&context));
         }
         if (!files.authorities.empty()) return detail::read_authorities(files.authorities, context);
