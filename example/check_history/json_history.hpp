@@ -38,9 +38,9 @@ struct shape {
 namespace shapes {
 
 using given = json::value const&;
-inline constexpr shape anything{[](given) { return true; }, "there"};
-inline constexpr shape nothing{[](given v) { return v.is_null(); }, "there, and null"};
-inline constexpr shape untold{[](given v) { return v.is_null(); }, "null where \"ret\" is"};
+inline constexpr shape anything{[](given) { return true; }, "present"};
+inline constexpr shape nothing{[](given v) { return v.is_null(); }, "present and null"};
+inline constexpr shape untold{[](given v) { return v.is_null(); }, "null if \"ret\" is null"};
 inline constexpr shape boolean{[](given v) { return v.is_bool(); }, "true or false"};
 inline constexpr shape integer{[](given v) { return v.is_int64(); }, "an integer of 64 bits"};
 inline constexpr shape pair{[](given v) { return v.is_array() && v.as_array().size() == 2; },
@@ -53,7 +53,7 @@ inline constexpr shape time{[](given v) {
                             },
                             "an integer from 0 to 2^64 - 2"};
 inline constexpr shape time_or_null{[](given v) { return v.is_null() || time.fits(v); },
-                                    "there: null, or an integer from 0 to 2^64 - 2"};
+                                    "null or an integer from 0 to 2^64 - 2"};
 
 }  // namespace shapes
 
@@ -115,7 +115,7 @@ inline std::variant<timed_operation, std::string> read_operation(std::string con
     if (t.ret < t.call) return "\"ret\" must not be below \"call\"";
     if (known->is == values::verb::add &&
         !difference(t.what.result.as_int64(), t.what.args.as_int64()))
-        return "\"result\" of add less its \"args\" must be an integer of 64 bits, too";
+        return "\"result\" of add minus its \"args\" must also fit in 64 bits";
     return t;
 }
 
@@ -135,16 +135,15 @@ inline std::string overlap(history all) {
     auto const line = [](timed_operation const& t) {
         return "line " + std::to_string(t.what.line);
     };
-    return line(first[1]) + ": \"client\" must be another than in " + line(first[0]) +
-           (first->ret == never ? ", whose end nobody knows" : ", which has not returned yet");
+    return line(first[1]) + ": \"client\" must differ from that of " + line(first[0]) +
+           (first->ret == never ? ", whose outcome is unknown" : ", which has not returned yet");
 }
 
 /// A history, or what is wrong with the file.
 inline std::variant<history, std::string> read_history(std::istream& in) {
     std::string text;
     if (!quorate::service::read_rest(in, text))
-        return "line " + std::to_string(1 + std::ranges::count(text, '\n')) +
-               ": cannot be read; the file must be whole";
+        return "line " + std::to_string(1 + std::ranges::count(text, '\n')) + ": cannot be read";
     if (auto wrong = quorate::service::make_plain(text); !wrong.empty()) return wrong;
     history all;
     std::istringstream lines{std::move(text)};
@@ -166,7 +165,7 @@ inline std::variant<history, std::string> read_history(std::istream& in) {
         all, [](auto const& t) { return t.what.verb == values::verb::read && t.ret == never; });
     if (std::ranges::all_of(all, [](auto const& t) { return t.ret == never; }))
         return "line " + std::to_string(number) +
-               ": ends the file; an operation that returned must stand before it";
+               ": the file ends without any operation that has returned";
     return all;
 }
 

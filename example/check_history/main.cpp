@@ -6,9 +6,11 @@
 #include <boost/json/src.hpp>
 #include <fstream>
 #include <iostream>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/testing/linearizability.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 #include "json_history.hpp"
 
 namespace {
@@ -59,7 +61,7 @@ void print(check_history::history const& h, std::vector<std::size_t> const& whic
         auto const& o = h[which[i]];
         std::cout << "  line " << o.what.line << ": client " << o.what.client << ", from " << o.call
                   << " to ";
-        if (o.ret == testing::never) std::cout << "nobody knows when";
+        if (o.ret == testing::never) std::cout << "an unknown time";
         else std::cout << o.ret;
         std::cout << ": " << check_history::name_of(o.what.verb) << " of key " << o.what.key
                   << ", args " << o.what.args << ", result " << o.what.result << "\n";
@@ -75,42 +77,43 @@ int judge(check_history::history const& h) {
             std::cout << "linearizable: " << h.size() << " operations, " << r.steps << " steps\n";
             return 0;
         case testing::verdict::not_linearizable:
-            std::cout << "NOT linearizable. Whatever the order, these do not fit behind the others "
-                         "of their key:\n";
+            std::cout << "NOT linearizable. These operations cannot follow the others on their key "
+                         "in any order:\n";
             print(h, r.culprits);
             return 1;
         case testing::verdict::unknown:
-            std::cout << "not known after " << r.steps
-                      << " steps: too much happens at once to this key:\n";
+            std::cout << "undecided after " << r.steps
+                      << " steps: too many operations on this key overlap:\n";
             print(h, r.culprits);
             return 2;
     }
     return 3;
 }
 
+int fail(std::string const& why) {
+    std::cerr << "check_history: " << why << '\n';
+    return 3;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc != 2) {
-        std::cerr << "usage: check_history FILE (or - for the standard input); --help describes "
-                     "the format\n";
-        return 3;
-    }
-    std::string const path = argv[1];
-    if (path == "--help") {
+    std::vector<std::string> const arguments(argv + 1, argv + argc);
+    std::vector<std::string> paths;
+    quorate::service::flag_table flags;
+    flags.add_words(paths);
+    bool wants_help = false;
+    if (auto const bad = flags.parse(arguments, wants_help); !bad.empty()) return fail(bad);
+    if (wants_help) {
         std::cout << help;
         return 0;
     }
+    if (paths.size() != 1) return fail("name one file, or - for the standard input; see --help");
+    auto const& path = paths.front();
     std::ifstream file;
     if (path != "-") file.open(path);
-    if (path != "-" && !file) {
-        std::cerr << "check_history: " << path << ": cannot be read\n";
-        return 3;
-    }
+    if (path != "-" && !file) return fail(path + ": cannot be read");
     auto const read = check_history::read_history(path == "-" ? std::cin : file);
-    if (auto const* wrong = std::get_if<std::string>(&read)) {
-        std::cerr << "check_history: " << path << ": " << *wrong << "\n";
-        return 3;
-    }
+    if (auto const* wrong = std::get_if<std::string>(&read)) return fail(path + ": " + *wrong);
     return judge(std::get<0>(read));
 }

@@ -59,7 +59,7 @@ inline std::string text_of(set_many const& c) {
 }
 inline std::string text_of(take_value const& c) { return "GETDEL " + printable(c.key); }
 inline std::string text_of(delete_all const&) { return "FLUSHALL"; }
-inline std::string text_of(drop_ended const&) { return "(drop keys that have ended)"; }
+inline std::string text_of(drop_ended const&) { return "(delete expired keys)"; }
 inline std::string text_of(operation const& o) {
     return std::visit([](auto const& one) { return text_of(one); }, o);
 }

@@ -5,21 +5,20 @@
 // `quorate_inspect --help`.
 #include <sys/stat.h>
 #include <algorithm>
-#include <charconv>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <kv/quorum.hpp>
-#include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/node/rehearsal.hpp>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/progress_line.hpp>
 #include <quorate/version.hpp>
 #include <quoratectl/common/backup_text.hpp>
 #include <span>
 #include <string>
-#include <string_view>
+#include <utility>
 #include <vector>
 #include "command_text.hpp"
 #include "command_types.hpp"
@@ -31,23 +30,17 @@ namespace {
 
 namespace json = boost::json;
 namespace fs = std::filesystem;
+namespace service = quorate::service;
 
 enum exit_code { whole = 0, damaged = 1, not_done = 2 };
 
-constexpr char const* usage =
+constexpr char const* usage_head =
     R"(quorate_inspect: shows the contents of a data directory, a snapshot or a backup
 
 Usage: quorate_inspect [OPTION]... DIRECTORY|FILE
 
-  --entries FROM[-TO]  show the log entries with these indexes, at most 1000. The commands of
-                       example/kv are decoded; those of other programs are shown as bytes
-  --group N            in the directory of a host, show this group as a node is shown
-  --json               print one JSON object
-  --rehearse FILE      replay the log in a copy of a kv directory. If FILE does not exist, write
-                       checksums of the results to it; otherwise compare the results with those
-                       that another version wrote there
-  --help, --version
-
+)";
+constexpr char const* usage_tail = R"(
 It changes nothing, so you can inspect a directory while its node is running.
 Exit codes: 0 everything is intact; 1 something is damaged; 2 nothing could be read.
 )";
@@ -62,49 +55,41 @@ struct options {
     quorate::group_id group;
     bool json = false;
     std::string rehearse;
+    bool version = false;
 };
 
-/// `Number` is an index or an id. Zero is neither.
-template <class Number = quorate::log_index>
-std::optional<Number> parse_number(std::string_view text) {
-    Number i;
-    auto const [end, ec] = std::from_chars(text.data(), text.data() + text.size(), i.value);
-    if (ec != std::errc{} || end != text.data() + text.size() || !i) return std::nullopt;
-    return i;
+service::flag_table flags_of(options& o) {
+    auto const read_entries = [&o](std::string const& name, std::string const& range) {
+        auto const dash = range.find('-');
+        o.first = {service::parse_digits(range.substr(0, dash)).value_or(0)};
+        o.last = {service::parse_digits(range.substr(dash + 1)).value_or(0)};
+        if (o.first && o.first <= o.last && o.last - o.first < 1000) return std::string{};
+        return name + " " + range + ": give a log index, or a range of at most 1000, such as 10-20";
+    };
+    service::flag_table t;
+    t.add({"--entries", "FROM[-TO]",
+           "show the log entries with these indexes, at most 1000. The commands of example/kv are "
+           "decoded; those of other programs are shown as bytes",
+           read_entries});
+    t.add({"--group", "N", "in the directory of a host, show this group as a node is shown",
+           service::bounded_into(o.group.value, 1)});
+    t.add({"--json", "", "print one JSON object", service::assign_to(o.json, true)});
+    t.add({"--rehearse", "FILE",
+           "replay the log in a copy of a kv directory. If FILE does not exist, write checksums of "
+           "the results to it; otherwise compare the results with those that another version "
+           "wrote there",
+           service::value_into(o.rehearse)});
+    t.add({"--version", "", "print the version", service::assign_to(o.version, true)});
+    t.add_words([&o](std::string const&, std::string const& word) {
+        return std::exchange(o.path, word).empty() ? ""
+                                                   : word + ": name only one directory or file";
+    });
+    return t;
 }
 
-/// What is wrong with the words; empty if nothing is.
-std::string parse(int argc, char** argv, options& o) {
-    for (int i = 1; i < argc; ++i) {
-        std::string_view const word = argv[i];
-        if (word == "--json") o.json = true;
-        else if (word == "--rehearse" && i + 1 < argc) o.rehearse = argv[++i];
-        else if (word == "--group") {
-            auto const group =
-                ++i == argc ? std::nullopt : parse_number<quorate::group_id>(argv[i]);
-            if (!group) return "--group: needs the number of a group, which is at least 1";
-            o.group = *group;
-        } else if (word == "--entries") {
-            if (++i == argc) return "--entries: needs an index, or two: 10-20";
-            std::string_view const range = argv[i];
-            auto const dash = range.find('-');
-            auto const first = parse_number(range.substr(0, dash));
-            auto const last = dash == range.npos ? first : parse_number(range.substr(dash + 1));
-            if (!first || !last || *last < *first || 1000 <= *last - *first)
-                return "--entries " + std::string{range} +
-                       ": must be an index, or two of which the second is larger, by 999 at most";
-            o.first = *first;
-            o.last = *last;
-        } else if (word.starts_with("-")) {
-            return std::string{word} + ": unknown; see --help";
-        } else if (!o.path.empty()) {
-            return std::string{word} + ": one directory or file at a time";
-        } else {
-            o.path = word;
-        }
-    }
-    if (o.group && !o.rehearse.empty()) return "--rehearse: does not work with --group";
-    return o.path.empty() ? "name a data directory, a snapshot or a backup; see --help" : "";
+int fail(std::string const& why) {
+    std::fprintf(stderr, "%s\n", why.c_str());
+    return not_done;
 }
 
 /// Whether a process holds the lock of the directory. To try the lock could keep a node from
@@ -253,18 +238,16 @@ int rehearse(options const& o) {
     quorate::node_options<quorate::default_policies> copy;
     inspect::log_findings log{o.path};
     quorate::work_progress unseen;
-    if (auto const f = log.read(unseen))
-        return std::fprintf(stderr, "%s\n", f.text.c_str()), not_done;
-    if (log.is_of_host())
-        return std::fputs("--rehearse: needs the directory of a node, not of a host\n", stderr),
-               not_done;
+    if (auto const f = log.read(unseen)) return fail(f.text);
+    if (log.is_of_host()) return fail("--rehearse: needs the directory of a node, not of a host");
     copy.id = log.image().state.identity.node;
     copy.store.directory = o.path;
     auto const [now, bad] = quorate::rehearse<kv::store>(copy);
-    if (bad) return std::fprintf(stderr, "%s\n", bad.text.c_str()), not_done;
+    if (bad) return fail(bad.text);
     if (now.unlike_saved)
-        std::printf("the state behind entry %llu is not the one that the node has saved there\n",
-                    static_cast<unsigned long long>(now.unlike_saved.value));
+        std::printf(
+            "replaying the log to entry %llu gives a state that differs from the snapshot\n",
+            static_cast<unsigned long long>(now.unlike_saved.value));
     auto const alone = now.unlike_saved ? damaged : whole;
     std::ifstream in{o.rehearse, std::ios::binary};
     if (!in) {
@@ -272,18 +255,15 @@ int rehearse(options const& o) {
         std::ofstream out{o.rehearse, std::ios::binary};
         out.write(reinterpret_cast<char const*>(bytes.data()),
                   static_cast<std::streamsize>(bytes.size()));
-        if (!out.flush())
-            return std::fprintf(stderr, "%s: not written\n", o.rehearse.c_str()), not_done;
+        if (!out.flush()) return fail("--rehearse: cannot write " + o.rehearse);
         std::printf("%zu commands applied\n", now.results.size());
         return alone;
     }
     std::string const text{std::istreambuf_iterator<char>{in}, {}};
     auto const before = quorate::decode_value<quorate::rehearsal>(std::as_bytes(std::span{text}));
-    if (!before)
-        return std::fprintf(stderr, "%s: was not written by --rehearse\n", o.rehearse.c_str()),
-               not_done;
+    if (!before) return fail(o.rehearse + " was not written by --rehearse; name another file");
     auto const found = difference(*before, now);
-    std::printf("%s\n", found.empty() ? "no command is taken otherwise" : found.c_str());
+    std::printf("%s\n", found.empty() ? "all commands have the same results" : found.c_str());
     return found.empty() ? alone : damaged;
 }
 
@@ -297,7 +277,7 @@ int run(options const& o) {
         bad = fs::is_directory(o.path) ? inspect_directory(o, progress, end)
                                        : inspect_snapshot(o, progress, end);
     }
-    if (bad) return std::fprintf(stderr, "%s\n", bad.text.c_str()), not_done;
+    if (bad) return fail(bad.text);
     bool const is_whole = end.damage.empty();
     end.report["damage"] = std::move(end.damage);
     auto const text = o.json ? json::serialize(end.report) + "\n" : inspect::as_text(end.report);
@@ -308,11 +288,15 @@ int run(options const& o) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    std::string_view const word = argc == 2 ? argv[1] : "";
-    if (word == "--help") return std::fputs(usage, stdout), whole;
-    if (word == "--version") return std::puts("quorate_inspect " QUORATE_VERSION_STRING), whole;
     options o;
-    if (auto const wrong = parse(argc, argv, o); !wrong.empty())
-        return std::fprintf(stderr, "%s\n", wrong.c_str()), not_done;
+    auto const flags = flags_of(o);
+    bool wants_help = false;
+    std::vector<std::string> const arguments(argv + 1, argv + argc);
+    if (auto const bad = flags.parse(arguments, wants_help); !bad.empty()) return fail(bad);
+    if (wants_help) std::printf("%s%s%s", usage_head, flags.help().c_str(), usage_tail);
+    if (o.version) std::puts("quorate_inspect " QUORATE_VERSION_STRING);
+    if (wants_help || o.version) return whole;
+    if (o.group && !o.rehearse.empty()) return fail("--rehearse: does not work with --group");
+    if (o.path.empty()) return fail("name a data directory, a snapshot or a backup; see --help");
     return run(o);
 }

@@ -34,8 +34,9 @@ std::string configuration_text(quorate::bytes_view payload) {
         payload, Policies::terms::name);
     if (c) return quorate::membership::to_text(*c);
     auto const [terms, quorum] = quorate::membership::name_rules(payload);
-    if (quorum.empty()) return "does not decode";
-    return "of the quorum system " + quorum + " with " + terms + ", which this program lacks";
+    if (quorum.empty()) return "cannot be decoded";
+    return "of the quorum system " + quorum + " with " + terms +
+           ", which this program does not know";
 }
 
 template <class Policies>

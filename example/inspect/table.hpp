@@ -10,6 +10,7 @@
 #include <boost/json/value.hpp>
 #include <cstddef>
 #include <quorate/service/text/escape.hpp>
+#include <quoratectl/common/table.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -34,25 +35,17 @@ inline std::string as_table(boost::json::array const& rows) {
         for (auto const& row : rows) out += "  " + as_cell(row) + "\n";
         return out;
     }
-    std::vector<std::vector<std::string>> cells(rows.size() + 1);
-    for (auto const& [name, value] : rows.front().as_object()) cells[0].push_back(as_words(name));
+    // The empty first column indents the table.
+    std::vector<quoratectl::table_row> cells(rows.size() + 1, {""});
+    std::vector<bool> is_number{false};
+    for (auto const& [name, value] : rows.front().as_object()) {
+        cells[0].push_back(as_words(name));
+        is_number.push_back(!value.is_string());
+    }
     for (std::size_t i = 0; i < rows.size(); ++i)
         for (auto const& [name, value] : rows[i].as_object())
             cells[i + 1].push_back(as_cell(value));
-    std::vector<std::size_t> widths(cells[0].size());
-    for (auto const& row : cells)
-        for (std::size_t i = 0; i < row.size(); ++i) widths[i] = std::max(widths[i], row[i].size());
-    for (auto const& row : cells) {
-        std::string line;
-        std::size_t column = 0;
-        for (auto const& [name, value] : rows.front().as_object()) {
-            std::string const blanks(widths[column] - row[column].size(), ' ');
-            line += value.is_string() ? "  " + row[column] + blanks : "  " + blanks + row[column];
-            ++column;
-        }
-        out += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
-    }
-    return out;
+    return quoratectl::aligned(cells, [&](std::size_t i) -> bool { return is_number[i]; });
 }
 
 inline std::string as_text(boost::json::object const& all) {

@@ -5,20 +5,18 @@
 // arrives. Later it proves that each acknowledged write is readable at every node. The demo and the
 // process test trust these notes.
 #include <algorithm>
-#include <charconv>
 #include <chrono>
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
-#include <cstdlib>
 #include <fstream>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
-#include <system_error>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -54,6 +52,7 @@ Options of write and verify:
 )";
 
 struct options {
+    std::vector<std::string> words;  // the command and its argument
     std::vector<std::string> nodes;
     std::string log;
     std::string prefix = "key";
@@ -71,39 +70,29 @@ int fail(std::string const& text) {
     return 2;
 }
 
-/// Reads a number from 0 on; false if the text is none.
-bool read(std::string const& text, std::uint64_t& out) {
-    auto const* const end = text.data() + text.size();
-    auto const [at, ec] = std::from_chars(text.data(), end, out);
-    return ec == std::errc{} && at == end;
-}
-
-std::string parse(std::vector<std::string> const& words, options& o) {
-    for (std::size_t i = 1; i < words.size(); i += 2) {
-        if (i + 1 == words.size()) return words[i] + " needs a value";
-        auto const& value = words[i + 1];
-        if (words[i] == "--nodes") {
-            for (auto const node : quorate::service::split_list(value)) {
-                if (node.empty()) continue;
-                o.nodes.emplace_back(node);
-                auto const port = o.nodes.back().find_last_not_of("0123456789");
-                if (port == std::string::npos || !o.nodes.back().substr(port).starts_with(":"))
-                    return "--nodes: '" + o.nodes.back() + "' is not host:port";
-            }
-        } else if (words[i] == "--log") o.log = value;
-        else if (words[i] == "--prefix") o.prefix = value;
-        else if (words[i] == "--user") redis_connection::how.user = value;
-        else if (words[i] == "--cacert") redis_connection::how.authorities = value;
-        else if (words[i] != "--rate" && words[i] != "--window" && words[i] != "--seconds")
-            return "unknown option '" + words[i] + "'";
-        else if (!read(value, words[i] == "--rate"     ? o.rate
-                              : words[i] == "--window" ? o.window
-                                                       : o.seconds))
-            return words[i] + ": '" + value + "' is no number";
-    }
-    if (o.nodes.empty() || o.log.empty() || o.rate == 0 || o.window == 0)
-        return "needs --nodes and --log; --help";
-    return kv_client::refuse_files(redis_connection::how);
+quorate::service::flag_table flags_of(options& o) {
+    using quorate::service::bounded_into, quorate::service::value_into;
+    auto const read_nodes = [&o](std::string const& name, std::string const& list) {
+        for (auto const node : quorate::service::split_list(list)) {
+            if (node.empty()) continue;
+            auto const& address = o.nodes.emplace_back(node);
+            auto const colon = address.find_last_not_of("0123456789");
+            if (colon == std::string::npos || address[colon] != ':')
+                return name + ": '" + address + "' is not host:port";
+        }
+        return std::string{};
+    };
+    quorate::service::flag_table t;
+    t.add({"--nodes", "LIST", "", read_nodes});
+    t.add({"--log", "FILE", "", value_into(o.log)});
+    t.add({"--prefix", "TEXT", "", value_into(o.prefix)});
+    t.add({"--user", "NAME", "", value_into(redis_connection::how.user)});
+    t.add({"--cacert", "FILE", "", value_into(redis_connection::how.authorities)});
+    t.add({"--rate", "N", "", bounded_into(o.rate, 1)});
+    t.add({"--window", "N", "", bounded_into(o.window, 1)});
+    t.add({"--seconds", "N", "", bounded_into(o.seconds, 0)});
+    t.add_words(o.words);
+    return t;
 }
 
 // --- write
@@ -220,7 +209,7 @@ std::string read_log(std::string const& path, std::vector<noted_write>& writes) 
     std::string what, key, value, ms;
     while (in >> what >> key >> value >> ms) {
         auto const end = quorate::service::as_typed(what);
-        if (end != "ack" && end != "unknown") return path + " is no log of kv_client write";
+        if (end != "ack" && end != "unknown") return path + " was not written by kv_client write";
         writes.push_back({end == "ack", key, value});
     }
     return "";
@@ -287,23 +276,29 @@ int verify(options const& o) {
 
 int main(int argc, char** argv) {
     quorate::service::keep_standard_streams();
-    auto const words = quorate::service::words_as_typed(argc, argv);
-    if (words.empty() || words[0] == "--help" || words[0] == "-h") {
+    options o;
+    bool wants_help = false;
+    auto error = flags_of(o).parse(quorate::service::words_as_typed(argc, argv), wants_help);
+    if (!error.empty()) return fail(error);
+    auto const& words = o.words;
+    if (wants_help || words.empty()) {
         std::fputs(usage, stdout);
-        return words.empty() ? 2 : 0;
+        return wants_help ? 0 : 2;
     }
     if (words[0] == "ports") {
-        auto const count = words.size() == 2 ? std::strtoull(words[1].c_str(), nullptr, 10) : 0;
-        if (count == 0 || count > 100) return fail("ports needs a number from 1 to 100");
+        auto const count = quorate::service::parse_digits(words.back()).value_or(0);
+        if (words.size() != 2 || count == 0 || count > 100)
+            return fail("ports needs a number from 1 to 100");
         for (auto const port : kv_client::free_ports{count})
             std::printf("%u\n", static_cast<unsigned>(port));
         return 0;
     }
-    options o;
-    if (auto const error = parse(words, o); !error.empty()) return fail(error);
+    if (words.size() != 1 || (words[0] != "write" && words[0] != "verify"))
+        return fail("give one command: write, verify or ports; see --help");
+    if (o.nodes.empty() || o.log.empty()) return fail("give --nodes and --log; see --help");
+    error = kv_client::refuse_files(redis_connection::how);
+    if (!error.empty()) return fail(error);
     std::signal(SIGTERM, [](int) { stop_requested = 1; });
     std::signal(SIGINT, [](int) { stop_requested = 1; });
-    if (words[0] == "write") return writer{o}.run();
-    if (words[0] == "verify") return verify(o);
-    return fail("unknown mode '" + words[0] + "'; write or verify");
+    return words[0] == "write" ? writer{o}.run() : verify(o);
 }

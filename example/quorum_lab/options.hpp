@@ -8,8 +8,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <functional>
 #include <optional>
 #include <quorate/analysis/search.hpp>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -121,61 +123,54 @@ inline constexpr number_option number_options[] = {
      [](options& o, double v) { o.digits = static_cast<int>(v); }},
 };
 
-inline std::string set(options& o, std::string const& name, std::string const& value) {
-    if (value.ends_with(','))
-        return name + ": " + quorate::service::in_quotes(value) +
-               " ends with a comma: write the list without blanks, or put it in quotes";
-    for (auto const& known : number_options) {
-        if (known.name != name) continue;
-        auto const v = number_of(value);
-        if (!v || *v < known.least || *v > known.most || (known.is_whole && *v != std::floor(*v)))
-            return name + " is " + std::string{known.bounds};
-        known.set(o, *v);
-        return "";
-    }
-    for (std::string_view const known : {"--nodes", "--zone", "--capacity", "--read-capacity",
-                                         "--write-capacity", "--latency", "--clients"})
-        if (known == name) return o.of_nodes.push_back({name, value}), "";
-    if (name == "--reads") return read_mixes(value, o);
-    if (name == "--terms") {
-        o.distinct = value == "distinct";
-        return o.distinct || value == "sequential" ? "" : "--terms is sequential or distinct";
-    }
-    if (name != "--minimize") return "unknown option " + name;
-    o.minimize = value;
-    bool const is_known =
-        value == "raft" || value == "load" || value == "latency" || value == "network";
-    return is_known ? "" : "--minimize is raft, load, latency or network";
+inline std::string read_number(number_option const& known, std::string const& value, options& o) {
+    auto const v = number_of(value);
+    if (!v || *v < known.least || *v > known.most || (known.is_whole && *v != std::floor(*v)))
+        return std::string{known.name} + " must be " + std::string{known.bounds};
+    known.set(o, *v);
+    return "";
 }
 
 inline constexpr std::string_view lease_has_no_value =
     "--lease takes no value, as the length of a lease changes no figure: write --lease alone";
 
-/// Options may stand anywhere, as "--name value" or "--name=value"; what is left is the command.
+/// Options may appear anywhere; the other arguments are the command.
 inline std::string parse(std::vector<std::string> const& words, options& o) {
-    std::string before;
-    for (std::size_t i = 0; i < words.size() && !o.help; ++i) {
-        auto const& word = words[i];
-        if (!word.starts_with("--")) {
-            if (before == "--lease" && number_of(word)) return std::string{lease_has_no_value};
-            o.words.push_back(word);
-            o.option_before.push_back(std::exchange(before, ""));
-            continue;
-        }
-        auto const equals = word.find('=');
-        bool const has_value = equals != std::string::npos;
-        before = word.substr(0, equals);
-        if (before == "--help") o.help = true;
-        else if (before == "--lease" && has_value) return std::string{lease_has_no_value};
-        else if (before == "--lease") o.lease = true;
-        else if (!has_value && ++i == words.size()) return word + " needs a value";
-        else if (auto bad = set(o, before,
-                                quorate::service::with_plain_blanks(
-                                    has_value ? word.substr(equals + 1) : words[i]));
-                 !bad.empty())
-            return bad;
-    }
-    return "";
+    namespace service = quorate::service;
+    using text = std::string const&;
+    service::flag_table t;
+    auto const add = [&t](std::string_view name, std::function<std::string(text)> const& read) {
+        t.add({std::string{name}, "VALUE", "", [read](text flag, text given) {
+                   auto const value = service::with_plain_blanks(given);
+                   if (!value.ends_with(',')) return read(value);
+                   return flag + ": " + service::in_quotes(value) +
+                          " ends with a comma: write the list without blanks, or put it in quotes";
+               }});
+    };
+    for (auto const& n : number_options) add(n.name, [&](text v) { return read_number(n, v, o); });
+    for (auto const* name : {"--nodes", "--zone", "--capacity", "--read-capacity",
+                             "--write-capacity", "--latency", "--clients"})
+        add(name, [&o, name](text v) {
+            o.of_nodes.push_back({name, v});
+            return "";
+        });
+    add("--reads", [&o](text v) { return read_mixes(v, o); });
+    add("--terms", [&o](text v) {
+        o.distinct = v == "distinct";
+        return o.distinct || v == "sequential" ? "" : "--terms must be sequential or distinct";
+    });
+    add("--minimize", [&o](text v) {
+        o.minimize = v;
+        bool const is_known = v == "raft" || v == "load" || v == "latency" || v == "network";
+        return is_known ? "" : "--minimize must be raft, load, latency or network";
+    });
+    t.add({"--lease", "", "", service::assign_to(o.lease, true)});
+    t.add_words([&o](text before, text word) {
+        o.words.push_back(word);
+        o.option_before.push_back(before);
+        return std::string{before == "--lease" && number_of(word) ? lease_has_no_value : ""};
+    });
+    return t.parse(words, o.help);
 }
 
 /// What is wrong if a word that is no system has slipped off the option before it.
@@ -183,8 +178,8 @@ inline std::string stray_word(options const& o, std::size_t at) {
     auto const& before = o.option_before[at];
     if (before.empty() || o.words[at].find_first_of("({") != std::string::npos) return "";
     if (before == "--lease") return std::string{lease_has_no_value};
-    return quorate::service::in_quotes(o.words[at]) + " is no system: if it belongs to " + before +
-           ", write the value without blanks, and a list with commas";
+    return quorate::service::in_quotes(o.words[at]) + " is not a quorum system: if it belongs to " +
+           before + ", write the value without blanks, and a list with commas";
 }
 
 }  // namespace lab

@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <iomanip>
 #include <ostream>
+#include <quoratectl/common/table.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -18,43 +19,18 @@ namespace lab {
 /// One row of a table, and one column for each thing that is compared.
 class table {
 public:
-    explicit table(std::vector<std::string> heads) : heads_{std::move(heads)} {}
+    explicit table(std::vector<std::string> heads) { row("", std::move(heads)); }
     void row(std::string label, std::vector<std::string> cells) {
-        rows_.push_back({std::move(label), std::move(cells)});
+        cells.insert(cells.begin(), std::move(label));
+        rows_.push_back(std::move(cells));
     }
     void print(std::ostream& out) const {
-        std::size_t left = 0;
-        std::vector<std::size_t> widths;
-        widths.reserve(heads_.size());
-        for (auto const& h : heads_) widths.push_back(columns(h));
-        for (auto const& [label, cells] : rows_) {
-            left = std::max(left, columns(label));
-            for (std::size_t i = 0; i < cells.size(); ++i)
-                widths[i] = std::max(widths[i], columns(cells[i]));
-        }
-        auto const line = [&](std::string const& label, std::vector<std::string> const& cells) {
-            out << label << std::string(left - columns(label), ' ');
-            for (std::size_t i = 0; i < cells.size(); ++i)
-                out << std::string(widths[i] + 3 - columns(cells[i]), ' ') << cells[i];
-            out << '\n';
-        };
-        line("", heads_);
-        for (auto const& [label, cells] : rows_) line(label, cells);
+        auto const is_number = [](std::size_t column) { return column != 0; };
+        out << quoratectl::aligned(rows_, is_number, 3);
     }
 
 private:
-    /// The characters of a text in UTF-8.
-    static std::size_t columns(std::string const& text) {
-        return static_cast<std::size_t>(std::ranges::count_if(
-            text, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80; }));
-    }
-
-    struct entry {
-        std::string label;
-        std::vector<std::string> cells;
-    };
-    std::vector<std::string> heads_;
-    std::vector<entry> rows_;
+    std::vector<quoratectl::table_row> rows_;
 };
 
 inline std::string fixed(double value, int digits) {

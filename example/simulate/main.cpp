@@ -5,18 +5,18 @@
 // seed.
 
 #include <unistd.h>
-#include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <cstdio>
 #include <iomanip>
 #include <iostream>
 #include <optional>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/sim/campaign.hpp>
 #include <quorate/sim/fleet_simulation.hpp>
 #include <string>
 #include <string_view>
-#include <system_error>
+#include <vector>
 #include "kv_workload.hpp"
 #include "session_workload.hpp"
 
@@ -36,15 +36,6 @@ Usage: simulate [--sessions | --fleet] [--traces] [--seeds N] [--first SEED]
 
 Each seed determines one run: a cluster of 1 to 7 nodes, and its faults.
 
-  --seeds N      The number of runs (default: 1000).
-  --first SEED   The seed of the first run (default: 1).
-  --run NAME     Replay one run. NAME is a seed, such as 17, or the name that a failed run
-                 prints, such as 17:3,8:no_loss.
-  --sessions     Simulate clients that use sessions for exactly-once writes.
-  --fleet        Simulate 3 to 5 hosts with many groups of registers instead, which are also
-                 created, moved and destroyed.
-  --traces       Print a hash of the events of each run. If two builds print different hashes,
-                 they behave differently.
 )";
 
 struct options {
@@ -53,45 +44,39 @@ struct options {
     bool traces = false;
     bool sessions = false;
     bool fleet = false;
+    std::optional<std::string> run_name;
     std::optional<sim::replay> only;
 
     sim::planner planner() const { return fleet ? sim::draw_fleet : sim::plan::draw; }
 };
 
-std::optional<std::uint64_t> number(std::string_view text) {
-    std::uint64_t n = 0;
-    auto const [end, bad] = std::from_chars(text.data(), text.data() + text.size(), n);
-    return bad == std::errc{} && end == text.data() + text.size() ? std::optional{n} : std::nullopt;
+service::flag_table flags_of(options& o) {
+    using service::assign_to, service::bounded_into;
+    service::flag_table t;
+    t.add({"--seeds", "N", "the number of runs; default 1000", bounded_into(o.seeds, 1)});
+    t.add({"--first", "SEED", "the seed of the first run; default 1", bounded_into(o.first, 0)});
+    t.add({"--run", "NAME",
+           "replays one run. NAME is a seed, such as 17, or the name that a failed run prints, "
+           "such as 17:3,8:no_loss",
+           [&o](auto const& flag, auto const& name) {
+               return service::value_into(o.run_name.emplace())(flag, name);
+           }});
+    t.add({"--sessions", "", "simulates clients that use sessions for exactly-once writes",
+           assign_to(o.sessions, true)});
+    t.add({"--fleet", "",
+           "simulates 3 to 5 hosts with many groups of registers instead, which are also created, "
+           "moved and destroyed",
+           assign_to(o.fleet, true)});
+    t.add({"--traces", "",
+           "prints a hash of the events of each run. If two builds print different hashes, they "
+           "behave differently",
+           assign_to(o.traces, true)});
+    return t;
 }
 
-/// Nothing, after a line that says why, if the arguments make no sense.
-std::optional<options> parse(int argc, char** argv) {
-    options o;
-    std::optional<std::string_view> name;
-    for (int i = 1; i < argc; ++i) {
-        std::string_view const flag = argv[i];
-        if (flag == "--traces" || flag == "--sessions" || flag == "--fleet") {
-            (flag == "--traces" ? o.traces : flag == "--fleet" ? o.fleet : o.sessions) = true;
-            continue;
-        }
-        std::string_view const value = i + 1 < argc ? argv[++i] : "";
-        if (flag == "--run") {
-            name = value;
-        } else if (flag == "--seeds" || flag == "--first") {
-            auto const n = number(value);
-            if (!n || (*n == 0 && flag == "--seeds"))
-                return std::cerr << flag << ": '" << value << "' is no such number\n", std::nullopt;
-            (flag == "--seeds" ? o.seeds : o.first) = *n;
-        } else {
-            return std::cerr << "'" << flag << "' is no option\n" << usage, std::nullopt;
-        }
-    }
-    if (o.fleet && o.sessions)
-        return std::cerr << "--fleet and --sessions exclude each other\n", std::nullopt;
-    if (name) o.only = sim::parse_replay(*name, 0, o.planner());
-    if (!name || o.only) return o;
-    std::cerr << "--run: '" << *name << "' names no run; 17 is one, or 17:3,8:no_loss\n";
-    return std::nullopt;
+int fail(std::string const& why) {
+    std::cerr << "simulate: " << why << '\n';
+    return 2;
 }
 
 sim::report run(sim::replay const& r, options const& o) {
@@ -110,7 +95,7 @@ int replay_one(options const& o) {
     if (o.fleet) std::cout << describe(sim::fleet_plan::draw(o.only->seed)) << "\n";
     std::cout << story(*o.only) << "\n" << describe(seen) << "\n";
     if (o.traces) print_trace(*o.only, seen);
-    std::cout << (seen.violation.empty() ? "all oracles are content" : seen.violation) << "\n";
+    std::cout << (seen.violation.empty() ? "all checks passed" : seen.violation) << "\n";
     return seen.violation.empty() ? 0 : 1;
 }
 
@@ -148,24 +133,29 @@ int run_all(options const& o) {
         return 1;
     }
     if (!c.passed()) {
-        std::cout << "no oracle objects, but too few runs did enough to say something\n";
+        std::cout << "no check failed, but too few runs made enough progress; try more --seeds\n";
         return 1;
     }
     auto const virtual_seconds = std::chrono::duration<double>(c.sum.virtual_time).count();
-    std::cout << "all oracles are content; " << std::fixed << std::setprecision(1) << seconds()
-              << " s, " << std::setprecision(0) << virtual_seconds / seconds()
-              << " times real time\n";
+    std::cout << "all checks passed; " << std::fixed << std::setprecision(1) << seconds() << " s, "
+              << std::setprecision(0) << virtual_seconds / seconds() << " times real time\n";
     return 0;
 }
 
 }  // namespace
 
 int main(int argc, char** argv) {
-    if (argc == 2 && std::string_view{argv[1]} == "--help") {
-        std::cout << usage;
+    options o;
+    auto const flags = flags_of(o);
+    bool wants_help = false;
+    std::vector<std::string> const arguments(argv + 1, argv + argc);
+    if (auto const bad = flags.parse(arguments, wants_help); !bad.empty()) return fail(bad);
+    if (wants_help) {
+        std::cout << usage << flags.help();
         return 0;
     }
-    auto const o = parse(argc, argv);
-    if (!o) return 2;
-    return o->only ? replay_one(*o) : run_all(*o);
+    if (o.fleet && o.sessions) return fail("give --fleet or --sessions, not both");
+    if (!o.run_name) return run_all(o);
+    o.only = sim::parse_replay(*o.run_name, 0, o.planner());
+    return o.only ? replay_one(o) : fail("--run: give a seed such as 17, or 17:3,8:no_loss");
 }

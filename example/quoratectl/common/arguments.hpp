@@ -5,9 +5,10 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -54,57 +55,30 @@ inline std::string add_addresses(options& o, std::string const& source, std::str
     return "";
 }
 
-inline std::string set_option(options& o, std::string const& name, std::string const& value) {
-    if (name == "--at") return add_addresses(o, name, value);
-    auto const number = service::parse_integer(value).value_or(0);
-    if (name == "--rate") {
-        if (number < 1 || number > 1'000'000)
-            return "--rate: " + service::in_quotes(value) + " is no rate";
-        o.rate = static_cast<std::uint64_t>(number);
-    } else if (name == "--wait") {
-        if (number < 1 || number > 86400)
-            return "--wait: " + service::in_quotes(value) + " is no number of seconds";
-        o.wait = std::chrono::seconds{number};
-    } else {
-        o.own[name] = value;
-    }
-    return "";
-}
-
 /// Options may appear anywhere; the other arguments are the command.
 inline std::string parse_arguments(std::vector<std::string> const& words, own_options const& own,
                                    options& o) {
-    auto const has = [](auto const& list, std::string_view word) {
-        return std::ranges::count(list, word) != 0;
-    };
-    auto const unknown = [](std::string const& name) {
-        return "unknown option " + service::in_quotes(name) + "; --help lists them";
-    };
-    o.help = has(words, "--help") || has(words, "-h");
-    o.version = has(words, "--version");
-    o.json = has(words, "--json");
-    o.once = has(words, "--once");
+    // These apply even after a wrong argument, whose error is then printed as JSON.
+    auto const has = [&](std::string_view word) { return std::ranges::count(words, word) != 0; };
+    o.help = has("--help") || has("-h");
+    o.version = has("--version");
+    o.json = has("--json");
     if (o.help || o.version) return "";
-    for (std::size_t i = 0; i < words.size(); ++i) {
-        auto const& word = words[i];
-        if (has(own.flags, word)) o.own[word] = "yes";
-        if (word == "--json" || word == "--once" || has(own.flags, word)) continue;
-        // A word processor turns two hyphens into a dash. The option would then be the command.
-        if (word.starts_with("\u2013") || word.starts_with("\u2014")) return unknown(word);
-        if (!word.starts_with("--")) {
-            o.words.push_back(word);
-            continue;
-        }
-        auto const equals = word.find('=');
-        auto const name = word.substr(0, equals);
-        if (has(own.flags, name)) return name + " takes no value";
-        if (name != "--at" && name != "--wait" && name != "--rate" && !has(own.with_value, name))
-            return unknown(name);
-        bool const is_apart = equals == std::string::npos;
-        if (is_apart && ++i == words.size()) return name + " needs a value";
-        auto bad = set_option(o, name, is_apart ? words[i] : word.substr(equals + 1));
-        if (!bad.empty()) return bad;
-    }
+    auto const store = [&o](std::string const& name, std::string const& value) {
+        o.own[name] = value;
+        return std::string{};
+    };
+    service::flag_table t;
+    t.add({"--at", "LIST", "", std::bind_front(add_addresses, std::ref(o))});
+    t.add({"--wait", "SECONDS", "", service::bounded_into(o.wait, 1, 86400)});
+    t.add({"--rate", "MIB", "", service::bounded_into(o.rate, 1, 1'000'000)});
+    t.add({"--json", "", "", service::assign_to(o.json, true)});
+    t.add({"--once", "", "", service::assign_to(o.once, true)});
+    for (auto const& name : own.with_value) t.add({name, "VALUE", "", store});
+    for (auto const& name : own.flags)
+        t.add({name, "", "", [&](auto const& given, auto const&) { return store(given, "yes"); }});
+    t.add_words(o.words);
+    if (auto bad = t.parse(words, o.help); !bad.empty()) return bad;
     return o.words.empty() ? "a command is missing; --help lists them" : "";
 }
 

@@ -11,35 +11,10 @@
 #include <string>
 #include <vector>
 #include "seen_server.hpp"
+#include "table.hpp"
 
 /// The members of a cluster, for people.
 namespace quoratectl {
-
-using table_row = std::vector<std::string>;
-
-/// Escapes and aligns the cells of rows that have one length. `is_number(column)` selects the
-/// columns that are aligned to the right.
-template <class IsNumber>
-std::string aligned(std::vector<table_row> rows, IsNumber is_number) {
-    // Longer cells are not padded to, so that one of them cannot multiply the size of the table.
-    constexpr std::size_t width_max = 300;
-    std::vector<std::size_t> width(rows.front().size());
-    for (auto& row : rows)
-        for (std::size_t i = 0; i < width.size(); ++i) {
-            row[i] = service::terminal_text(row[i]);
-            if (row[i].size() <= width_max) width[i] = std::max(width[i], row[i].size());
-        }
-    std::string out;
-    for (auto const& row : rows) {
-        for (std::size_t i = 0; i < width.size(); ++i) {
-            std::string const blanks(width[i] - std::min(width[i], row[i].size()), ' ');
-            if (i != 0) out += "  ";
-            out += is_number(i) ? blanks + row[i] : row[i] + (i + 1 == width.size() ? "" : blanks);
-        }
-        out += "\n";
-    }
-    return out;
-}
 
 inline std::string lag_text(service::member_view const& m) {
     return m.lag ? std::to_string(*m.lag) : "?";

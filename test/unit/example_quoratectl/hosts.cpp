@@ -95,12 +95,12 @@ struct four_hosts {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(lists_of_groups_are_merged_and_checked) {
-    auto const set = *ctl::group_set::parse("9, 1-3,2-4,5,18446744073709551614");
+    auto const set = *ctl::group_set::parse("09, 1-3,2-4,5,18446744073709551614");
     BOOST_TEST(set.text() == "1-5,9,18446744073709551614");
     BOOST_TEST((set.count() == 7 && set.contains({5}) && !set.contains({6}) && !set.contains({})));
     BOOST_TEST((set.next({5}).value == 9 && !set.next({ctl::group_number_max})));
     for (auto const* const bad :
-         {"", "0", "1,", "3-2", "1-", "-1", "1-2-3", "01", "+1", "1x", "18446744073709551615"})
+         {"", "0", "1,", "3-2", "1-", "-1", "1-2-3", "+1", "1x", "18446744073709551615"})
         BOOST_TEST(!ctl::group_set::parse(bad), bad);
     ctl::group_set odd;
     for (std::uint64_t g = 1; g < 1000; g += 2) odd.add(quorate::group_id{g});

@@ -34,37 +34,41 @@ struct flag {
 
 // The readers below refer to `out`, which must outlive them.
 
-/// Stores the value, which must not contain control characters.
-inline flag_reader text_into(std::string& out) {
-    return [&out](std::string const& name, std::string const& value) {
-        if (std::ranges::any_of(value, is_control))
-            return name + ": " + in_quotes(value) + " is no name";
+/// Stores the value as it is.
+inline flag_reader value_into(std::string& out) {
+    return [&out](std::string const&, std::string const& value) {
         out = value;
         return std::string{};
     };
 }
+/// Stores the value, which must not contain control characters.
+inline flag_reader text_into(std::string& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        if (std::ranges::any_of(value, is_control))
+            return name + ": " + in_quotes(value) + " must not contain control characters";
+        out = value;
+        return std::string{};
+    };
+}
+/// Stores a decimal from `min` to `max`, which `Number` must be able to hold.
+template <class Number>
+flag_reader bounded_into(Number& out, std::uint64_t min, std::uint64_t max = UINT64_MAX) {
+    return [&out, min, max](std::string const& name, std::string const& value) {
+        auto const number = parse_digits(value);
+        if (!number || *number < min || max < *number) {
+            auto const range = max == UINT64_MAX
+                                   ? "of " + std::to_string(min) + " or more"
+                                   : "from " + std::to_string(min) + " to " + std::to_string(max);
+            return name + ": " + in_quotes(value) + " is not a number " + range;
+        }
+        out = static_cast<Number>(*number);
+        return std::string{};
+    };
+}
 /// Stores a decimal from 0 to 100,000,000.
-inline flag_reader number_into(std::uint32_t& out) {
-    return [&out](std::string const& name, std::string const& value) {
-        constexpr std::int64_t most = 100'000'000;
-        auto const number = parse_integer(value);
-        if (!number || *number < 0 || most < *number)
-            return name + ": " + in_quotes(value) + " is no number from 0 to " +
-                   std::to_string(most);
-        out = static_cast<std::uint32_t>(*number);
-        return std::string{};
-    };
-}
+inline flag_reader number_into(std::uint32_t& out) { return bounded_into(out, 0, 100'000'000); }
 /// Stores a decimal from 0 to 2^63 - 1.
-inline flag_reader large_number_into(std::uint64_t& out) {
-    return [&out](std::string const& name, std::string const& value) {
-        auto const number = parse_integer(value);
-        if (!number || *number < 0)
-            return name + ": " + in_quotes(value) + " is not a number from 0 to 2^63 - 1";
-        out = static_cast<std::uint64_t>(*number);
-        return std::string{};
-    };
-}
+inline flag_reader large_number_into(std::uint64_t& out) { return bounded_into(out, 0, INT64_MAX); }
 /// Appends the log indexes of a list such as "12,15".
 inline flag_reader indexes_into(std::vector<log_index>& out) {
     return [&out](std::string const& name, std::string const& value) {
@@ -97,23 +101,46 @@ public:
         else *known = std::move(f);
     }
 
-    /// Passes the arguments to the readers, up to the first error, `--help` or `-h`. Returns one
-    /// line that says what is wrong, or an empty string.
+    /// Accepts positional words: the arguments that are neither flags nor their values, and all
+    /// after `--`. The reader gets each with the name of the flag just before it, or an empty name.
+    void add_words(flag_reader read) { read_word_ = std::move(read); }
+    /// Appends those words to `out`, which must outlive the table.
+    void add_words(std::vector<std::string>& out) {
+        add_words([&out](std::string const&, std::string const& word) {
+            out.push_back(word);
+            return std::string{};
+        });
+    }
+
+    /// Passes the arguments to the readers, up to the first error, `--help` or `-h`. A value is
+    /// written as `--name value` or `--name=value`. Returns one line that says what is wrong, or an
+    /// empty string.
     std::string parse(std::span<std::string const> arguments, bool& wants_help) const {
         std::vector<std::string_view> conflicts;
+        std::string previous_flag;
+        bool has_only_words = false;
         for (std::size_t i = 0; i < arguments.size(); ++i) {
-            auto const& name = arguments[i];
-            wants_help = name == "--help" || name == "-h";
+            auto const& word = arguments[i];
+            wants_help = !has_only_words && (word == "--help" || word == "-h");
             if (wants_help) return "";
+            auto const name = word.substr(0, word.find('='));
             auto const f = std::ranges::find(flags_, name, &flag::name);
-            if (f == flags_.end())
-                return "unknown option " + in_quotes(name) + "; --help lists them";
-            if (std::ranges::find(conflicts, f->conflict) != conflicts.end()) return f->conflict;
-            if (!f->conflict.empty()) conflicts.emplace_back(f->conflict);
-            bool const has_value = !f->value.empty();
-            if (has_value && ++i == arguments.size()) return name + " needs a value";
-            if (auto error = f->read(name, has_value ? arguments[i] : ""); !error.empty())
-                return error;
+            std::string error;
+            if (read_word_ && word == "--" && !has_only_words) {
+                has_only_words = true;
+            } else if (has_only_words || (read_word_ && f == flags_.end() && !is_option(word))) {
+                error = read_word_(std::exchange(previous_flag, ""), word);
+            } else if (f == flags_.end()) {
+                // Without its value, which may be a secret.
+                error = "unknown option " + in_quotes(name) + "; --help lists them";
+            } else if (std::ranges::find(conflicts, f->conflict) != conflicts.end()) {
+                error = f->conflict;
+            } else {
+                if (!f->conflict.empty()) conflicts.emplace_back(f->conflict);
+                previous_flag = name;
+                error = read_flag(*f, arguments, i);
+            }
+            if (!error.empty()) return error;
         }
         return "";
     }
@@ -127,6 +154,18 @@ public:
     }
 
 private:
+    /// A word processor turns two hyphens into an en or em dash.
+    static bool is_option(std::string_view word) {
+        return word.starts_with("--") || word.starts_with("\xE2\x80\x93") ||
+               word.starts_with("\xE2\x80\x94");
+    }
+    /// Reads the flag at `at`, and advances `at` if the value is the next argument.
+    static std::string read_flag(flag const& f, std::span<std::string const> all, std::size_t& at) {
+        bool const has_equals = all[at] != f.name;
+        if (f.value.empty()) return has_equals ? f.name + " takes no value" : f.read(f.name, "");
+        if (has_equals) return f.read(f.name, all[at].substr(f.name.size() + 1));
+        return ++at == all.size() ? f.name + " needs a value" : f.read(f.name, all[at]);
+    }
     static std::string paragraph(std::string const& head, std::string const& text) {
         constexpr std::size_t indent = 23;  // each word is preceded by one more blank
         constexpr std::size_t columns = 100;
@@ -148,6 +187,7 @@ private:
     }
 
     std::vector<flag> flags_;
+    flag_reader read_word_;
 };
 
 }  // namespace quorate::inline v1::service

@@ -61,7 +61,7 @@ inline std::string refuse_address(std::string const& option, std::string_view ad
     bool const lacks_port = parse_strict_address(std::string{address} + ":1").has_value();
     return option + ": " + in_quotes(address) +
            (lacks_port ? " lacks the port: give host:port"
-                       : " is no address: host:port, an IPv6 host in brackets");
+                       : " is not an address: give host:port or [IPv6]:port");
 }
 
 }  // namespace quorate::inline v1::service

@@ -31,9 +31,9 @@ inline std::string parse_members(std::string const& name, std::string_view list,
         for (auto const& m : members)
             if (m.address == item.substr(equals + 1))
                 return name + ": members " + std::to_string(m.id.value) + " and " +
-                       std::to_string(id->value) + " have one address, " + m.address;
+                       std::to_string(id->value) + " have the same address, " + m.address;
         if (members.size() == quorum_members_max)
-            return name + ": more members than a quorum system can have";
+            return name + ": the list has more members than a quorum system supports";
         members.push_back({*id, std::string{item.substr(equals + 1)}});
     }
     return "";

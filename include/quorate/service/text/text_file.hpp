@@ -49,7 +49,7 @@ inline std::string from_utf16(std::string_view text) {
 /// what is wrong, or an empty string.
 inline std::string make_plain(std::string& text) {
     if (is_utf16(text) && (text = from_utf16(text)).empty())
-        return "this is no text, or damaged: save it as UTF-8";
+        return "the file is damaged or is not text: save it as UTF-8";
     if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
     if (text.ends_with('\x1A')) text.pop_back();  // the end-of-file mark of DOS
     std::string plain;
@@ -61,7 +61,7 @@ inline std::string make_plain(std::string& text) {
     if (zero == std::string::npos) return "";
     auto const line = 1 + std::ranges::count(std::string_view{text}.substr(0, zero), '\n');
     return "line " + std::to_string(line) +
-           ": has a zero byte, so the file is damaged, or no UTF-8: save it as that";
+           ": has a zero byte, so the file is damaged or is not UTF-8: save it as UTF-8";
 }
 
 /// Appends the rest of the stream. False if it cannot be read to its end.
@@ -102,11 +102,11 @@ inline std::string read_secret_text(std::string const& path, std::string& text) 
     std::error_code ec;
     auto const status = std::filesystem::status(codecs::to_path(path), ec);
     if (!std::filesystem::is_regular_file(status))
-        return path + " is no file" + (ec ? ": " + ec.message() : "");
+        return path + " is not a file" + (ec ? ": " + ec.message() : "");
 #ifndef _WIN32
     using std::filesystem::perms;
     if ((status.permissions() & perms::others_all) != perms::none)
-        return path + " is open to other users of this machine: chmod 600 " + path +
+        return path + " is open to other users of this host: chmod 600 " + path +
                ", or 640 if its group is the server's";
 #endif
     return read_text(path, text);

@@ -35,6 +35,15 @@ inline std::optional<std::int64_t> parse_integer(std::string_view text) {
     return value;
 }
 
+/// Parses a whole text as a number that `Integer` can hold. Leading zeros are allowed.
+template <class Integer = std::uint64_t>
+std::optional<Integer> parse_digits(std::string_view text, int base = 10) {
+    Integer value = 0;
+    auto const* const end = text.data() + text.size();
+    auto const [at, bad] = std::from_chars(text.data(), end, value, base);
+    return bad == std::errc{} && at == end ? std::optional{value} : std::nullopt;
+}
+
 /// Removes the blanks, tabs and line ends at both ends.
 inline std::string_view trimmed(std::string_view text) {
     constexpr std::string_view blanks = " \t\r\n";

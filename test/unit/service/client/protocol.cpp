@@ -617,7 +617,7 @@ BOOST_AUTO_TEST_CASE(each_bad_option_is_named) {
         {{}, "servers: give"},
         {{.servers = {"a"}}, "lacks the port"},
         {{.servers = {"a:0"}}, "port 0"},
-        {{.servers = {"a\r\nX:1"}}, "is no address"},
+        {{.servers = {"a\r\nX:1"}}, "is not an address"},
         {{.servers = {"a:1"}, .token = "secret\n"}, "token:"},
         {{.servers = {"a:1"}, .silence = 0s}, "must be positive"},
         {{.servers = {"a:1"}, .writes_in_flight = 1025}, "writes_in_flight:"},

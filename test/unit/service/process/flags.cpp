@@ -29,7 +29,8 @@ BOOST_AUTO_TEST_CASE(a_program_adds_and_replaces_flags) {
     BOOST_TEST((is_on && number == 7 && text == "--help" && !wants_help));
     BOOST_TEST(parse({"--on", "--on"}) == "give --on once");
     BOOST_TEST(parse({"--n"}) == "--n needs a value");
-    BOOST_TEST(parse({"--n", "100000001"}) == "--n: '100000001' is no number from 0 to 100000000");
+    BOOST_TEST(parse({"--n", "100000001"}) ==
+               "--n: '100000001' is not a number from 0 to 100000000");
     BOOST_TEST(parse({"--text", "a\n"}).starts_with("--text: 'a\\n'"));
     BOOST_TEST(parse({"-h", "--unknown"}) == "");
     BOOST_TEST(wants_help);
@@ -38,6 +39,33 @@ BOOST_AUTO_TEST_CASE(a_program_adds_and_replaces_flags) {
                "  --text T              a text\n"
                "  --on                  a switch\n"
                "  --help                this text\n");
+}
+
+BOOST_AUTO_TEST_CASE(values_may_follow_an_equals_sign_and_words_may_be_anywhere) {
+    using texts = std::vector<std::string>;
+    std::string text;
+    std::uint32_t number = 0;
+    bool is_on = false;
+    bool wants_help = false;
+    texts words;
+    flag_table t;
+    t.add({"--text", "T", "", text_into(text)});
+    t.add({"--n", "N", "", number_into(number)});
+    t.add({"--on", "", "", assign_to(is_on, true)});
+    auto const parse = [&](texts const& all) { return t.parse(all, wants_help); };
+
+    BOOST_TEST(parse({"--text=1=a:2", "--n=07"}) == "");
+    BOOST_TEST((text == "1=a:2" && number == 7));
+    BOOST_TEST((parse({"--text=", "--on"}).empty() && text.empty() && is_on));
+    BOOST_TEST(parse({"--on=no"}) == "--on takes no value");
+    BOOST_TEST(parse({"--token=secret"}) == "unknown option '--token'; --help lists them");
+    BOOST_TEST(parse({"word"}).starts_with("unknown option 'word'"));
+
+    t.add_words(words);
+    BOOST_TEST(parse({"a=b", "--n", "8", "-", "-5", "--", "--help", "--n", "--"}) == "");
+    BOOST_TEST(words == (texts{"a=b", "-", "-5", "--help", "--n", "--"}));
+    BOOST_TEST((number == 8 && !wants_help));
+    BOOST_TEST(parse({"\u2013on"}).starts_with("unknown option"));
 }
 
 BOOST_AUTO_TEST_CASE(the_help_is_wrapped_and_loses_no_word) {

@@ -48,8 +48,8 @@ BOOST_AUTO_TEST_CASE(a_text_means_the_same_however_it_was_saved) {
 
 BOOST_AUTO_TEST_CASE(what_is_no_text_is_refused) {
     BOOST_TEST(read(std::string("a\nb\0", 4)) ==
-               "line 2: has a zero byte, so the file is damaged, or no UTF-8: save it as that");
-    BOOST_TEST(read("\xFF\xFE\x01\xDC") == "this is no text, or damaged: save it as UTF-8");
+               "line 2: has a zero byte, so the file is damaged or is not UTF-8: save it as UTF-8");
+    BOOST_TEST(read("\xFF\xFE\x01\xDC") == "the file is damaged or is not text: save it as UTF-8");
 
     wal_test::temporary_directory const directory;
     auto const path = directory.path() + "/text";
