@@ -11,7 +11,7 @@ quorate_program(inspect inspect LINK ${json})
 set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
 quorate_program(quorum_lab quorum_lab)
 set(tools inspect quorum_lab)
-if(NOT WIN32)  # it uses the sockets and the terminal of POSIX
+if(NOT WIN32)  # it uses the terminal of POSIX
     quorate_program(quoratectl quoratectl/main.cpp LINK quoratectl_common ${json} OpenSSL::SSL)
     list(APPEND tools quoratectl)
 endif()

@@ -3,28 +3,29 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_HTTP_CONNECTION_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_HTTP_CONNECTION_HPP
 
-#include <sys/socket.h>
-#include <sys/time.h>
-#include <algorithm>
+#include <array>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/beast/core/error.hpp>
+#include <boost/beast/core/tcp_stream.hpp>
 #include <boost/beast/http/buffer_body.hpp>
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/system/error_code.hpp>
-#include <cerrno>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <kv_client/access.hpp>
 #include <memory>
 #include <optional>
 #include <quorate/service/text/addresses.hpp>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 #include "common/seen_server.hpp"
+#include "settings.hpp"
 
 namespace quoratectl {
 
@@ -51,8 +52,8 @@ public:
     /// The reason for the last failure.
     trouble why() const { return why_; }
 
-    /// Uses TLS if `files` has authorities, and then verifies the host of the address.
-    bool connect(std::string const& address, kv_client::access const& files) {
+    /// Uses TLS if `tls` has a client, and then verifies the host of the address.
+    bool connect(std::string const& address, tls_settings const& tls) {
         auto const parts = service::parse_strict_address(address);
         if (!parts) return fail(trouble::unknown_name);
         error_code ec;
@@ -61,12 +62,14 @@ public:
         why_ = trouble::unknown_name;
         // A server may listen at only one address of its name, so each gets a part of the time.
         auto turns = static_cast<int>(all.size());
+        auto const& socket = stream_.socket();
         for (auto const& each : all)
-            if (!socket_.is_open()) dial(each.endpoint(), (deadline_ - steady::now()) / turns--);
-        if (!socket_.is_open() || !limit_wait()) return false;
-        if (files.authorities.empty()) return true;
-        tls_ = kv_client::tls_client::begin(socket_.native_handle(), files, parts->host);
-        return tls_ || fail(deadline_ <= steady::now() ? trouble::silence : trouble::untrusted);
+            if (!socket.is_open()) dial(each.endpoint(), (deadline_ - steady::now()) / turns--);
+        if (!socket.is_open() || !tls.client) return socket.is_open();
+        tls_ = tls.client.begin_session(parts->host);
+        auto bad = send({});
+        while (!bad && !tls_->is_open()) bad = fill_input();
+        return !bad || fail_with(bad, trouble::untrusted);
     }
 
     /// Sends a whole request, and reads the head of the response.
@@ -74,14 +77,8 @@ public:
         parser_.emplace();
         parser_->header_limit(head_bytes_max);
         parser_->body_limit(UINT64_MAX);  // the caller takes the body piece by piece
-        while (!bytes.empty()) {
-            if (!limit_wait()) return false;
-            auto const size =
-                tls_ ? tls_->send(bytes.data(), bytes.size())
-                     : ::send(socket_.native_handle(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
-            if (size > 0) bytes.remove_prefix(static_cast<std::size_t>(size));
-            else if (size == 0 || !may_repeat()) return fail(trouble::closed);
-        }
+        if (auto const ec = send(std::as_bytes(std::span{bytes})))
+            return fail_with(ec, trouble::closed);
         while (!parser_->is_header_done())
             if (!advance(*parser_)) return false;
         return true;
@@ -130,37 +127,70 @@ private:
         why_ = why;
         return false;
     }
-    /// After a timeout of the system, `limit_wait` decides whether the deadline has passed.
-    static bool may_repeat() { return errno == EINTR || errno == EAGAIN; }
-
-    void dial(tcp::endpoint const& to, steady::duration patience) {
-        error_code result = boost::asio::error::timed_out;
-        error_code ignored;
-        socket_.async_connect(to, [&](error_code const& ec) { result = ec; });
-        context_.restart();
-        context_.run_for(patience);
-        if (!result) {
-            socket_.native_non_blocking(false, ignored);
-            socket_.set_option(tcp::no_delay{true}, ignored);
-            return;
-        }
-        if (why_ != trouble::refused)
-            why_ = result == boost::asio::error::connection_refused ? trouble::refused
-                   : result == boost::asio::error::timed_out        ? trouble::silence
-                                                                    : trouble::unreachable;
-        socket_.close(ignored);
-        context_.run();  // a pending handler refers to `result`
+    bool fail_with(error_code const& ec, trouble otherwise) {
+        return fail(ec == boost::beast::error::timeout ? trouble::silence : otherwise);
     }
 
-    /// Makes the next call on the socket end at the deadline. False if that has passed.
-    bool limit_wait() {
-        auto const left = std::chrono::ceil<std::chrono::microseconds>(deadline_ - steady::now());
-        if (left.count() <= 0) return fail(trouble::silence);
-        ::timeval const wait{static_cast<::time_t>(left.count() / 1'000'000),
-                             static_cast<::suseconds_t>(left.count() % 1'000'000)};
-        for (int const option : {SO_RCVTIMEO, SO_SNDTIMEO})
-            ::setsockopt(socket_.native_handle(), SOL_SOCKET, option, &wait, sizeof(wait));
-        return true;
+    /// Completes an operation of the stream.
+    struct store_result {
+        http_connection* self;
+        void operator()(error_code const& ec, std::size_t size = 0) const {
+            self->result_ = ec;
+            self->transferred_ = size;
+        }
+    };
+    /// Calls `start(handler)`, and waits for that operation. The stream closes at the deadline.
+    template <class Start>
+    error_code run_until(steady::time_point deadline, Start start) {
+        if (deadline <= steady::now()) return boost::beast::error::timeout;
+        stream_.expires_at(deadline);
+        start(store_result{this});
+        context_.restart();
+        context_.run();
+        return result_;
+    }
+
+    void dial(tcp::endpoint const& to, steady::duration patience) {
+        auto ec =
+            run_until(steady::now() + patience, [&](auto h) { stream_.async_connect(to, h); });
+        if (!ec) stream_.socket().set_option(tcp::no_delay{true}, ec);
+        if (!ec) return;
+        if (ec == boost::asio::error::connection_refused) why_ = trouble::refused;
+        if (why_ != trouble::refused) fail_with(ec, trouble::unreachable);
+        stream_.close();
+    }
+
+    /// Sends the bytes. With TLS, it also sends what the handshake has produced.
+    error_code send(std::span<std::byte const> bytes) {
+        if (tls_ && !bytes.empty()) tls_->seal(bytes);
+        std::vector<std::byte> sealed;
+        if (tls_) bytes = sealed = std::exchange(tls_->output(), {});
+        for (; !bytes.empty(); bytes = bytes.subspan(transferred_)) {
+            boost::asio::const_buffer const rest{bytes.data(), bytes.size()};
+            if (auto ec = run_until(deadline_, [&](auto h) { stream_.async_write_some(rest, h); }))
+                return ec;
+        }
+        return {};
+    }
+    /// Waits for more bytes, and appends their plain text, if any, to `input_`.
+    error_code fill_input() {
+        namespace error = boost::asio::error;
+        if (tls_ && tls_->is_over())
+            return tls_->why() ? error::connection_reset : error_code{error::eof};
+        auto const room = boost::asio::buffer(piece_);
+        auto const ec = run_until(deadline_, [&](auto h) { stream_.async_read_some(room, h); });
+        // Unless TLS itself reports the end, somebody else may have cut the answer off.
+        if (ec) return tls_ && ec == error::eof ? error::connection_reset : ec;
+        std::span const received{piece_.data(), transferred_};
+        if (!tls_) {
+            input_.append(received.data(), received.size());
+            return {};
+        }
+        tls_->receive(std::as_bytes(received));
+        std::array<char, 16U << 10U> plain{};
+        while (auto const size = tls_->read(std::as_writable_bytes(std::span{plain})))
+            input_.append(plain.data(), size);
+        return send({});
     }
 
     /// Gives the parser what has arrived, or waits for more.
@@ -185,23 +215,21 @@ private:
         parsed_ = 0;
         // Older parsers would wait for ever for the end of a chunk's extension, or of a trailer.
         if (head_bytes_max < input_.size()) return fail(trouble::too_large);
-        if (!limit_wait()) return false;
-        auto const have = input_.size();
-        input_.resize(have + piece_bytes);
-        auto const size = tls_ ? tls_->receive(&input_[have], piece_bytes)
-                               : ::recv(socket_.native_handle(), &input_[have], piece_bytes, 0);
-        bool const is_interrupted = size < 0 && may_repeat();
-        input_.resize(have + static_cast<std::size_t>(std::max<::ssize_t>(size, 0)));
-        if (size > 0 || is_interrupted) return true;
-        if (size < 0 || !p.is_header_done() || !p.need_eof()) return fail(trouble::closed);
-        error_code ec;
+        auto ec = fill_input();
+        if (!ec) return true;
+        if (ec != boost::asio::error::eof || !p.is_header_done() || !p.need_eof())
+            return fail_with(ec, trouble::closed);
+        ec = {};
         p.put_eof(ec);
         return !ec || fail(trouble::closed);
     }
 
     boost::asio::io_context context_{1};
-    tcp::socket socket_{context_};
-    std::unique_ptr<kv_client::tls_client> tls_;  ///< null if the connection is plain
+    boost::beast::tcp_stream stream_{context_};
+    std::unique_ptr<service::any_client_tls_session> tls_;  ///< null if the connection is plain
+    error_code result_;  ///< of the stream's last operation, as is `transferred_`
+    std::size_t transferred_ = 0;
+    std::array<char, piece_bytes> piece_{};
     steady::time_point deadline_;
     std::optional<parser> parser_;
     std::string input_;

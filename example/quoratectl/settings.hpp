@@ -4,11 +4,12 @@
 #define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 
 #include <cstddef>
-#include <kv_client/access.hpp>
+#include <quorate/client_tls.hpp>
 #include <quorate/service/client/trust.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 #include "common/arguments.hpp"
 #include "hosts/group_set.hpp"
@@ -16,10 +17,15 @@
 
 namespace quoratectl {
 
+struct tls_settings {
+    std::string certificate{};         ///< the file of --cert; empty if there is none
+    service::any_client_tls client{};  ///< empty without --cacert
+};
+
 /// How quoratectl proves who it is, whom it trusts, and which group it addresses.
 struct credentials {
     std::string token{};  ///< empty if there is none
-    kv_client::access tls{};
+    tls_settings tls{};
     service::client_trust trust{};
     /// Addresses that are used as if they were in --at, although a host has named them.
     std::vector<service::server_address> learned{};
@@ -40,6 +46,24 @@ inline std::string read_token(options const& o, environment const& env, std::str
     if (auto const bad = service::read_text(path, text); !bad.empty())
         return "--token-file: " + bad;
     return parse_token("--token-file " + path, text, token);
+}
+
+/// Reads the files once for all connections. Asks for the password of an encrypted key.
+inline std::string read_tls(options const& o, tls_settings& tls) {
+    for (auto const& [given, needed] :
+         {std::pair{"--key", "--cert"}, {"--cert", "--cacert"}, {"--cert", "--key"}})
+        if (o.own.contains(given) && !o.own.contains(needed))
+            return std::string{needed} + " is needed with " + given;
+    if (!o.own.contains("--cacert")) return "";
+    tls.certificate = o.value("--cert");
+    tls.client = quorate::client_tls{o.value("--cacert"), tls.certificate, o.value("--key"),
+                                     quorate::client_tls::mode::interactive};
+    // The library begins an error with the role of the file, but the user knows its flag.
+    auto const& text = tls.client.problem.text;
+    for (auto const& [role, flag] :
+         {std::pair{"authorities ", "--cacert"}, {"certificate ", "--cert"}, {"key ", "--key"}})
+        if (text.starts_with(role)) return flag + text.substr(text.find(' '));
+    return text;
 }
 
 /// How many groups are changed at a time; 0 if --parallel is invalid. Each takes a connection, and
@@ -71,19 +95,14 @@ inline std::string read_settings(std::vector<std::string> const& words, environm
         if (value.empty()) return name + " needs a value";
     c.group = parse_group(o.value("--group")).value_or(group_id{});
     if (!c.group && o.own.contains("--group"))
-        return "--group: " + service::in_quotes(o.value("--group")) + " is not a group's number";
+        return "--group: " + service::in_quotes(o.value("--group")) +
+               " is not a group ID: give a number of 1 or more";
     if (parallel_of(o) == 0)
         return "--parallel: " + service::in_quotes(o.value("--parallel")) +
                " is not a number from 1 to 256";
-    c.tls.authorities = o.value("--cacert");
-    c.tls.certificate = o.value("--cert");
-    c.tls.key = o.value("--key");
-    if (c.tls.certificate.empty() && !c.tls.key.empty()) return "--cert is needed with --key";
-    if (c.tls.authorities.empty() && !c.tls.certificate.empty())
-        return "--cacert is needed with --cert";
-    c.trust = {!c.tls.authorities.empty(), o.own.contains("--trust-network")};
+    c.trust = {o.own.contains("--cacert"), o.own.contains("--trust-network")};
     bad = read_token(o, env, c.token);
-    return bad.empty() ? kv_client::refuse_files(c.tls) : bad;
+    return bad.empty() ? read_tls(o, c.tls) : bad;
 }
 
 }  // namespace quoratectl

@@ -40,8 +40,9 @@ BOOST_FIXTURE_TEST_CASE(wrong_arguments_are_named, command_line) {
     BOOST_TEST(read({"members", "--token=" + token}).starts_with("unknown option '--token';"));
     BOOST_TEST(read({"members", "--cacert", ""}) == "--cacert needs a value");
     BOOST_TEST(read({"members", "--cert", "a"}) == "--cacert is needed with --cert");
+    BOOST_TEST(read({"members", "--cacert=/none"}).starts_with("--cacert /none: "));
     BOOST_TEST(read({"members", "--trust-network=no"}) == "--trust-network takes no value");
-    BOOST_TEST(read({"members", "--rate", "0"}) == "--rate: '0' is no rate");
+    BOOST_TEST(read({"members", "--rate", "0"}) == "--rate: '0' is not a number from 1 to 1000000");
     BOOST_TEST(read({"members", "--token-file", "/"}).starts_with("--token-file: cannot read /"));
 }
 
