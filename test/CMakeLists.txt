@@ -18,7 +18,8 @@ if(WIN32)  # these use calls of POSIX
         unit/example_quoratectl/*.cpp
         unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp crash/allocations.cpp
         node/allocations.cpp)
-    list(APPEND elsewhere unit/service/process/service_manager.cpp)
+    list(APPEND elsewhere unit/service/process/service_manager.cpp
+        unit/service/process/log_line.cpp)
     list(APPEND elsewhere unit/service/page/style.cpp)  # it would need the DLL of OpenSSL
 endif()
 if(NOT TARGET quorate_crypt)

@@ -17,6 +17,7 @@
 #include <optional>
 #include <quorate/host.hpp>
 #include <set>
+#include <stdexcept>
 #include <string>
 #include <support/temporary_directory.hpp>
 #include <thread>
@@ -34,7 +35,10 @@ struct numbers {
     using command = std::uint64_t;
     using result = group_id;
 
+    static constexpr command poison = 0xDEAD'DEAD'DEAD;  ///< stops the replica
+
     result apply(command n) {
+        if (n == poison) throw std::runtime_error{"poisoned"};
         all.insert(n);
         return group;
     }

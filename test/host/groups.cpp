@@ -13,6 +13,13 @@ BOOST_FIXTURE_TEST_SUITE(host_groups, host_test::fleet<>)
 
 using namespace host_test;
 
+struct error_log {
+    void write(std::string_view line, events::severity level) {
+        if (level == events::severity::error) errors.append(line) += '\n';
+    }
+    std::string errors;
+};
+
 BOOST_AUTO_TEST_CASE(groups_from_one_host_are_spread_rest_and_survive_a_restart) {
     constexpr std::uint64_t groups = 30;
     open_all(3);
@@ -264,7 +271,10 @@ BOOST_AUTO_TEST_CASE(a_group_that_cannot_start_keeps_its_data_and_stops_no_other
         if (group.value == 2) throw std::runtime_error{"no such table"};
         return group.value == 1;
     };
+    static error_log log;  // it must outlive the hosts
+    configure = [](auto& o) { o.observer = observers::hints::writing_to(log); };
     BOOST_REQUIRE(!open(1));
+    BOOST_TEST(log.errors.find("node 1: group 2: the replica cannot start: ") != std::string::npos);
     auto const status = at(1).status();
     BOOST_TEST_REQUIRE(status.stopped == 2U);
     BOOST_TEST(status.troubles.at(1).text.find("no such table") != std::string::npos);
@@ -274,6 +284,20 @@ BOOST_AUTO_TEST_CASE(a_group_that_cannot_start_keeps_its_data_and_stops_no_other
     declines = [](auto, auto) { return false; };
     BOOST_REQUIRE(!stop(1) && !open(1));
     BOOST_TEST(read(1, {2}).all == std::set<std::uint64_t>{2});
+}
+
+BOOST_AUTO_TEST_CASE(the_default_observer_logs_a_replica_that_stops) {
+    static error_log log;  // it must outlive the hosts
+    configure = [](auto& o) { o.observer = observers::hints::writing_to(log); };
+    open_all(1);
+    BOOST_REQUIRE(!create(1, {7}, members({1})) && write(1, {7}, 1));
+    BOOST_TEST(!!completed(
+        [&](auto h) { at(1).find({7})->async_propose(numbers::poison, std::move(h)); }));
+    BOOST_REQUIRE(!stop(1));
+    BOOST_TEST((log.errors.starts_with("node 1: group 7: ") &&
+                log.errors.find("poisoned") != std::string::npos),
+               log.errors);
+    BOOST_TEST(std::ranges::count(log.errors, '\n') == 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_caller_beyond_the_awake_groups_is_refused) {

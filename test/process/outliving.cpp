@@ -93,8 +93,10 @@ BOOST_AUTO_TEST_CASE(a_server_goes_on_when_the_reader_of_its_log_hangs_or_has_en
     for (int i = 0; i < 100; ++i) save(client);
     BOOST_TEST(pipe.read().find("kv: clients at ") != std::string::npos);
     save(client);
-    auto const more = pipe.read();
-    BOOST_TEST(more.starts_with("kv: the log lacks "), more);
+    auto more = pipe.read();
+    auto const gap = more.find(" log lines were dropped");
+    BOOST_TEST_REQUIRE(gap != std::string::npos, more);
+    more.erase(0, gap);
     BOOST_TEST(more.find("saved the state") != std::string::npos, more);
     pipe.end();
     save(client);
@@ -161,7 +163,7 @@ BOOST_AUTO_TEST_CASE(a_server_that_gets_some_of_its_threads_says_so_and_ends) {
                                      "--clear-groups", "prlimit", "--nproc=" + threads});
         auto const e = run(c, words);
         BOOST_TEST(e.code == 1);
-        BOOST_TEST(e.says("the system grants "), e.text);
+        BOOST_TEST(e.says("could start only "), e.text);
         BOOST_TEST(e.lines() == 1);
     }
 }

@@ -44,7 +44,7 @@ BOOST_AUTO_TEST_CASE(wrong_options_name_the_option) {
     cluster c{1};
     auto const e = run(c, {QUORATE_KV_BINARY, "--id", "zero"});
     BOOST_TEST(e.code == 2);
-    BOOST_TEST(e.text == "kv: --id: 'zero' is no number from 1\n");
+    BOOST_TEST(e.text == "kv: --id: 'zero' is not a number of 1 or more\n");
     auto const one_port = replaced(c.command(1), "--client", c.peer_address(1));
     BOOST_TEST(run(c, one_port).says("clients and nodes need a port each"));
     BOOST_TEST(run(c, {QUORATE_KV_BINARY, "--help"}).code == 0);

@@ -20,17 +20,38 @@ struct to_stderr {
 };
 
 /// Writes to stderr that a node has waited for others for five seconds, and for whom; that the
-/// members have different states; and that a state machine may lose its settings. Nothing else. It
-/// is the default: a program that names no observer would stand still without a word if an address
-/// is mistyped or a member was not started. `none` is silent, and `log` says more.
+/// members have different states; that a state machine may lose its settings; and that a replica
+/// stops because of an error. Nothing else. It is the default: a program that names no observer
+/// would stand still without a word if an address is mistyped or a member was not started. `none`
+/// is silent, and `log` says more.
 struct hints {
-    void on(events::waiting const& e) const {
-        to_stderr{}(codecs::concat({"node ", e.id.value, ": ", e.text}));
+    /// An observer that calls `log.write(std::string_view, events::severity)` instead of writing to
+    /// stderr. The calls are on the node's strand, and must not throw. `log` must outlive the node.
+    template <class Log>
+    static hints writing_to(Log& log) {
+        hints h;
+        h.log_ = &log;
+        h.write_ = [](void* to, std::string_view line, events::severity level) {
+            static_cast<Log*>(to)->write(line, level);
+        };
+        return h;
     }
-    void on(events::machine_warning const& e) const {
-        to_stderr{}(codecs::concat({"node ", e.id.value, ": ", e.text}));
+
+    void on(events::waiting const& e) const { put(e.id, {e.text}); }
+    void on(events::machine_warning const& e) const { put(e.id, e); }
+    void on(events::states_differ const& e) const { put({}, {e.text}); }
+    void on(events::failed const& e) const { put(e.id, e); }
+
+private:
+    void put(node_id id, events::notice const& e) const {
+        auto const line =
+            id ? codecs::concat({"node ", id.value, ": ", e.text}) : std::string{e.text};
+        if (write_) write_(log_, line, e.level);
+        else to_stderr{}(line);
     }
-    void on(events::states_differ const& e) const { to_stderr{}(e.text); }
+
+    void* log_ = nullptr;
+    void (*write_)(void*, std::string_view, events::severity) = nullptr;
 };
 
 }  // namespace quorate::inline v1::observers

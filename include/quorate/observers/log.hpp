@@ -15,6 +15,7 @@
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <utility>
 
 namespace quorate::inline v1::observers {
@@ -27,7 +28,7 @@ namespace quorate::inline v1::observers {
 ///     };
 ///
 /// `Write` is called with each line, without a '\n', on the node's strand, so it must not wait for
-/// long, and must not throw.
+/// long, and must not throw. If it takes a second argument, that is the `events::severity`.
 template <class Write = to_stderr>
 class log {
 public:
@@ -46,10 +47,12 @@ public:
     }
     void on(events::office_changed const& e) {
         auto text = codecs::concat({to_string(e.role), " in term ", e.term.value});
+        if (e.is_transfer) return write(text + ": leadership is being transferred");
         if (!e.leader) text += ", no leader is known";
         else if (e.leader != id_) text += codecs::concat({", node ", e.leader.value, " leads"});
         if (e.lost != events::leader_loss::none) text += codecs::concat({": ", to_string(e.lost)});
-        write(text);
+        using enum events::leader_loss;
+        write(text, e.lost == silent || e.lost == no_quorum ? severity::warning : severity::info);
     }
     /// A peer that does not answer has not been refused.
     void on(events::peer_refused const& e) {
@@ -60,12 +63,18 @@ public:
     void on(events::notice const& e) {
         if (shared_) {
             if (std::exchange(is_refusal_, false)) write_counted(without_ports(e.text), e.text);
-            else if (std::exchange(previous_, std::string{e.text}) != e.text) write(e.text);
+            else if (std::exchange(previous_, std::string{e.text}) != e.text)
+                write(e.text, e.level);
             return;
         }
         auto const now = std::chrono::steady_clock::now();
-        notices_.tell_due(now, [this](std::string_view line) { write(line); });
-        if (notices_.is_new(without_ports(e.text), e.text, now)) write(e.text);
+        notices_.tell_due(now, [this](std::string_view line) { write(line, severity::warning); });
+        if (notices_.is_new(without_ports(e.text), e.text, now)) write(e.text, e.level);
+    }
+    /// No limit applies to this line.
+    void on(events::failed const& e) {
+        id_ = e.id;
+        write(e.text, e.level);
     }
     void on(events::snapshot_made const& e) {
         write(codecs::concat({"saved the state at index ", e.report.at.index.value, ": ",
@@ -82,16 +91,21 @@ public:
     }
 
 private:
+    using severity = events::severity;
+
     static std::uint64_t ms(duration d) {
         return static_cast<std::uint64_t>(
             std::chrono::duration_cast<std::chrono::milliseconds>(d).count());
     }
-    void write(std::string_view text) {
-        write_(std::string_view{codecs::concat({"node ", id_.value, ": ", text})});
+    void write(std::string_view text, [[maybe_unused]] severity level = severity::info) {
+        auto const line = codecs::concat({"node ", id_.value, ": ", text});
+        if constexpr (std::is_invocable_v<Write&, std::string_view, severity>)
+            write_(std::string_view{line}, level);
+        else write_(std::string_view{line});
     }
     void write_counted(std::string kind, std::string_view text) {
         if (!shared_ || shared_->is_new(std::move(kind), text, std::chrono::steady_clock::now()))
-            write(text);
+            write(text, severity::warning);
     }
 
     Write write_{};

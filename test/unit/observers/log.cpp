@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <cstddef>
 #include <quorate/node/policies.hpp>
 #include <quorate/observers/log.hpp>
 #include <quorate/testing/observer_suite.hpp>
@@ -52,6 +53,17 @@ BOOST_AUTO_TEST_CASE(what_strangers_cause_is_written_once) {
     for (auto const* caller : {"10.0.0.9:1111", "10.0.0.9:2222", "10.0.0.9:3333"})
         log.on(events::notice{"refused: " + std::string{caller}});
     BOOST_TEST(all == "node 0: refused: 10.0.0.9:1111\n");
+}
+
+BOOST_AUTO_TEST_CASE(a_failure_is_written_whatever_limit_applies) {
+    std::string errors;
+    observers::log log{[&](std::string_view line, events::severity level) {
+        if (level == events::severity::error) (errors += line) += '\n';
+    }};
+    for (std::size_t i = 0; i <= observers::repeated_lines::kinds_max; ++i)
+        log.on(events::notice{std::to_string(i)});
+    for (int i = 0; i < 2; ++i) log.on(events::failed{{1}, "full"});
+    BOOST_TEST(errors == "node 1: full\nnode 1: full\n");
 }
 
 BOOST_AUTO_TEST_CASE(a_server_counts_only_refusals_and_a_slow_disk) {

@@ -32,7 +32,7 @@ inline std::string complete_times(process_options& o) {
     if (o.election_timeout >= 3 * o.heartbeat) return "";
     return "--election-timeout " + std::to_string(o.election_timeout) + " is too short for a " +
            "heartbeat every " + std::to_string(o.heartbeat) +
-           " milliseconds: three must fit into it, as one may be lost and one late";
+           " milliseconds: it must be at least three times --heartbeat";
 }
 
 /// Checks the address that the other nodes dial. `self` is this node in the list of first members,
@@ -43,14 +43,14 @@ inline std::string complete_advertised(process_options& o, first_member const* s
     };
     auto const& reached = o.advertise.empty() ? o.peer : o.advertise;
     if (self && port_of(self->address) != port_of(reached) && port_of(self->address) != "0")
-        return "the list of members has this node at " + self->address + ", but by " +
+        return "the list of members has this node at " + self->address + ", but according to " +
                (o.advertise.empty() ? "--peer" : "--advertise") + " it is at " + reached +
-               "; if the others reach it as the list says, give --advertise " + self->address;
+               "; if the list is right, give --advertise " + self->address;
     if (!is_everywhere(reached)) return "";
     if (self && !is_everywhere(self->address)) o.advertise = self->address;
     else
         return reached +
-               " is every address of this machine: say what the other nodes dial, by "
+               " listens on all interfaces: give the address that other nodes connect to with "
                "--advertise HOST:PORT";
     return "";
 }
@@ -71,7 +71,7 @@ inline std::string complete_addresses(process_options& o) {
                                           {"--advertise-admin", o.advertise_admin}}) {
         if (address.empty() || is_dialable(address)) continue;
         if (auto error = refuse_address(option, address); !error.empty()) return error;
-        return option + (": others cannot dial " + address) + ": name one host, and a port from 1";
+        return option + (": cannot connect to " + address) + ": give one host and a nonzero port";
     }
     if (o.client == o.peer && !o.client.ends_with(":0"))
         return "--client and --peer are both " + o.peer + ": clients and nodes need a port each";
@@ -80,15 +80,15 @@ inline std::string complete_addresses(process_options& o) {
 
 /// Checks the options against each other, and fills in the defaults that depend on others.
 inline std::string complete_options(process_options& o) {
-    if (!o.id) return "--id is needed: this node's number, from 1";
+    if (!o.id) return "--id is needed: this node's ID, a number of 1 or more";
     if (o.directory.empty()) return "--dir is needed: the data directory";
     first_member const* self = nullptr;
     for (auto const& m : o.members)
         if (m.id == o.id) self = &m;
     if (o.yes_lose_data && o.mode != start_mode::recover)
-        return "--yes-lose-data is for --recover-lost-quorum";
-    if (o.skip_ahead != 0 && o.mode != start_mode::restore) return "--skip-ahead is for --restore";
-    if (!o.skipped_commands.empty() && o.salvage.empty()) return "--skip-command is for --salvage";
+        return "--yes-lose-data needs --recover-lost-quorum";
+    if (o.skip_ahead != 0 && o.mode != start_mode::restore) return "--skip-ahead needs --restore";
+    if (!o.skipped_commands.empty() && o.salvage.empty()) return "--skip-command needs --salvage";
     if (!o.salvage.empty() && o.mode != start_mode::open)
         return "--salvage reads the data that --dir has: give it without --bootstrap, --found, "
                "--join, --restore and --recover-lost-quorum";
@@ -96,8 +96,8 @@ inline std::string complete_options(process_options& o) {
         return std::string{o.may_have_data ? "--found" : "--bootstrap"} +
                ": the list must contain this node, " + std::to_string(o.id.value);
     if (o.nobody_else && o.members.size() != 1)
-        return "--nobody-else is for --bootstrap of this node alone";
-    if (o.plain_peers && o.peer_tls.certificate.empty()) return "--plain-peers is for --peer-tls";
+        return "--nobody-else needs a --bootstrap list with only this node";
+    if (o.plain_peers && o.peer_tls.certificate.empty()) return "--plain-peers needs --peer-tls";
     if (o.peer.empty()) o.peer = self ? self->address : "127.0.0.1:7479";
     if (auto error = complete_addresses(o); !error.empty()) return error;
     if (o.mode != start_mode::restore && o.mode != start_mode::recover && o.salvage.empty())
@@ -115,7 +115,7 @@ inline std::string refuse_admin_flags(process_options const& o, std::string cons
                                                {"--advertise-admin", !o.advertise_admin.empty()},
                                                {"--host", !o.hosts.empty()},
                                                {"--trust-network", o.trust_network}})
-            if (is_given) return std::string{option} + " is for --admin";
+            if (is_given) return std::string{option} + " needs --admin";
         return "";
     }
     bool const only_clients_need_certificates =

@@ -56,7 +56,7 @@ public:
         bool const has_tls{admin.tls};
         bool const has_files = has_tls || !admin.access.empty();
         admin.metrics = &process.records.numbers;
-        admin.log = [&process](std::string_view line) { process.log().warn(line); };
+        admin.log = [&process](std::string_view line) { process.log().write_for_port(line); };
         failure bad;
         admin_.emplace(n, std::move(admin), bad);
         if (bad) return bad;

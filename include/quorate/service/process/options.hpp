@@ -62,6 +62,7 @@ struct process_options {
     bool trust_network = false;
     std::string metrics;
     std::string trace;
+    bool logs_json = false;
 
     bool direct_writes = true;
     std::uint32_t snapshot_log = 64;        ///< in MiB

@@ -83,13 +83,13 @@ inline peer_place place_of(process_options const& o) {
     if (auto const numeric = transports::numeric_endpoint(*given)) {
         if (is_own_address(numeric->address())) return {o.peer, o.advertise};
         throw std::runtime_error{"cannot listen on " + o.peer +
-                                 ": this machine lacks that address; "
-                                 "if the other nodes reach it by that, give --peer 0.0.0.0:" +
+                                 ": this host does not have that address; "
+                                 "if the other nodes connect to it, give --peer 0.0.0.0:" +
                                  port + " --advertise " + o.peer};
     }
     auto const own = addresses_of_host(given->host);
     if (own.empty() && given->host.find_first_not_of("0123456789.") == std::string::npos)
-        throw std::runtime_error{"--peer: " + o.peer + " is no address"};
+        throw std::runtime_error{"--peer: " + o.peer + " is not an address"};
     bool const here = std::ranges::all_of(own, is_own_address);
     bool const together = std::ranges::all_of(o.members, [](first_member const& m) {
         auto const all = addresses_of_host(

@@ -47,29 +47,31 @@ int process_main(int argc, char** argv, process_options& options, server_program
     outlive_signals();
     server_log log{program.names.program};
     auto error = program.parse(words_as_typed(argc, argv));
+    log.use_json(options.logs_json);
     if (options.help) {
         std::fwrite(program.help.data(), 1, program.help.size(), stdout);
         return 0;
     }
     if (error.empty()) error = read_peers(options);
     if (!error.empty()) {
-        log.warn(error);
+        if (options.logs_json) log.error(error);
+        else print_error(program.names.program, error);
         return 2;
     }
     try {
         if (options.mode != start_mode::recover && options.mode != start_mode::restore)
             return program.run(log);
         auto const alone = service::first_quorum({{options.id, options.peer}}, choice);
-        if (!alone) log.warn(no_first_quorum);
+        if (!alone) log.error(no_first_quorum);
         else if (options.mode == start_mode::recover)
             return recover_command<Policies>(options, program.names, *alone);
         else
             return restore_command<Policies>(options, program.names, program.versions, *alone,
                                              program.make_machine);
     } catch (std::bad_alloc const&) {
-        log.warn("the system grants no more memory: see ulimit -v, or the container's limit");
+        log.error("the process is out of memory: raise ulimit -v, or the container's memory limit");
     } catch (std::exception const& e) {
-        log.warn(e.what());
+        log.error(e.what());
     }
     return 1;
 }

@@ -14,17 +14,13 @@
 namespace quorate::inline v1::service {
 
 inline constexpr char const* before_recovery =
-    "THIS MAY LOSE ACKNOWLEDGED WRITES. It is for the day on which so many nodes are gone for good "
-    "that the rest\n"
-    "decides nothing any more. If one of them can come back with its disk, start that instead: "
-    "nothing is lost then.\n"
+    "THIS MAY LOSE ACKNOWLEDGED WRITES. Use it only if so many nodes are lost forever that the\n"
+    "others have no quorum. If a lost node can come back with its disk, start that node instead.\n"
     "\n"
-    "  - Of several survivors, take the one whose log ends in the highest term; of equals, the one "
-    "whose last entry\n"
-    "    has the highest number. Ask each of them with this command: it changes no data.\n"
-    "  - First make sure that no other member runs: two of them could go on in the old cluster, "
-    "and take writes that\n"
-    "    are not here.\n"
+    "  - If several nodes survive, run this command on each; it changes no data. Choose the node\n"
+    "    whose log ends in the highest term and, among equals, at the highest index.\n"
+    "  - Stop all other members first. Otherwise they could continue the old cluster, and accept\n"
+    "    writes that this node does not have.\n"
     "\n";
 
 /// Executes `--recover-lost-quorum`, prints the result, and returns the exit code: 0, 1 after an
@@ -43,9 +39,8 @@ int recover_command(process_options const& o, program_names const& names,
     auto const text = quorate::to_text(report);
     if (o.yes_lose_data) {
         std::printf(
-            "%snext: start it, without --recover-lost-quorum. Wipe the directories of all other "
-            "members. They, or any others,\nbecome members like new ones: start them with %s "
-            "--join, and name them to %s add.\n",
+            "%snext: start this node without --recover-lost-quorum. Wipe the directories of all "
+            "other members.\nStart each further node with %s --join, and add it with %s add.\n",
             text.c_str(), names.program.c_str(), names.tool.c_str());
         std::fputs(
             first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
@@ -53,9 +48,8 @@ int recover_command(process_options const& o, program_names const& names,
             stdout);
         return 0;
     }
-    std::printf(
-        "%s%snothing was done; if that is what you want: the same again with --yes-lose-data\n",
-        before_recovery, text.c_str());
+    std::printf("%s%snothing was done; to recover, repeat this command with --yes-lose-data\n",
+                before_recovery, text.c_str());
     return 3;
 }
 

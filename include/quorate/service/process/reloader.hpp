@@ -63,7 +63,7 @@ public:
     void reload() {
         auto const wrong = load();
         if (wrong.empty()) log_.info("users and certificates were read again");
-        else log_.warn(wrong + "; this stays as it was");
+        else log_.warn(wrong + "; the previous contents stay in use");
         for (auto const& s : sources_)
             if (auto const status = s.certificate ? s.certificate() : certificate_status{};
                 status.is_expired)

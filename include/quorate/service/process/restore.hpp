@@ -57,10 +57,10 @@ int restore_command(process_options const& o, program_names const& names,
     auto const address = o.advertise.empty() ? o.peer : o.advertise;
     if (is_everywhere(address))
         return print_error(names.program,
-                           "others cannot dial " + address + ": say --advertise, too");
+                           "other nodes cannot connect to " + address + ": give --advertise");
     if (belongs_to_other_user(o.directory))
         return print_error(names.program,
-                           o.directory + " belongs to another user: do this as that user");
+                           o.directory + " belongs to another user: run this as that user");
     node_options<Policies> options;
     options.id = o.id;
     options.store.directory = o.directory;
@@ -80,8 +80,8 @@ int restore_command(process_options const& o, program_names const& names,
     }();
     if (bad) return print_error(names.program, bad.text);
     std::printf(
-        "%snext: start it, without --restore. Others become members like new ones: start "
-        "them with %s --join, and name\nthem to %s add\n",
+        "%snext: start this node without --restore.\nStart each further node with %s --join, and "
+        "add it with %s add.\n",
         backups::to_text(report).c_str(), names.program.c_str(), names.tool.c_str());
     if (o.skip_ahead == 0)
         std::puts(

@@ -50,7 +50,7 @@ int salvage_command(process_options const& o, program_names const& names,
     // Opening the log creates a file, which the server must be able to read.
     if (belongs_to_other_user(o.directory))
         return print_error(names.program,
-                           o.directory + " belongs to another user: do this as that user");
+                           o.directory + " belongs to another user: run this as that user");
     auto const scratch_path = o.salvage + ".salvaging";
     scratch_directory const scratch{scratch_path};
     if (scratch.error())

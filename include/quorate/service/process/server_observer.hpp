@@ -23,8 +23,9 @@ namespace quorate::inline v1::service {
 /// Writes a node's lines to the server's log, or to stderr if there is none.
 struct to_server_log {
     server_log* log = nullptr;
-    void operator()(std::string_view line) const {
-        if (log) log->warn(line);
+    void operator()(std::string_view line,
+                    events::severity level = events::severity::warning) const {
+        if (log) log->write(line, level);
         else observers::to_stderr{}(line);
     }
 };
@@ -53,11 +54,12 @@ struct node_records {
         return {{{&saved_at}, observers::log<to_server_log>{{&log}, o.id, repeated}},
                 {observers::metrics{numbers}, node_trace{trace_file{o.trace}}}};
     }
-    /// Logs how often lines were repeated. Call it periodically.
+    /// Logs how often lines were repeated, and flushes the log. Call it periodically.
     void log_repeats(node_id id, server_log& log) {
         repeated.tell_due(std::chrono::steady_clock::now(), [&](std::string const& line) {
             log.warn("node " + std::to_string(id.value) + ": " + line);
         });
+        log.flush();
     }
 };
 

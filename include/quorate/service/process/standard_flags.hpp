@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -33,10 +34,10 @@ inline flag_reader files_into(certificate_files& out, bool needs_authorities) {
 /// Which node this is, and how it starts.
 inline void add_start_flags(flag_table& t, process_options& o, program_names const& names) {
     std::string const once =
-        "give --bootstrap or --join or --restore or --recover-lost-quorum, once";
+        "give only one of --bootstrap, --found, --join, --restore and --recover-lost-quorum";
     auto const read_id = [&o](std::string const& name, std::string const& value) {
         o.id = parse_id(value).value_or(node_id{});
-        return o.id ? "" : name + ": " + in_quotes(value) + " is no number from 1";
+        return o.id ? "" : name + ": " + in_quotes(value) + " is not a number of 1 or more";
     };
     auto const read_members = [&o](bool may_have_data) {
         return [&o, may_have_data](std::string const& name, std::string const& value) {
@@ -152,7 +153,7 @@ inline void add_admin_port_flags(flag_table& t, process_options& o) {
 inline void add_access_flags(flag_table& t, process_options& o, std::string const& port) {
     auto const read_host = [&o](std::string const& name, std::string const& value) {
         if (!is_host(value))
-            return name + ": " + in_quotes(value) + " is no host name without a port";
+            return name + ": " + in_quotes(value) + " is not a host name without a port";
         o.hosts.push_back(value);
         return std::string{};
     };
@@ -230,6 +231,7 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
            "serves Prometheus metrics at http://HOST:PORT/metrics, and a readiness check at "
            "/ready; HOST defaults to 127.0.0.1",
            text_into(o.metrics)});
+    t.add(log_format_flag(o.logs_json));
     t.add({"--trace", "FILE", "appends one line of JSON to FILE for each event of the node",
            text_into(o.trace)});
 }

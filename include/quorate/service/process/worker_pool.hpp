@@ -25,7 +25,7 @@ public:
         } catch (std::system_error const& e) {
             auto const granted = threads_.size();
             end();
-            throw std::runtime_error{"the system grants " + std::to_string(granted) + " of " +
+            throw std::runtime_error{"could start only " + std::to_string(granted) + " of " +
                                      std::to_string(size) + " threads (" + e.code().message() +
                                      "): raise the limit of processes (ulimit -u), or that of the "
                                      "container or service (pids, TasksMax)"};

@@ -47,11 +47,11 @@ BOOST_AUTO_TEST_CASE(options_say_what_is_wrong_with_them) {
         process_options o;
         return parse(words, o);
     };
-    std::string const no_address = " is no address: host:port, an IPv6 host in brackets";
+    std::string const no_address = " is not an address: give host:port or [IPv6]:port";
     BOOST_TEST(error({"--id", "1", "--dir", "d"}) == "");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--bootstrap", "1=h:1,2=[::1]:2"}) == "");
-    BOOST_TEST(error({"--dir", "d"}) == "--id is needed: this node's number, from 1");
-    BOOST_TEST(error({"--id", "x"}) == "--id: 'x' is no number from 1");
+    BOOST_TEST(error({"--dir", "d"}) == "--id is needed: this node's ID, a number of 1 or more");
+    BOOST_TEST(error({"--id", "x"}) == "--id: 'x' is not a number of 1 or more");
     BOOST_TEST(error({"--id", "1"}) == "--dir is needed: the data directory");
     BOOST_TEST(error({"--id"}) == "--id needs a value");
     BOOST_TEST(error({"--what"}) == "unknown option '--what'; --help lists them");
@@ -60,20 +60,22 @@ BOOST_AUTO_TEST_CASE(options_say_what_is_wrong_with_them) {
     BOOST_TEST(error({"--bootstrap", ""}) == "--bootstrap: needs at least one member");
     BOOST_TEST(error({"--id", "2", "--dir", "d", "--bootstrap", "1=h:1"}) ==
                "--bootstrap: the list must contain this node, 2");
-    BOOST_TEST(error({"--join", "--bootstrap", "1=h:1"}) ==
-               "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
+    BOOST_TEST(
+        error({"--join", "--bootstrap", "1=h:1"}) ==
+        "give only one of --bootstrap, --found, --join, --restore and --recover-lost-quorum");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--recover-lost-quorum", "--yes-lose-data"}) ==
                "");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--yes-lose-data"}) ==
-               "--yes-lose-data is for --recover-lost-quorum");
+               "--yes-lose-data needs --recover-lost-quorum");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--restore", "b", "--skip-ahead", "9000000000"}) ==
                "");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--skip-ahead", "1"}) ==
-               "--skip-ahead is for --restore");
+               "--skip-ahead needs --restore");
     BOOST_TEST(error({"--skip-ahead", "-1"}) ==
-               "--skip-ahead: '-1' is not a number from 0 to 2^63 - 1");
-    BOOST_TEST(error({"--join", "--recover-lost-quorum"}) ==
-               "give --bootstrap or --join or --restore or --recover-lost-quorum, once");
+               "--skip-ahead: '-1' is not a number from 0 to 9223372036854775807");
+    BOOST_TEST(
+        error({"--join", "--recover-lost-quorum"}) ==
+        "give only one of --bootstrap, --found, --join, --restore and --recover-lost-quorum");
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", "h:70000"}) ==
                "--client: 'h:70000'" + no_address);
     BOOST_TEST(error({"--id", "1", "--dir", "d", "--client", ""}) == "--client: ''" + no_address);
@@ -106,11 +108,11 @@ BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
     BOOST_TEST((o.election_timeout == 1000 && o.heartbeat == 50 && o.election_wait == 0));
     BOOST_TEST(error({"--heartbeat", "1500"}) ==
                "--election-timeout 1000 is too short for a heartbeat every 1500 milliseconds: "
-               "three must fit into it, as one may be lost and one late");
+               "it must be at least three times --heartbeat");
     BOOST_TEST(error({"--election-timeout", "0"}).starts_with("--election-timeout 0 is too short"));
     BOOST_TEST(error({"--heartbeat", "0"}) == "--heartbeat: must be at least 1 millisecond");
     BOOST_TEST(error({"--heartbeat", "1s"}) ==
-               "--heartbeat: '1s' is no number from 0 to 100000000");
+               "--heartbeat: '1s' is not a number from 0 to 100000000");
 }
 
 BOOST_AUTO_TEST_CASE(the_others_dial_what_the_list_says) {
@@ -142,7 +144,7 @@ BOOST_AUTO_TEST_CASE(the_flags_of_the_admin_port_are_read) {
     BOOST_TEST(admin_error({"--admin", "1", "--admin-tls", "c,k,"}) ==
                "--admin-tls: give CERTIFICATE,KEY or CERTIFICATE,KEY,AUTHORITIES");
     BOOST_TEST(admin_error({"--admin", "1", "--host", "a:1"}) ==
-               "--host: 'a:1' is no host name without a port");
+               "--host: 'a:1' is not a host name without a port");
     BOOST_TEST(admin_error({"--admin", "1", "--access", ""}) == "--access needs a value");
     BOOST_TEST(admin_error({"--admin", "h"}).starts_with("--admin: "));
 }
@@ -156,9 +158,9 @@ BOOST_AUTO_TEST_CASE(an_advertised_address_can_be_dialled) {
 }
 
 BOOST_AUTO_TEST_CASE(flags_that_would_protect_nothing_are_refused) {
-    BOOST_TEST(admin_error({"--access", "f"}) == "--access is for --admin");
-    BOOST_TEST(admin_error({"--admin-tls", "c,k"}) == "--admin-tls is for --admin");
-    BOOST_TEST(admin_error({"--trust-network"}) == "--trust-network is for --admin");
+    BOOST_TEST(admin_error({"--access", "f"}) == "--access needs --admin");
+    BOOST_TEST(admin_error({"--admin-tls", "c,k"}) == "--admin-tls needs --admin");
+    BOOST_TEST(admin_error({"--trust-network"}) == "--trust-network needs --admin");
 }
 
 BOOST_AUTO_TEST_CASE(the_admin_port_is_no_way_around_the_checks_on_clients) {
