@@ -6,7 +6,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/asio/thread_pool.hpp>
-#include <charconv>
+#include <chrono>
 #include <csignal>
 #include <cstdint>
 #include <exception>
@@ -18,11 +18,12 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/own_process.hpp>
+#include <quorate/service/text/group_set.hpp>
 #include <quorate/service/text/members.hpp>
-#include <quorate/service/text/words.hpp>
 #include <string>
-#include <system_error>
+#include <string_view>
 #include <vector>
 #include "shard.hpp"
 
@@ -41,6 +42,7 @@ struct settings {
     std::vector<quorate::node_id> lost;
     std::vector<quorate::group_id> except;
     bool recovers = false;
+    bool logs_json = false;
     quorate::backups::restore_host_options restore;  ///< its groups are also those of --salvage
     std::string salvage;
     std::vector<quorate::log_index> skipped_commands;
@@ -49,19 +51,10 @@ struct settings {
 /// Reads a list such as "7,41-45".
 service::flag_reader groups_into(std::vector<quorate::group_id>& out) {
     return [&out](std::string const& name, std::string const& value) {
-        constexpr std::uint64_t count_max = 1'000'000;
-        for (auto const part : service::split_list(value)) {
-            std::uint64_t first = 0;
-            char const* const end = part.data() + part.size();
-            auto read = std::from_chars(part.data(), end, first);
-            auto last = first;
-            if (read.ec == std::errc{} && read.ptr != end && *read.ptr == '-')
-                read = std::from_chars(read.ptr + 1, end, last);
-            if (read.ec != std::errc{} || read.ptr != end || last < first ||
-                count_max - out.size() <= last - first)
-                return name + ": give at most a million groups, in a list such as 7,41-45";
-            for (std::uint64_t i = 0; i <= last - first; ++i) out.push_back({first + i});
-        }
+        auto const set = service::group_set::parse(value);
+        if (!set || set->count() > 1'000'000 - out.size())
+            return name + ": give at most a million groups, in a list such as 7,41-45";
+        for (auto group = set->next({}); group; group = set->next(group)) out.push_back(group);
         return std::string{};
     };
 }
@@ -78,6 +71,7 @@ service::flag_table flags_of(settings& s) {
            }});
     t.add({"--listen", "HOST:PORT", "where clients and quoratectl connect", text_into(s.listen)});
     t.add({"--name", "NAME", "the same for all hosts; default: shards", text_into(s.name)});
+    t.add(service::log_format_flag(s.logs_json));
     t.add({"--restore", "BACKUP",
            "first restores a directory from quoratectl backup into an empty DIR",
            text_into(s.backup)});
@@ -99,20 +93,12 @@ service::flag_table flags_of(settings& s) {
            "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
            "without these hosts, and exits",
            [&s](std::string const& name, std::string const& value) {
-               std::uint32_t id = 0;
-               auto bad = service::number_into(id)(name, value);
-               s.lost.push_back({id});
-               return bad;
+               return service::bounded_into(s.lost.emplace_back().value, 0)(name, value);
            }});
-    t.add({"--except", "GROUP",
-           "with --lost: leaves out a group that was destroyed, or that another host serves or "
+    t.add({"--except", "LIST",
+           "with --lost: leaves out groups that were destroyed, or that another host serves or "
            "recovers; may be repeated",
-           [&s](std::string const& name, std::string const& value) {
-               char const* const end = value.data() + value.size();
-               auto const read = std::from_chars(value.data(), end, s.except.emplace_back().value);
-               bool const is_number = read.ec == std::errc{} && read.ptr == end;
-               return is_number ? std::string{} : name + ": give the number of one group";
-           }});
+           groups_into(s.except)});
     t.add({"--recover", "",
            "with --lost: also makes this host the only member of those groups. Committed writes "
            "may be lost; read doc/groups.md first",
@@ -168,7 +154,7 @@ quorate::failure salvage(settings const& s, quorate::host_options<> const& optio
 }
 
 /// Runs until SIGINT or SIGTERM, or until the host fails.
-quorate::failure run(settings const& s) {
+quorate::failure run(settings const& s, service::server_log& log) {
     asio::io_context context{1};
     asio::thread_pool disk{4};
     quorate::host_options<> options{.id = {s.id},
@@ -177,12 +163,15 @@ quorate::failure run(settings const& s) {
                                     .transport = {.listen = s.peer},
                                     .disk = disk.get_executor()};
     for (auto const& peer : s.peers) options.addresses[peer.id] = peer.address;
+    options.observer = quorate::observers::hints::writing_to(log);
     if (!s.lost.empty()) return recover(s, options);
     if (!s.salvage.empty()) return salvage(s, options);
     if (!s.backup.empty())
         if (auto bad = restore(s, options)) return bad;
+    std::cout.flush();
     quorate::host<machine> host{context.get_executor(), options};
     quorate::server_options port{.listen = s.listen};
+    port.log = [&log](std::string_view line) { log.write_for_port(line); };
     port.hints.listen_option = "--listen";
     port.hints.open_port_remedy = "this example has no TLS, so listen on 127.0.0.1";
     quorate::server server{host, port};  // it closes when the host stops
@@ -192,10 +181,10 @@ quorate::failure run(settings const& s) {
         if (!cancelled) host.async_stop([](error_code) {});
     });
     host.async_open([&](error_code ec) {
-        if (!ec) std::cout << "listening on " << server.local_address() << std::endl;
+        if (!ec) log.info("listening on " + server.local_address());
     });
     host.async_wait_stopped([&](error_code) { signals.cancel(); });
-    context.run();
+    for (; !context.stopped(); log.flush()) context.run_for(std::chrono::seconds{1});
     return host.status().failure;
 }
 
@@ -210,6 +199,15 @@ std::string check_backup_flags(settings const& s) {
     if (salvages && (restores || !s.lost.empty() || s.restore.groups.size() != 1))
         return "--salvage needs --groups with one group, and neither --restore nor --lost";
     return {};
+}
+
+int run_and_log(settings const& s, service::server_log& log) try {
+    auto const bad = run(s, log);
+    if (bad) log.error(bad.text);
+    return bad ? 1 : 0;
+} catch (std::exception const& e) {
+    log.error(e.what());
+    return 1;
 }
 
 int fail(int code, std::string const& why) {
@@ -237,8 +235,9 @@ int main(int argc, char** argv) try {
     if (s.recovers && s.lost.empty()) return fail(2, "--recover needs --lost");
     if (!s.except.empty() && s.lost.empty()) return fail(2, "--except needs --lost");
     if (auto const bad = check_backup_flags(s); !bad.empty()) return fail(2, bad);
-    auto const bad = run(s);
-    return bad ? fail(1, bad.text) : 0;
+    service::server_log log{"shard_server"};
+    log.use_json(s.logs_json);
+    return run_and_log(s, log);
 } catch (std::exception const& e) {
     return shard_server::fail(1, e.what());
 }

@@ -364,7 +364,7 @@ class Trial:
         expect_refusal("--lost 8 --lost 99 --recover", "shard_server: there is no group to recover")
         expect_refusal("--except 1", "shard_server: --except needs --lost")
         expect_refusal(f"{both} --except {self.groups + 1} --recover", "lists the lost groups")
-        expect_refusal(f"{both} --except 2,4 --recover", "give the number of one group")
+        expect_refusal(f"{both} --except 2,x --recover", "in a list such as 7,41-45")
         for flags, text in (
                 ("--lost 9", "0 groups to recover"),
                 (both, f"{self.groups} groups to recover"),

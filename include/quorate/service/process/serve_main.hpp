@@ -79,7 +79,7 @@ private:
         of_node.leader_wait = std::chrono::milliseconds{o.election_wait};
         auto of_port = server_options_of(o, process_.names(), serves_tls<Policies>);
         of_port.metrics = &process_.records.numbers;
-        of_port.log = [this](std::string_view line) { process_.log().warn(line); };
+        of_port.log = [this](std::string_view line) { process_.log().write_for_port(line); };
         if constexpr (serves_tls<Policies>) add_tls(of_node, of_port);
         auto error = limit_clients(o.clients_max, open_files_limit(),
                                    reserved_descriptors(o, machine_descriptors),

@@ -97,7 +97,7 @@ public:
 
     /// Logs why the server cannot run, and returns the exit code 1.
     int fail(std::string const& reason) {
-        log_.warn(reason);
+        log_.error(reason);
         return exit_code_ = 1;
     }
 
@@ -128,7 +128,7 @@ private:
         if (!status.cluster) return give_up(early_stop_error(options_, names_, status.failure));
         exit_code_ = 1;
         why_stopped_ = "this node has stopped: " + status.failure.text;
-        log_.warn(why_stopped_ + "; clients get " + clients_.rejection + " until it is restarted");
+        log_.error(why_stopped_ + "; clients get " + clients_.rejection + " until it is restarted");
         manager_.notify("STATUS=" + why_stopped_);
     }
     void give_up(std::string const& reason) {
