@@ -98,14 +98,6 @@ struct request_parameters {
     std::optional<std::uint64_t> unlike{};  ///< makes a query a watch
 };
 
-template <class Integer>
-std::optional<Integer> parse_digits(std::string_view text, int base = 10) {
-    Integer value = 0;
-    auto const* const end = text.data() + text.size();
-    auto const [at, bad] = std::from_chars(text.data(), end, value, base);
-    return bad == std::errc{} && at == end ? std::optional{value} : std::nullopt;
-}
-
 /// A session has the text form of a position.
 inline std::string session_text(session_id const& s) {
     return to_text(log_position{s.cluster, {s.number}});
