@@ -80,7 +80,7 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
             r.survive_zones = static_cast<std::size_t>(count);
         else
             return analysis::bad_input("wrong words from " + service::in_quotes(word(0)) +
-                                       " on; it is " + std::string{advise_words});
+                                       " on; usage: " + std::string{advise_words});
         i += 3;
     }
     if (r.survive_zones.value_or(0) != 0 && r.zones.empty())

@@ -3,7 +3,9 @@
 #include "commands.hpp"
 #include <quorate/analysis/deployment.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
+#include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -17,6 +19,17 @@ namespace quoratectl {
 namespace {
 
 using enum exit_code;
+
+/// The parsers write a usage as Redis does, with keywords in upper case and placeholders in lower
+/// case. The help of quoratectl has the opposite convention.
+ending wrong_usage(std::string error, server_link const& link) {
+    constexpr std::string_view marker = "; usage: ";
+    auto const at = error.rfind(marker);
+    if (at != std::string::npos && link.texts.program == "quoratectl")
+        for (char& c : std::span{error}.subspan(at + marker.size()))
+            c = 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : service::upper(c);
+    return fail(wrong_arguments, std::move(error));
+}
 
 /// Shows the members as the leader sees them. Without a leader any server is asked, because an
 /// operator then wants to see which members are missing.
@@ -35,7 +48,7 @@ ending show_members(servers& all) {
 ending advise(options const& o, servers& all) {
     auto const request = read_advice_request(o.words);
     if (auto const* bad = std::get_if<analysis::error>(&request))
-        return fail(wrong_arguments, bad->text);
+        return wrong_usage(bad->text, all.link());
     std::vector<seen_server> seen;
     auto const remember = [&](std::vector<seen_server> const& now) {
         seen = now;
@@ -77,9 +90,11 @@ ending run_command(options const& o, server_link const& link) {
                                    : fail(wrong_arguments, "top takes no more words");
     service::cluster_parser parser{o.words, link.texts.hints};
     auto const parsed = parser.parse();
-    if (auto const* error = std::get_if<std::string>(&parsed))
-        return fail(wrong_arguments,
-                    *error + (parser.met_unknown_command() ? "; --help lists them" : ""));
+    if (auto const* error = std::get_if<std::string>(&parsed)) {
+        auto e = wrong_usage(*error, link);
+        if (parser.met_unknown_command()) e.error += "; --help lists them";
+        return e;
+    }
     auto const& request = std::get<service::cluster_request>(parsed);
     if (request.verb == service::cluster_verb::members) return show_members(all);
     auto const make = [&](auto const& seen) { return with_store(request, seen); };

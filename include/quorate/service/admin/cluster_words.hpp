@@ -52,8 +52,7 @@ inline constexpr cluster_syntax cluster_words[] = {
     {"TRANSFER", cluster_verb::transfer, "[id]",
      "hand the leadership to a voter; one of higher priority takes it back"},
 };
-inline constexpr std::string_view plan_arguments =
-    "[ZONE name id,id,...]... and one of the other commands";
+inline constexpr std::string_view plan_arguments = "[ZONE name id,id,...]... change";
 
 /// Reads one request, word by word. Of several errors it reports the first.
 class cluster_parser {
