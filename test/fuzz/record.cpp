@@ -483,6 +483,10 @@ void record_operators(corpus& to) {
                         post("/v1/sessions/close", "")
                             .insert(34, "Quorate-Session: " + std::string(32, '1') + "-7\r\n") +
                         "GET /v1/stream" + fields + "Upgrade: quorate/1\r\n\r\n"},
+        {"chunks", "POST /v1/commands/add" + fields +
+                       "Content-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
+                       "1;a=b\r\n{\r\n0A\r\n\"count\":1}\r\n0\r\nDigest: 1\r\n\r\nGET /ready" +
+                       fields + "\r\n"},
         {"refused",
          "GET / HTTP/1.1\r\nHost: [::1]\r\nAuthorization: Basic eDp5\r\n\r\nPOST /v1/leader" +
              fields + "Origin: null\r\n\r\nPOST /v1/leader" + fields +
