@@ -43,7 +43,7 @@ public:
     static constexpr duration redial_pause_max = std::chrono::milliseconds{1000};
     /// The times between the pings of a connection, while calls are pending and otherwise.
     static constexpr duration busy_ping = std::chrono::milliseconds{500};
-    static constexpr duration idle_ping = std::chrono::seconds{10};  ///< a server waits for 30 s
+    static constexpr duration idle_ping = std::chrono::seconds{10};  ///< a server waits for 75 s
 
     link_pool(client_options const& o, hello_message hello, std::uint64_t seed)
         : servers_{o, seed},
