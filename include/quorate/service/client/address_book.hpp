@@ -23,6 +23,7 @@ namespace quorate::inline v1::service {
 struct server_address {
     std::string text;  ///< host:port
     node_id node{};    ///< the member that is expected there; none if the user gave the address
+    node_id pinned{};  ///< the server to use, if a balancer leads to several; none for any
 
     bool is_learned() const { return static_cast<bool>(node); }
     friend bool operator==(server_address const&, server_address const&) = default;

@@ -31,7 +31,8 @@ failure read_json(std::string_view text, json_type const& type, void* value,
                                 limits.text_bytes_max, ": send it in parts"})};
     std::vector<json_token> tokens;
     auto bad = parse_json(text, tokens, limits.tokens_max);
-    if (!bad) bad = json_value_reader{tokens, limits.value_bytes_max}.read_whole(type, value);
+    json_value_reader in{tokens, limits.value_bytes_max, limits.lenient};
+    if (!bad) bad = in.read_whole(type, value);
     bad.text = terminal_text(bad.text);
     return bad;
 }

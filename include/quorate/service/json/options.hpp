@@ -21,6 +21,9 @@ struct json_limits {
     std::size_t tokens_max = 1U << 20U;
     /// What the containers and strings of the value may allocate. A hook bounds its own memory.
     std::size_t value_bytes_max = 64U << 20U;
+    /// Skips unknown fields, and leaves missing ones at their defaults, so that the texts of other
+    /// versions of a program can be read. A misspelled field is then not noticed.
+    bool lenient = false;
 };
 
 /// Which texts a JSON Schema describes.

@@ -116,20 +116,20 @@ inline std::string_view json_syntax_hint(boost::system::error_code const& ec,
 /// Parses one JSON value, which may follow a byte order mark. Errors: request_invalid, and
 /// request_too_large for more than `tokens_max` tokens.
 inline failure parse_json(std::string_view text, std::vector<json_token>& tokens,
-                          std::size_t tokens_max = SIZE_MAX) {
+                          std::size_t tokens_max = SIZE_MAX, unsigned depth_max = json_depth_max) {
     if (auto const why = foreign_encoding(text); !why.empty())
         return {errc::request_invalid, std::string{why}};
     auto const* const first = text.data();
     text = as_typed(text);
     boost::json::parse_options options;
-    options.max_depth = json_depth_max;
+    options.max_depth = depth_max;
     boost::json::basic_parser<json_token_collector> parser{options};
     parser.handler().tokens_max = tokens_max;
     boost::system::error_code ec;
     auto const size = parser.write_some(false, text.data(), text.size(), ec);
     if (ec == boost::json::error::too_deep)
         return {errc::request_invalid,
-                "the body is nested deeper than " + std::to_string(json_depth_max) + " levels"};
+                "the body is nested deeper than " + std::to_string(depth_max) + " levels"};
     if (ec == boost::json::error::array_too_large)
         return {errc::request_too_large, "the body has more than " + std::to_string(tokens_max) +
                                              " values, keys and brackets: send it in parts"};

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string>
 
 /// A JSON text as a flat list of tokens, with numbers as they were written. parser.hpp makes it.
@@ -25,6 +26,29 @@ struct json_token {
     kind is;
     std::string text;  ///< of a key or string, unescaped; of a number or boolean, as written
 };
+
+/// The tokens of the value with which `tokens` begins. Precondition: they contain all of it.
+inline std::span<json_token const> first_value(std::span<json_token const> tokens) {
+    using enum json_token::kind;
+    std::size_t size = 0;
+    for (std::size_t depth = 0; size == 0 || depth != 0; ++size) {
+        auto const is = tokens[size].is;
+        if (is == begin_object || is == begin_array) ++depth;
+        if (is == end_object || is == end_array) --depth;
+    }
+    return tokens.first(size);
+}
+
+/// Calls `f(name, tokens of its value)` for each field, if the tokens are those of one object.
+template <class F>
+void for_each_field(std::span<json_token const> object, F f) {
+    if (object.empty() || object.front().is != json_token::kind::begin_object) return;
+    for (std::size_t at = 1; object[at].is == json_token::kind::key;) {
+        auto const value = first_value(object.subspan(at + 1));
+        f(object[at].text, value);
+        at += 1 + value.size();
+    }
+}
 
 /// Objects and arrays may be nested this deep.
 inline constexpr std::size_t json_depth_max = 32;

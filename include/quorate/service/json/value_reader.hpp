@@ -34,9 +34,13 @@ class json_value_reader {
     using enum json_token::kind;
 
 public:
-    /// The tokens are those of one whole JSON value, and must outlive this.
-    json_value_reader(std::span<json_token const> tokens, std::size_t value_bytes_max)
-        : tokens_{tokens}, bytes_max_{value_bytes_max}, bytes_left_{value_bytes_max} {}
+    /// The tokens are those of one whole JSON value, and must outlive this. See `json_limits`.
+    json_value_reader(std::span<json_token const> tokens, std::size_t value_bytes_max,
+                      bool is_lenient = false)
+        : tokens_{tokens},
+          bytes_max_{value_bytes_max},
+          bytes_left_{value_bytes_max},
+          is_lenient_{is_lenient} {}
 
     /// Call it once. After an error, the value is valid but unspecified. Errors: request_invalid,
     /// request_too_large.
@@ -155,6 +159,10 @@ private:
         std::vector<bool> seen(type.names.size());
         for (advance(); token().is == key;) {
             auto const index = index_of(type, token().text);
+            if (!index && is_lenient_) {
+                at_ += 1 + first_value(tokens_.subspan(at_ + 1)).size();
+                continue;
+            }
             if (!index)
                 return fail("unknown field " + in_quotes(token().text) + "; expected " +
                             (seen.empty() ? "no fields" : "one of " + listed(type)));
@@ -164,7 +172,7 @@ private:
             if (!read_part(type, value, *index)) return within(type.names[*index]);
         }
         for (std::size_t i = 0; i < seen.size(); ++i) {
-            if (seen[i]) continue;
+            if (seen[i] || is_lenient_) continue;
             auto const& field = *type.parts[i];
             if (field.form != json_form::optional)
                 return fail("is missing") || within(type.names[i]);
@@ -315,6 +323,7 @@ private:
     std::size_t at_ = 0;
     std::size_t bytes_max_;
     std::size_t bytes_left_;
+    bool is_lenient_;
     failure error_;
     std::string path_;
 };

@@ -26,8 +26,10 @@ inline bool is_written_as_text(json_type const& type, json_integers integers) {
 
 class json_value_writer {
 public:
-    /// `out` must outlive this.
-    json_value_writer(json_writer& out, json_integers integers) : out_{out}, integers_{integers} {}
+    /// `out` must outlive this. `is_for_people`: a string stays a string even if it is not UTF-8,
+    /// and loses its invalid bytes.
+    json_value_writer(json_writer& out, json_integers integers, bool is_for_people = false)
+        : out_{out}, integers_{integers}, is_for_people_{is_for_people} {}
 
     void write(json_type const& type, void const* value) {
         switch (type.form) {
@@ -66,7 +68,7 @@ private:
         else out_.value(floating_name(bits, format));
     }
     void write_bytes(json_type const& type, std::string_view bytes) {
-        if (type.form == json_form::text && is_utf8(bytes)) out_.value(bytes);
+        if (type.form == json_form::text && (is_for_people_ || is_utf8(bytes))) out_.value(bytes);
         else out_.begin_object().field("base64", to_base64(bytes)).end_object();
     }
     void write_uuid(json_type const& type, void const* value) {
@@ -124,6 +126,7 @@ private:
 
     json_writer& out_;
     json_integers integers_;
+    bool is_for_people_;
 };
 
 }  // namespace quorate::inline v1::service
