@@ -8,6 +8,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/make_host_handle.hpp>
 #include <quorate/service/admin/options.hpp>
@@ -89,13 +90,13 @@ private:
         if (!announced.empty() && !service::is_dialable(announced))
             return {errc::address_invalid,
                     "the advertised admin address: " + service::refuse_member_address(announced)};
+        auto const version = options.version;
+        if (auto bad = announcements::validate_version(version)) return bad;
         auto const handle = service::handle_of(owner, options.hints);
         if (auto bad = service::open_admin_port(handle, std::move(options), port_)) return bad;
         if (announced.empty()) announced = port_.address;
-        failure bad;
-        if constexpr (requires { handle.announce; })
-            bad = handle.announce(&announced_addresses::admin, announced);
-        else bad = owner.announce_admin_address(announced);
+        auto bad = handle.announce(&announced_addresses::version, version);
+        if (!bad) bad = handle.announce(&announced_addresses::admin, announced);
         if (bad) close();
         return bad;
     }

@@ -13,10 +13,13 @@ namespace quorate::inline v1 {
 /// Where a node serves others than its peers, as "host:port"; empty if it announces none. The host
 /// may be missing or a wildcard here; `member_report` has the completed form.
 struct announced_addresses {
-    static constexpr std::size_t size_max = 255;  ///< of each, in bytes
+    static constexpr std::size_t size_max = 255;  ///< of each address, in bytes
+    static constexpr std::size_t version_size_max = 63;
 
     std::string client{};  ///< for the program's clients
     std::string admin{};   ///< for operators' tools
+    /// Of its program. Set whenever an address is, from protocol version 5 on.
+    std::string version{};
     friend bool operator==(announced_addresses const&, announced_addresses const&) = default;
 };
 

@@ -39,7 +39,9 @@ inline std::string member_line(member_view const& m) {
            ",priority=" + std::to_string(m.priority) + ",answers=" + answers +
            ",lag=" + (m.lag ? std::to_string(*m.lag) : "?") + ",snapshot=" + snapshot +
            ",other_store=" + quorate::to_text(m.other_store.value_or(quorate::incarnation{})) +
-           (m.repairs ? ",repairs=yes" : "") + (m.refuses ? ",refuses=yes" : "");
+           (m.repairs ? ",repairs=yes" : "") + (m.refuses ? ",refuses=yes" : "") +
+           (m.program_version.empty() ? "" : ",program_version=" + m.program_version) +
+           (m.level_known ? ",level_known=" + std::to_string(*m.level_known) : "");
 }
 
 /// One line for each fact, in the form of INFO; kv_ctl makes a table of it.
@@ -55,6 +57,7 @@ inline std::string members_text(cluster_view const& v) {
     line("commit", std::to_string(v.commit.value));
     line("system", v.system);
     line("change", v.change.empty() ? "none" : v.change);
+    if (v.level != 0) line("level", std::to_string(v.level));
     for (auto const& m : v.members) line("member", member_line(m));
     return out;
 }

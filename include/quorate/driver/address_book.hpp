@@ -8,6 +8,7 @@
 #include <quorate/core/on_demand.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/node/announced_address.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
@@ -53,7 +54,8 @@ public:
         auto const e = std::ranges::find(entries_, who, &entry::who);
         if (e == entries_.end() || !e->announced) return {};
         announced_addresses found{announcements::complete(e->announced->client, e->peer_address),
-                                  announcements::complete(e->announced->admin, e->peer_address)};
+                                  announcements::complete(e->announced->admin, e->peer_address),
+                                  e->announced->version};
         if (found.client.empty()) found.client = found.admin;
         return found;
     }
@@ -82,6 +84,8 @@ private:
         entry& e = make_newest(who);
         if (a == announced_addresses{}) e.announced.reset();
         else e.announced.get_or_make() = {valid(a.client), valid(a.admin)};
+        if (e.announced && !announcements::validate_version(a.version))
+            e.announced.get_or_make().version = a.version;
         if (!e.is_member) e.peer_address = peer_address.substr(0, announced_addresses::size_max);
         after_change();
     }

@@ -122,8 +122,14 @@ public:
         c.for_each_member([&](membership::member const& m) { members.push_back(m); });
         std::lock_guard const lock{guard_};
         status_.configured_at = at;
+        status_.level = c.era.level;
         status_.configuration = std::move(text);
         status_.members = std::move(members);
+    }
+    void show_program(std::string const& version, std::uint32_t level_known) {
+        std::lock_guard const lock{guard_};
+        status_.program_version = version;
+        status_.level_known = level_known;
     }
     void leave() {
         std::lock_guard const lock{guard_};

@@ -27,6 +27,7 @@
 #include <quorate/driver/waiters/waiters.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/node/options.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <string>
@@ -76,7 +77,8 @@ public:
           waiters_{all.waiters},
           admin_{all.admin},
           snapshots_{all.snapshots} {
-        identity_.announced().client = options.client_address;
+        if (!options.client_address.empty())
+            announce(&announced_addresses::client, options.client_address);
     }
 
     /// Whether the node was started, and its operations have not ended yet.
@@ -121,6 +123,7 @@ public:
             if (auto bad = plan.template check<typename Policies::terms>(options_.id))
                 return calls_.end_start(bad.code, {start_kind::opened, std::move(bad.text)});
         identity_.begin(r.call, std::move(plan), machine_.traits().commands.level);
+        says_.board().show_program(identity_.announced().version, machine_.traits().commands.level);
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         if (machine_.hosted().loses_settings())
@@ -138,7 +141,8 @@ public:
         advance(leads ? event::must_end_as_leader : event::must_end);
     }
     void on(requests::announce& r) {
-        identity_.announced().*r.which = std::move(r.address);
+        announce(r.which, std::move(r.address));
+        says_.board().show_program(identity_.announced().version, machine_.traits().commands.level);
         if (is_open() && network_.is_open()) introduce();
     }
     void on(requests::abandon&) {
@@ -349,6 +353,11 @@ private:
         // A node without a configuration has no use for a forwarded write or a chunk.
         auto const p = network_.take_kept();
         if (!p.message.is_about_forwarding() && !p.message.is_about_chunk()) pump_.on_parcel(p);
+    }
+    void announce(std::string announced_addresses::*which, std::string text) {
+        auto& own = identity_.announced();
+        own.*which = std::move(text);
+        if (own.version.empty()) own.version = announcements::default_version;
     }
     void introduce() { network_.introduce(identity_.introduce(*pump_.raft(), machine_.traits())); }
     /// While this node bootstraps (rule: one-first-configuration).

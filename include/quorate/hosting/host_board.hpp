@@ -69,7 +69,7 @@ public:
         if (id == host_.id) return announced_;
         auto const l = std::ranges::lower_bound(host_.links, id, {}, &link_status::id);
         if (l == host_.links.end() || l->id != id) return {};
-        return {l->client_address, l->admin_address};
+        return {l->client_address, l->admin_address, l->program_version};
     }
     /// The first `limit` replicas above `after`. Takes the lock for one group at a time, so that
     /// the strand never waits long.
@@ -103,6 +103,7 @@ public:
     }
     void announce(announced_addresses own) {
         std::lock_guard const lock{guard_};
+        host_.program_version = own.version;
         announced_ = std::move(own);
     }
     void put(group_id group, std::shared_ptr<Node> node = {}, std::string why_not = {}) {

@@ -22,6 +22,7 @@
 #include <quorate/hosting/shared_log.hpp>
 #include <quorate/node/announced_address.hpp>
 #include <quorate/node/default_parts.hpp>
+#include <quorate/node/program_version.hpp>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -146,6 +147,7 @@ public:
     void announce(std::string announced_addresses::*which, std::string address) {
         if (is_abandoned_) return;
         announced_.*which = std::move(address);
+        if (announced_.version.empty()) announced_.version = announcements::default_version;
         board_.announce(for_clients(announced_));
         if (replicas_) links_->introduce(identity());
     }
@@ -280,7 +282,7 @@ private:
             auto const a = for_clients(l.announced);
             all.push_back({id, l.dialled_at, l.is_up(), l.why,
                            announcements::complete(a.client, l.dialled_at),
-                           announcements::complete(a.admin, l.dialled_at)});
+                           announcements::complete(a.admin, l.dialled_at), a.version});
         }
         board_.update([&](host_status& s) { s.links.swap(all); });
     }

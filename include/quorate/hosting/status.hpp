@@ -32,6 +32,7 @@ struct link_status {
     /// have the form of `member_report::client_address`, and are empty if unknown.
     std::string client_address{};
     std::string admin_address{};
+    std::string program_version{};  ///< from the same handshake; empty if unknown
 };
 
 /// What is wrong with a replica, the worst first.
@@ -92,6 +93,7 @@ struct host_status {
     /// A sync of its log has lasted ten election timeouts. Its links are down until the sync ends.
     bool is_disk_hung = false;
     disk_status disk{};
+    std::string program_version{};  ///< see `node_status`
 };
 
 }  // namespace quorate::inline v1

@@ -90,6 +90,10 @@ struct member_report {
     std::string client_address{};
     /// Where its `admin_server` listens, in the same form. Empty if it has none, or if unknown.
     std::string admin_address{};
+    /// Its `node_status::program_version`, from the same handshake. Empty if unknown.
+    std::string program_version{};
+    /// The highest level that its program supports. Empty without a connection to it.
+    std::optional<std::uint32_t> level_known{};
 };
 
 /// The membership, as this node knows it.

@@ -117,6 +117,10 @@ struct node_status {
     bool resting = false;
     /// The free space for this node's log. A host reports it once, in its own status.
     disk_status disk{};
+    std::uint32_t level = 0;        ///< see `membership_report`
+    std::uint32_t level_known = 0;  ///< likewise
+    /// See `admin_options::version`. Empty if the node announces no address.
+    std::string program_version{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

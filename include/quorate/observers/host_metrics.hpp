@@ -17,6 +17,9 @@ inline void put_host(exposition& out, host_status const& now) {
     out.sample(1, {{"id", std::to_string(now.id.value)},
                    {"address", now.address},
                    {"version", QUORATE_VERSION_STRING}});
+    out.begin("gauge", "quorate_host_program_info",
+              "Always 1; the label shows the program's version.");
+    out.sample(1, {{"version", now.program_version}});
     out.gauge("quorate_host_running", "1 if the host is open.", now.state == run_state::running);
     out.gauge("quorate_host_failed", "1 if the host has stopped by itself.", bool{now.failure});
     out.gauge("quorate_host_full", "1 if the host has reached a limit on its data.", now.is_full);

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/observers/exposition.hpp>
@@ -147,6 +148,11 @@ inline void put_node(exposition& out, node_status const& now) {
                    {"cluster", to_text(now.cluster)},
                    {"address", now.address},
                    {"version", QUORATE_VERSION_STRING}});
+    out.begin("gauge", "quorate_program_info",
+              "Always 1; the labels show the program's version, and the levels.");
+    out.sample(1, {{"version", now.program_version},
+                   {"level_in_use", announcements::level_text(now.level)},
+                   {"level_supported", announcements::level_text(now.level_known)}});
     out.begin("gauge", "quorate_run_state", "1 for the state that the node is in, otherwise 0.");
     for (auto const s : {run_state::idle, run_state::starting, run_state::waiting,
                          run_state::running, run_state::stopping, run_state::stopped})

@@ -48,7 +48,8 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
             std::move(answered_at),
             printable(who.first_members),
             who.commands.level,
-            {printable(who.announced.client), printable(who.announced.admin)}};
+            {printable(who.announced.client), printable(who.announced.admin),
+             printable(who.announced.version)}};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.

@@ -110,6 +110,9 @@ inline void write_hello(writer& out, hello const& h) {
     if (h.versions.most < 4) return;
     out.text(std::string_view{h.sender.announced.client}.substr(0, announced_addresses::size_max));
     out.text(std::string_view{h.sender.announced.admin}.substr(0, announced_addresses::size_max));
+    if (h.versions.most < 5) return;
+    std::string_view const version = h.sender.announced.version;
+    out.text(version.substr(0, announced_addresses::version_size_max));
 }
 
 inline std::string read_text(reader& in, std::size_t size_max) {
@@ -150,6 +153,8 @@ inline hello read_hello(reader& in) {
         h.sender.announced.client = read_text(in, announced_addresses::size_max);
         h.sender.announced.admin = read_text(in, announced_addresses::size_max);
     }
+    if (5 <= h.versions.most)
+        h.sender.announced.version = read_text(in, announced_addresses::version_size_max);
     // A later version may say more behind this. An older one can accept or refuse without knowing
     // what that is.
     if (h.versions.most <= protocol_version && in.remaining() != 0) in.fail();

@@ -204,15 +204,17 @@ BOOST_AUTO_TEST_CASE(a_hello_and_its_answers_survive_the_wire) {
 
 BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
     std::string got;
-    for (std::byte const b : encode(documented_hello())) {
+    auto h = documented_hello();
+    h.sender.announced.version = "1.4";
+    for (std::byte const b : encode(h)) {
         got += "0123456789abcdef"[static_cast<unsigned>(b) >> 4U];
         got += "0123456789abcdef"[static_cast<unsigned>(b) & 15U];
     }
     BOOST_TEST(got ==
                "71756f7261746501"
-               "1d55b058d5000000"
+               "caca71bfdc000000"
                "01"
-               "0200000004000000"
+               "0200000005000000"
                "0100000000000000"
                "0200000000000000"
                "0100000000000000"
@@ -230,7 +232,8 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
                "030000004e00000000000000"
                "010000004f00000000000000"
                "050000003a37333739"
-               "050000003a37353739");
+               "050000003a37353739"
+               "03000000312e34");
 }
 
 // test/data has the same hello as a program of version 3 writes it.
@@ -265,26 +268,31 @@ BOOST_AUTO_TEST_CASE(a_node_of_version_3_finds_its_fields_in_a_hello_of_today) {
 // (rule: members-announce-their-address)
 BOOST_AUTO_TEST_CASE(a_hello_and_its_answer_carry_the_announced_addresses) {
     auto h = hello_of(node(2), 1);
-    h.sender.announced = {"kv2:7379", ":7579"};
+    h.sender.announced = {"kv2:7379", ":7579", "1.4"};
     BOOST_TEST((to_peer(decode_hello(encode(h)).value().sender).announced == h.sender.announced));
     auto const reply = decode_hello_reply(encode(hello_reply{{}, h})).value();
     BOOST_TEST((to_peer(reply.identity.sender).announced == h.sender.announced));
+    h.versions.most = 4;
+    BOOST_TEST(decode_hello(encode(h)).value().sender.announced.version == "");
     h.sender.announced = {"\x1b[2J:1", "\n"};
     BOOST_TEST((to_peer(h.sender).announced == announced_addresses{"\\x1b[2J:1", "\\x0a"}));
 }
 
 BOOST_AUTO_TEST_CASE(an_announced_address_above_its_bound_does_not_decode) {
-    auto const decodes = [](std::size_t client_size, std::size_t admin_size) {
+    auto const decodes = [](std::size_t client_size, std::size_t admin_size,
+                            std::size_t version_size = 0) {
         writer empty;
         write_hello(empty, hello_of(node(2), 1));
         writer payload;
         payload.u8(1);
-        payload.bytes(empty.view().first(empty.size() - 8));  // without the two empty texts
+        payload.bytes(empty.view().first(empty.size() - 12));  // without the three empty texts
         payload.text(std::string(client_size, 'c'));
         payload.text(std::string(admin_size, 'a'));
+        payload.text(std::string(version_size, 'v'));
         return decode_hello(seal_handshake(payload)).has_value();
     };
-    BOOST_TEST(decodes(255, 255));
+    BOOST_TEST(decodes(255, 255, 63));
+    BOOST_TEST(!decodes(0, 0, 64));
     BOOST_TEST(!decodes(256, 0));
     BOOST_TEST(!decodes(0, 256));
 }
@@ -297,7 +305,7 @@ BOOST_AUTO_TEST_CASE(a_node_of_the_version_before_hears_why_it_is_refused) {
     BOOST_TEST(old->versions.most == 1U);
     auto const why = judge(node(1), old->group, *old);
     BOOST_TEST((why.code == errc::wrong_version));
-    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 4"), why.text);
+    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 5"), why.text);
 }
 
 // Otherwise a program of tomorrow could not be told by one of today what separates them.
@@ -325,7 +333,7 @@ BOOST_AUTO_TEST_CASE(the_largest_hello_fits_its_bound) {
     h.sender.quorum.assign(1000, 'q');
     h.sender.quorum_kinds.assign(100, std::string(1000, 'q'));
     h.sender.first_members.assign(2000, 'f');
-    h.sender.announced = {std::string(1000, 'c'), std::string(1000, 'a')};
+    h.sender.announced = {std::string(1000, 'c'), std::string(1000, 'a'), std::string(1000, 'v')};
     auto const back = decode_hello(encode(h));
     BOOST_REQUIRE(back.has_value());
     BOOST_TEST(back->sender.quorum_kinds.size() == quorum_kinds_max);

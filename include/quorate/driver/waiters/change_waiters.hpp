@@ -136,7 +136,8 @@ public:
             r.members.push_back({m, r.configuration.is_voter(m.who), reachable,
                                  seen ? seen->match : log_index{}, other, repairs, reachable, other,
                                  network_.round_trip(m.who), seen && seen->refuses,
-                                 std::move(announced.client), std::move(announced.admin)});
+                                 std::move(announced.client), std::move(announced.admin),
+                                 std::move(announced.version), level_of(m.who)});
             r.level_possible = levels::common(r.level_possible, level_of(m.who).value_or(r.level));
         });
         return r;

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/peer_identity.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/time.hpp>
@@ -22,6 +23,13 @@ namespace quorate::inline v1::service {
 
 inline std::uint64_t percent_of(std::uint64_t done, std::uint64_t all) {
     return all == 0 ? 0 : 100 * done / all;
+}
+
+/// The `program_version` of a server whose release of quorate announces an address but no version.
+inline constexpr char const* unreported_version = "not reported";
+
+inline std::string version_of(announced_addresses const& a) {
+    return a.version.empty() && !a.client.empty() ? unreported_version : a.version;
 }
 
 struct member_view {
@@ -42,6 +50,8 @@ struct member_view {
     std::optional<duration> round_trip{};
     std::string client_address{};
     std::string admin_address{};
+    std::string program_version{};
+    std::optional<std::uint32_t> level_known{};
     friend bool operator==(member_view const&, member_view const&) = default;
 };
 

@@ -19,11 +19,13 @@ void add_host_addresses(cluster_view& view, Announced const& announced) {
         announced_addresses const found = announced(m.id);
         m.client_address = announcements::complete(found.client, m.address);
         m.admin_address = announcements::complete(found.admin, m.address);
+        m.program_version = version_of(found);
     }
 }
 
 template <class Announced>
 void add_host_addresses(node_status& status, Announced const& announced) {
+    status.program_version = announced(status.id).version;
     for (auto const& m : status.members)
         if (m.who.id == status.leader)
             status.leader_client_address =

@@ -56,8 +56,7 @@ struct host_handle {
     std::function<void(group_id, callback<error_code>)> destroy;
     std::function<void(group_id, callback<error_code>)> drop;
 
-    /// Sets the client or the admin address that other hosts learn when they connect. Errors:
-    /// option_invalid.
+    /// Sets what other hosts learn when they connect. Errors: option_invalid.
     std::function<failure(std::string announced_addresses::*, std::string)> announce;
     /// Calls back when the host has stopped. The function that it returns cancels the wait.
     std::function<callback<>(callback<>)> when_stopped;

@@ -18,10 +18,14 @@
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/announced_address.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/change_decision.hpp>
 #include <quorate/service/admin/make_view.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/snapshot_stores/files_or_memory.hpp>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -146,6 +150,13 @@ std::function<void(callback<>)> blocking_runner(boost::asio::any_io_executor exe
     };
 }
 
+/// Errors: option_invalid.
+inline failure check_announcement(std::string announced_addresses::*which, std::string_view text) {
+    if (which == &announced_addresses::version) return announcements::validate_version(text);
+    bool const is_admin = which == &announced_addresses::admin;
+    return announcements::validate(is_admin ? "admin_address" : "client_address", text);
+}
+
 template <class Policies>
 node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                         admin_hints const& hints) {
@@ -179,6 +190,11 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
         return [engine, id] { engine->cancel_request({id, false}); };
     };
     h.run_blocking = service::blocking_runner(h.executor, engine->disk());
+    h.announce = [engine](std::string announced_addresses::*which, std::string text) {
+        auto bad = check_announcement(which, text);
+        if (!bad) engine->ask(driver::requests::announce{which, std::move(text)});
+        return bad;
+    };
     return h;
 }
 

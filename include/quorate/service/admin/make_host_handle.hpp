@@ -14,7 +14,6 @@
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/fwd.hpp>
-#include <quorate/node/announced_address.hpp>
 #include <quorate/service/admin/group_creation.hpp>
 #include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/admin/host_addresses.hpp>
@@ -157,8 +156,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
                           [&](driver::plain_operation op) { engine->drop(g, std::move(op)); });
     };
     h.announce = [engine](std::string announced_addresses::*which, std::string address) {
-        bool const is_admin = which == &announced_addresses::admin;
-        auto bad = announcements::validate(is_admin ? "admin_address" : "client_address", address);
+        auto bad = check_announcement(which, address);
         if (!bad) engine->announce(which, std::move(address));
         return bad;
     };

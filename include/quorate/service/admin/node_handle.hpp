@@ -9,6 +9,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/peer_identity.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/snapshot_store.hpp>
@@ -44,6 +45,8 @@ struct node_handle {
     std::function<callback<>(callback<>)> when_stopped;
     /// Runs a job on `node_options::disk`, or on the node's executor if there is none.
     std::function<void(callback<>)> run_blocking;
+    /// Sets what other nodes learn when they connect. Errors: option_invalid.
+    std::function<failure(std::string announced_addresses::*, std::string)> announce{};
 };
 
 }  // namespace quorate::inline v1::service

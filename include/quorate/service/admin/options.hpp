@@ -44,6 +44,10 @@ struct admin_options {
     bool outlive_node = false;
     service::http_limits limits{};
     service::admin_hints hints{};
+    /// The program's version, such as "1.4.2", which operators see for each member: at most 63
+    /// printable ASCII characters, without a comma. Its numbers tell which of two programs is the
+    /// older one. By default, quorate's own version.
+    std::string version{};
 };
 
 }  // namespace quorate::inline v1

@@ -7,6 +7,7 @@
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node/announced_address.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
@@ -44,10 +45,13 @@ failure open_and_announce(port_opener<Handle> open_port, Handle handle, served_n
     if (!address.empty() && !is_dialable(address))
         return {errc::address_invalid,
                 "the advertised client address: " + refuse_member_address(address)};
+    auto const version = options.version;
+    if (auto bad = announcements::validate_version(version)) return bad;
     if (auto bad = open_port(std::move(handle), std::move(nodes), machine, std::move(options), out))
         return bad;
     if (address.empty()) address = out.address;
     if (auto bad = announcements::validate("client_address", address)) return out.close(), bad;
+    announce(&announced_addresses::version, version);
     for (auto const which : {&announced_addresses::client, &announced_addresses::admin})
         announce(which, address);
     return {};

@@ -33,6 +33,7 @@ struct server_options {
         .open_port_remedy =
             "set `tls` and `access` of server_options, or `trust_network` if every host that can "
             "reach it may change the state and administer the cluster"};
+    std::string version{};
 };
 
 }  // namespace quorate::inline v1

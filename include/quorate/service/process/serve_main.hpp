@@ -78,6 +78,7 @@ private:
         auto of_node = process_.make_node_options<Policies>(disk_.get_executor());
         of_node.leader_wait = std::chrono::milliseconds{o.election_wait};
         auto of_port = server_options_of(o, process_.names(), serves_tls<Policies>);
+        of_port.version = program_.version;
         of_port.metrics = &process_.records.numbers;
         of_port.log = [this](std::string_view line) { process_.log().warn(line); };
         if constexpr (serves_tls<Policies>) add_tls(of_node, of_port);

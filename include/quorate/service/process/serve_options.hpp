@@ -44,6 +44,7 @@ struct serve_options {
     /// Gets the node before it starts, for work of the program's own on the node's executor. The
     /// node lives until `serve` returns; handlers that have not run by then are destroyed.
     std::function<void(node_type&)> use_node{};
+    std::string version{};  ///< of the program, such as "1.4.2"; see `admin_options::version`
 };
 
 }  // namespace quorate::inline v1

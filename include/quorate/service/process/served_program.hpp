@@ -42,6 +42,7 @@ struct served_program {
                                      process_options const&)>
         make_node;
     offline_machine_maker make_machine;
+    std::string version{};
 };
 
 /// Does what `serve` describes. Defined in serve_main.hpp.
