@@ -235,18 +235,18 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
         !bad.empty())
         return {errc::option_invalid, std::move(bad)};
     bool const needs_credentials = !o.access.empty();
-    admin_options options{std::move(o.listen),
-                          std::move(o.advertise),
-                          std::move(o.access),
-                          std::move(o.tls),
-                          o.trust_network,
-                          std::move(o.hosts),
-                          o.metrics,
-                          std::move(o.more_metrics),
-                          std::move(o.log),
-                          o.outlive_node,
-                          http,
-                          std::move(o.hints)};
+    admin_options options{.listen = std::move(o.listen),
+                          .advertise = std::move(o.advertise),
+                          .access = std::move(o.access),
+                          .tls = std::move(o.tls),
+                          .trust_network = o.trust_network,
+                          .hosts = std::move(o.hosts),
+                          .metrics = o.metrics,
+                          .more_metrics = std::move(o.more_metrics),
+                          .log = std::move(o.log),
+                          .outlive_node = o.outlive_node,
+                          .limits = http,
+                          .hints = std::move(o.hints)};
     auto const admin = std::visit(
         [&](auto const& handle) {
             return std::make_shared<admin_service>(handle, std::move(options));
