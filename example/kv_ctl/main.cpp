@@ -88,7 +88,7 @@ std::string parse(std::vector<std::string> const& words, options& o) {
     auto bad = quoratectl::parse_arguments(words, {{"--user", "--cacert", "--cert", "--key"}}, o);
     if (!bad.empty() || o.help || o.version) return bad;
     if (o.at.empty() && !o.is_command("verify") && !o.is_command("user"))
-        return "--at is needed: where servers are, host:port";
+        return "--at is needed: give the servers' client addresses as host:port";
     auto& how = kv_client::redis_connection::how;
     if (o.own.contains("--user")) how.user = o.value("--user");
     how.authorities = o.value("--cacert");

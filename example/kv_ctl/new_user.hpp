@@ -55,14 +55,15 @@ inline std::string read_secret(std::string const& prompt) {
 inline std::pair<std::string, std::string> new_user(std::vector<std::string> const& words) {
     if (words.size() != 3 || !quorate::service::is_user_name(words[1]) ||
         !quorate::service::parse_right(words[2]))
-        return {"", "say user NAME RIGHT; a right is read, write or admin"};
+        return {"", "usage: user NAME RIGHT, where RIGHT is read, write or admin"};
     auto const password = read_secret("Password of " + words[1] + ": ");
-    if (::isatty(STDIN_FILENO) == 1 && read_secret("Once more: ") != password)
-        return {"", "these are two different passwords"};
+    if (::isatty(STDIN_FILENO) == 1 && read_secret("Repeat the password: ") != password)
+        return {"", "the passwords do not match"};
     auto const hash = password.empty() ? "" : kv::hash_password(password);
-    if (hash.empty()) return {"", "a password has 1 to 511 bytes, and no zero byte"};
+    if (hash.empty()) return {"", "a password must have 1 to 511 bytes, and no zero byte"};
     if (auto const odd = quorate::service::name_odd_character(password); !odd.empty())
-        std::fprintf(stderr, "kv_ctl: this password has %s in it: nobody can log in without\n",
+        std::fprintf(stderr,
+                     "kv_ctl: this password has %s in it, which must also be sent to log in\n",
                      odd.c_str());
     return {words[1] + " " + words[2] + " " + hash, ""};
 }

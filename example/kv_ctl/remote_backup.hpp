@@ -29,7 +29,7 @@ public:
         auto const name = connection_.call({"CLUSTER.BACKUP", begun});
         if (!name || name->type == '-') return refused(name);
         auto const id = quorate::snapshot_stores::parse_file_name(name->text);
-        if (!id) return {quorate::errc::store_corrupt, "the server names no backup"};
+        if (!id) return {quorate::errc::store_corrupt, "the server sent an invalid backup name"};
         id_ = *id;
         name_ = name->text;
         quorate::snapshot_chunk head;
@@ -38,7 +38,8 @@ public:
         if (auto f = receive(id_.digest.chunks, head)) return f;
         quorate::reader in{head.bytes};
         auto decoded = quorate::snapshot_head::decode(in);
-        if (!decoded) return {quorate::errc::store_corrupt, "the server sends a damaged head"};
+        if (!decoded)
+            return {quorate::errc::store_corrupt, "the server sent a backup with a damaged header"};
         head_ = std::move(*decoded);
         return {};
     }
@@ -65,9 +66,9 @@ private:
     quorate::failure refused(std::optional<kv_client::reply> const& said) {
         is_cut_off_ = !said;
         is_temporary_ = said && said->is_error("TRYAGAIN");
-        return {quorate::errc::not_running,
-                said ? said->text
-                     : "the server gave no answer, or the connection broke; try the same again"};
+        return {quorate::errc::not_running, said ? said->text
+                                                 : "the server gave no answer, or the connection "
+                                                   "broke; repeat the command to continue"};
     }
     quorate::failure receive(std::uint32_t number, quorate::snapshot_chunk& out) {
         last_ = connection_.receive();

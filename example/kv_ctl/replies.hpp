@@ -34,6 +34,11 @@ inline std::optional<std::uint64_t> number_in(std::string_view text) {
     return number < 0 ? std::nullopt : std::optional{static_cast<std::uint64_t>(number)};
 }
 
+inline std::optional<std::uint32_t> level_in(std::string_view text) {
+    auto const number = number_in(text);
+    return number ? std::optional{static_cast<std::uint32_t>(*number)} : std::nullopt;
+}
+
 inline quoratectl::seen_server read_info(std::string_view info) {
     auto const field = [&](char const* name) { return kv_client::info_field(info, name); };
     auto const number = [&](char const* name) { return number_in(field(name)).value_or(0); };
@@ -78,7 +83,9 @@ inline service::member_view read_member(std::string_view line) {
             .waits_for_snapshot = waits,
             .other_store = service::parse_store(part(line, "other_store")),
             .repairs = part(line, "repairs") == "yes",
-            .refuses = part(line, "refuses") == "yes"};
+            .refuses = part(line, "refuses") == "yes",
+            .program_version = std::string{part(line, "program_version")},
+            .level_known = level_in(part(line, "level_known"))};
 }
 
 inline service::cluster_view read_members(std::string_view text) {
@@ -90,7 +97,8 @@ inline service::cluster_view read_members(std::string_view text) {
                             .committed = field("committed") == "yes",
                             .commit = {number("commit")},
                             .system = field("system"),
-                            .change = field("change") == "none" ? "" : field("change")};
+                            .change = field("change") == "none" ? "" : field("change"),
+                            .level = level_in(field("level")).value_or(0)};
     constexpr std::string_view head = "\r\nmember:";
     for (auto at = text.find(head); at != std::string_view::npos; at = text.find(head, at + 1)) {
         auto const rest = text.substr(at + head.size());

@@ -31,25 +31,27 @@ inline std::string trouble_text(kv_client::trouble why) {
     using enum kv_client::trouble;
     auto const& how = kv_client::redis_connection::how;
     switch (why) {
-        case unknown_name: return " has a name that nobody knows";
-        case refused: return " is not there: nothing listens at this port";
+        case unknown_name: return " has a host name that cannot be resolved";
+        case refused: return " refuses the connection: nothing listens at this port";
         case silence: return " did not answer";
-        case no_trust: return " has no certificate that --cacert vouches for, or no TLS";
+        case no_trust: return " has no TLS, or no certificate from an authority in --cacert";
         case no_login: {
             auto const odd = service::name_odd_character(how.user + how.password);
-            return " refuses the user or the password: --user, and REDISCLI_AUTH" +
+            return " refuses the user or the password: check --user and REDISCLI_AUTH" +
                    (odd.empty() ? "" : "; there is " + odd + " in them");
         }
         case none:
         case closed: break;
     }
     std::string const what = why == none
-                                 ? " is no kv server"
+                                 ? " is not a kv server"
                                  : " closed the connection without an answer: it was killed";
     // A server that wants more closes the connection without a reply.
     if (how.authorities.empty())
-        return what + ", or wants TLS (--cacert), or is the --peer of one: give its --client";
-    return what + ", or wants a certificate of yours (--cert, --key)";
+        return what +
+               ", or needs TLS (--cacert), or this is its --peer address: give its --client "
+               "address";
+    return what + ", or needs a client certificate (--cert, --key)";
 }
 
 inline quoratectl::sighting look_closely(kv_client::redis_connection& c, std::string const& address,
@@ -70,8 +72,8 @@ inline quoratectl::sighting look(service::server_address const& at,
     if (kv_client::info_field(info->text, "server_name") == "quorate-kv")
         return closely ? look_closely(c, at.text, read_info(info->text)) : read_info(info->text);
     if (info->is_error("NOAUTH"))
-        return absence{at.text + " wants a password: export REDISCLI_AUTH, and --user if need be"};
-    if (info->type == '-') return absence{at.text + " says: " + info->text};  // it may be full
+        return absence{at.text + " needs a password: set REDISCLI_AUTH, and --user if necessary"};
+    if (info->type == '-') return absence{at.text + " reports: " + info->text};  // it may be full
     return absence{at.text + trouble_text(kv_client::trouble::none)};
 }
 
@@ -104,7 +106,7 @@ inline answer ask(seen_server const& server, service::cluster_request const& req
         auto const* const what = c.why() == kv_client::trouble::silence
                                      ? " gave no answer in time"
                                      : " was killed, or closed the connection, before it answered";
-        return {unknown, address + what + ": whether it does it is not known; look at members"};
+        return {unknown, address + what + ": the outcome is unknown; check 'members'"};
     }
     auto const line = reply->text.substr(reply->text.find(' ') + 1);  // without the code
     if (reply->is_error("NOTLEADER") || reply->is_error("TRYAGAIN")) return {try_again, line};
@@ -142,11 +144,11 @@ inline std::vector<quoratectl::top_column> top_columns() {
 
 inline quoratectl::server_link resp_link() {
     return {{.program = "kv_ctl",
-             .no_server = "; --at wants the addresses that the servers have as --client",
-             .leader_unseen = ", and --at has not its server",
+             .no_server = "; --at needs the servers' --client addresses",
+             .leader_unseen = ", but it is not in --at: add its --client address",
              .no_cluster = "these servers belong to no cluster yet: one must be started with "
                            "--bootstrap, and all members of its list must run",
-             .second_cluster = "If one of them began a cluster by mistake, start it with --join "
+             .second_cluster = "If one of them was bootstrapped by mistake, start it with --join "
                                "and an empty directory",
              .hints = {.status = "INFO"}},
             top_columns(),

@@ -9,7 +9,6 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/service/json/writer.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/chunk_order.hpp>
 #include <quorate/snapshot_stores/file_format.hpp>
@@ -36,15 +35,15 @@ public:
         if (!cluster_)
             return refused_backup{{quorate::errc::not_running, name_ + " belongs to no cluster"},
                                   true};
-        service::json_writer body;
-        body.begin_object().field("resume", resume_key).end_object();
-        auto const a = client_.post("/v1/backups", body.take());
+        auto const a =
+            client_.post("/v1/backups", body_of(messages::request{.resume = resume_key}));
         is_cut_off_ = a.status == 0;
         if (a.outcome() != service::request_outcome::applied)
             return refused_backup{{quorate::errc::not_running, client_.complaint(a)},
                                   a.outcome() == service::request_outcome::try_again};
         // The path is made from the parsed name, so that no text of the server goes into a request.
-        auto const id = format::parse_file_name(text_in(field_of(a.value, "result"), "name"));
+        auto const result = read_response<messages::backup_result>(result_of(a.tokens));
+        auto const id = format::parse_file_name(result ? result->name : "");
         id_ = id.value_or(quorate::snapshot_id{});
         if (auto bad = id ? read_head() : damaged("no name")) return refused_backup{std::move(bad)};
         return std::nullopt;
@@ -66,7 +65,7 @@ public:
 
 private:
     quorate::failure damaged(std::string const& what) const {
-        return {quorate::errc::store_corrupt, name_ + " sends a backup with " + what};
+        return {quorate::errc::store_corrupt, name_ + " sent a backup with " + what};
     }
 
     quorate::failure read_head() {
@@ -77,7 +76,7 @@ private:
         if (auto bad = fetch(format::prefix_size, prefix->size)) return bad;
         auto head = format::decode_head(*prefix, buffer_);
         if (!head || head->base.at != id_.at || !format::is_lawful(id_.digest, head->chunk_bytes))
-            return damaged("a damaged head");
+            return damaged("a damaged header");
         if (head->cluster != cluster_) return damaged("the state of another cluster");
         head_ = std::move(*head);
         layout_ = {format::prefix_size + prefix->size, head_.chunk_bytes};
@@ -98,18 +97,18 @@ private:
             if (!is_cut_off_) return {};
         }
         if (bad) return bad;
-        return {quorate::errc::not_running,
-                "the download from " + name_ + " broke off; repeat the command to continue it"};
+        return {
+            quorate::errc::not_running,
+            "the download from " + name_ + " was interrupted; repeat the command to continue it"};
     }
     quorate::failure request_from(std::uint64_t offset) {
         auto const range = std::to_string(offset) + "-";
-        auto const a =
-            client_.begin("GET", "/v1/backups/" + format::to_file_name(id_),
-                          "Range: bytes=" + range + "\r\n" +
-                              (tag_.empty() ? "" : "If-Range: " + tag_ + "\r\n") + "\r\n");
+        auto const a = client_.download(
+            "/v1/backups/" + format::to_file_name(id_),
+            "Range: bytes=" + range + "\r\n" + (tag_.empty() ? "" : "If-Range: " + tag_ + "\r\n"));
         is_cut_off_ = a.status == 0;
         if (a.status != 200 && a.status != 206)
-            return {quorate::errc::not_running, client_.complaint(client_.finish(a))};
+            return {quorate::errc::not_running, client_.complaint(a)};
         auto const sent = client_.connection().field("Content-Range");
         if (a.status == 200 ? offset != 0 : !sent.starts_with("bytes " + range))
             return {quorate::errc::not_running, name_ + " cannot resume this backup; try again"};

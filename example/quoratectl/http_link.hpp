@@ -22,13 +22,11 @@
 namespace quoratectl {
 
 /// The samples that `top` needs, from a group's status: the metrics are those of the whole host.
-inline std::string metrics_of_group(json::value const& status) {
-    auto const sample = [&](std::string const& name, char const* field) {
-        return name + " " + std::to_string(number_in(status, field).value_or(0)) + "\n";
-    };
-    return sample("quorate_applied_index", "applied") +
-           sample("quorate_pending_writes", "pending_writes") +
-           sample("quorate_pending_reads", "pending_reads");
+inline std::string metrics_of_group(json_tokens body) {
+    auto const m = read_response<messages::status>(body).value_or(messages::status{});
+    return "quorate_applied_index " + std::to_string(m.applied) + "\nquorate_pending_writes " +
+           std::to_string(m.pending_writes) + "\nquorate_pending_reads " +
+           std::to_string(m.pending_reads) + "\n";
 }
 
 /// The members are always read, because they tell where the other servers are.
@@ -36,17 +34,20 @@ inline sighting look(credentials const& own, service::server_address const& at,
                      std::chrono::milliseconds patience, bool closely) {
     admin_client client{own, at, patience};
     auto const status = client.get("/v1/status");
-    if (is_host_status(status.value))
+    if (read_host_status(status.tokens))
         return absence{at.text + " is a host of many groups: name one with --group", true, true};
-    auto server = status.status == 200 ? read_status(status.value) : std::nullopt;
-    if (!server) return absence{client.complaint(status), status.is_denied()};
-    server->members = read_members(client.get("/v1/members").value);
+    auto server = status.status == 200 ? read_status(status.tokens) : std::nullopt;
+    if (!server)
+        return absence{client.complaint(status), status.is_denied(), false,
+                       status.fields.error == "wrong_group"};
+    client.pin(server->id);
+    server->members = read_members(client.get("/v1/members").tokens);
     if (server->members)
         for (auto const& m : server->members->members)
             if (m.round_trip)
                 server->round_trips_us[m.id.value] = *m.round_trip / std::chrono::microseconds{1};
     if (!closely) return std::move(*server);
-    if (own.group) server->metrics = metrics_of_group(status.value);
+    if (own.group) server->metrics = metrics_of_group(status.tokens);
     else if (auto metrics = client.get("/metrics"); metrics.status == 200)
         server->metrics = std::move(metrics.body);
     return std::move(*server);
@@ -57,12 +58,12 @@ inline answer answer_of(admin_client const& client, http_answer const& a, bool i
     using enum answer::kind;
     using service::request_outcome;
     if (!a.was_sent) return {try_again, client.complaint(a)};
-    json_fields const fields = [value = a.value](service::json_writer& out) {
-        if (auto const name = text_in(value, "error"); !name.empty()) out.field("code", name);
-        if (auto const& result = field_of(value, "result"); !result.is_null())
-            write_value(out.key("result"), result);
+    json_fields const fields = [code = a.fields.error, result = json_text(result_of(a.tokens))](
+                                   service::json_writer& out) {
+        if (code) out.field("code", *code);
+        if (!result.empty()) out.key("result").literal(result);
     };
-    auto const text = text_in(a.value, "text");
+    auto const text = a.text();
     auto const line = client.reason(a);
     switch (a.outcome()) {
         case request_outcome::applied: return {done, service::terminal_text(text), {}, fields};
@@ -80,10 +81,10 @@ inline answer answer_of(admin_client const& client, http_answer const& a, bool i
 
 inline answer ask_members(admin_client& client) {
     auto const a = client.get("/v1/members");
-    auto view = a.status == 200 ? read_members(a.value) : std::nullopt;
+    auto view = a.status == 200 ? read_members(a.tokens) : std::nullopt;
     if (view)
         return {answer::kind::done, "", std::move(view),
-                [value = a.value](service::json_writer& out) { write_fields(out, value); }};
+                [tokens = a.tokens](service::json_writer& out) { copy_fields(out, tokens); }};
     bool const is_final = a.outcome() == service::request_outcome::rejected;
     return {is_final ? answer::kind::refused : answer::kind::try_again, client.complaint(a)};
 }
@@ -135,15 +136,16 @@ inline server_link http_link(credentials const& own) {
              .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
                            "member, or bootstrap one of them",
              .second_cluster =
-                 own.group ? "The command 'groups trouble', without --group, says what to do"
-                           : "If one of them began a cluster by mistake, let it join with an "
-                             "empty directory"},
+                 own.group ? "Run 'groups trouble' without --group for advice"
+                           : "If one of them was bootstrapped by mistake, empty its directory "
+                             "and let it join"},
             {{"applied/s", rate, "quorate_applied_index"},
              {"pending writes", value, "quorate_pending_writes"},
              {"pending reads", value, "quorate_pending_reads"}},
             [&own](auto const&... all) { return look(own, all...); },
             [&own](auto const&... all) { return ask(own, all...); },
-            [&own](auto const&... all) { return open_backup(own, all...); }};
+            [&own](auto const&... all) { return open_backup(own, all...); },
+            [&own](auto const& at) { return servers_behind(own, at); }};
 }
 
 }  // namespace quoratectl

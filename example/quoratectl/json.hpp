@@ -4,12 +4,6 @@
 #define QUORATE_EXAMPLE_QUORATECTL_JSON_HPP
 
 #include <algorithm>
-#include <boost/json/array.hpp>
-#include <boost/json/object.hpp>
-#include <boost/json/parse.hpp>
-#include <boost/json/parse_options.hpp>
-#include <boost/json/value.hpp>
-#include <boost/system/error_code.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -18,51 +12,39 @@
 #include <quorate/observers/text.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/message_json.hpp>
+#include <quorate/service/json/parser.hpp>
 #include <quorate/service/json/tokens.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/service/text/escape.hpp>
 #include <string>
 #include <string_view>
-#include <utility>
+#include <vector>
 #include "common/seen_server.hpp"
 
-/// The bodies of the admin port's requests and answers (doc/admin_http.md). Pure. A field that is
-/// missing or has another type counts as null, so that other versions of a server can be read.
+/// The bodies of the admin port's requests and answers (doc/admin_http.md). Pure.
 namespace quoratectl {
 
-namespace json = boost::json;
+namespace messages = service::messages;
+using service::json_tokens;
+using service::read_response;
+using token_kind = service::json_token::kind;
 
-/// Null if the text is not JSON.
-inline json::value parse_body(std::string_view text) {
-    boost::system::error_code ec;
-    json::parse_options options;
-    options.max_depth = service::json_depth_max + 1;  // a result is inside its answer
-    auto value = json::parse(text, ec, {}, options);
-    return ec ? json::value{} : value;
+/// Empty if the text is not JSON.
+inline std::vector<service::json_token> parse_body(std::string_view text) {
+    std::vector<service::json_token> tokens;
+    // A result is one level inside its answer.
+    if (service::parse_json(text, tokens, SIZE_MAX, service::json_depth_max + 1)) return {};
+    return tokens;
 }
 
-inline json::value const& field_of(json::value const& object, char const* name) {
-    static json::value const null;
-    auto const* const found = object.is_object() ? object.get_object().if_contains(name) : nullptr;
-    return found ? *found : null;
-}
-inline std::string text_in(json::value const& object, char const* name) {
-    auto const* const text = field_of(object, name).if_string();
-    return text ? std::string{text->data(), text->size()} : "";
-}
-inline std::optional<std::uint64_t> number_in(json::value const& object, char const* name) {
-    auto const& v = field_of(object, name);
-    if (v.is_int64() && v.get_int64() >= 0) return static_cast<std::uint64_t>(v.get_int64());
-    return v.is_uint64() ? std::optional{v.get_uint64()} : std::nullopt;
-}
-inline bool flag_in(json::value const& object, char const* name) {
-    auto const* const flag = field_of(object, name).if_bool();
-    return flag && *flag;
-}
-inline json::array const& array_in(json::value const& object, char const* name) {
-    static json::array const empty;
-    auto const* const array = field_of(object, name).if_array();
-    return array ? *array : empty;
+/// The field "result" of an answer; empty if there is none.
+inline json_tokens result_of(json_tokens answer) {
+    json_tokens result;
+    service::for_each_field(answer, [&](std::string const& name, json_tokens value) {
+        if (name == "result") result = value;
+    });
+    return result;
 }
 
 /// One character of a JSON string, as "\u202e" if a terminal would act on it.
@@ -77,116 +59,102 @@ inline std::string harmless_character(std::string_view c) {
     return out;
 }
 
-/// The field "result" of a body in one line, with its numbers as the server wrote them:
-/// `json::value` would round them. `parsed` is `parse_body(body)`. Empty if there is no such field.
-inline std::string raw_result(std::string_view body, json::value const& parsed) {
-    constexpr std::string_view key = R"("result":)";
-    if (!parsed.is_object()) return "";
-    std::string member;
-    std::size_t depth = 0;
-    bool in_string = false;
-    bool is_escaped = false;
-    for (std::string_view c; !body.empty(); body.remove_prefix(c.size())) {
-        c = body.substr(0, std::max<std::size_t>(quorate::observers::utf8_size(body), 1));
-        if (in_string) {
-            member += harmless_character(c);
-            in_string = is_escaped || c != "\"";
-            is_escaped = !is_escaped && c == "\\";
-        } else if (depth == 1 && (c == "," || c == "}")) {
-            if (member.starts_with(key)) return member.substr(key.size());
-            member.clear();
-        } else if (c > " ") {
-            if (depth != 0) member += c;
-            in_string = c == "\"";
-            if (c == "{" || c == "[") ++depth;
-            if (c == "}" || c == "]") --depth;
-        }
+/// The value as JSON in one line that is safe for a terminal, with its numbers as the server wrote
+/// them. Empty if there are no tokens.
+inline std::string json_text(json_tokens value) {
+    service::json_writer json;
+    for (auto const& [is, text] : value)
+        if (is == token_kind::begin_object) json.begin_object();
+        else if (is == token_kind::end_object) json.end_object();
+        else if (is == token_kind::begin_array) json.begin_array();
+        else if (is == token_kind::end_array) json.end_array();
+        else if (is == token_kind::key) json.key(text);
+        else if (is == token_kind::string) json.value(text);
+        else json.literal(is == token_kind::null ? "null" : text);
+    auto const all = json.take_value();
+    std::string out;
+    for (std::string_view rest = all, c; !rest.empty(); rest.remove_prefix(c.size())) {
+        c = rest.substr(0, std::max<std::size_t>(quorate::observers::utf8_size(rest), 1));
+        out += harmless_character(c);
     }
-    return "";
+    return out;
 }
 
-/// Writes what the operator's routes have sent. They send no fractions; those become null.
-// NOLINTNEXTLINE(misc-no-recursion): the parser limits the depth
-inline void write_value(service::json_writer& out, json::value const& v) {
-    if (auto const* const object = v.if_object()) {
-        out.begin_object();
-        for (auto const& member : *object) write_value(out.key(member.key()), member.value());
-        out.end_object();
-    } else if (auto const* const array = v.if_array()) {
-        out.begin_array();
-        for (auto const& each : *array) write_value(out, each);
-        out.end_array();
-    } else if (v.is_string()) out.value(std::string_view{v.get_string()});
-    else if (v.is_int64()) out.value(v.get_int64());
-    else if (v.is_uint64()) out.value(v.get_uint64());
-    else if (v.is_bool()) out.value(v.get_bool());
-    else out.value(nullptr);
-}
-/// Writes the fields of an object into the object that is open.
-inline void write_fields(service::json_writer& out, json::value const& object) {
-    if (!object.is_object()) return;
-    for (auto const& member : object.get_object())
-        write_value(out.key(member.key()), member.value());
+/// Writes all fields of an object, also those of later releases, into the object that is open.
+inline void copy_fields(service::json_writer& out, json_tokens object) {
+    service::for_each_field(object, [&](std::string const& name, json_tokens value) {
+        out.key(name).literal(json_text(value));
+    });
 }
 
-inline bool is_host_status(json::value const& v) { return flag_in(v, "host"); }
-
-/// GET /v1/status. Nothing if this is not the status of a node.
-inline std::optional<seen_server> read_status(json::value const& v) {
-    seen_server s{.id = {number_in(v, "id").value_or(0)},
-                  .store = parse_uuid<quorate::incarnation>(text_in(v, "store")),
-                  .cluster = parse_uuid<quorate::cluster_id>(text_in(v, "cluster")),
-                  .address = text_in(v, "address"),
-                  .state = text_in(v, "state"),
-                  .role = text_in(v, "role"),
-                  .leader = {number_in(v, "leader").value_or(0)},
-                  .term = number_in(v, "term").value_or(0),
-                  .stalled = text_in(v, "stalled"),
-                  .behind = flag_in(v, "behind"),
-                  .note = text_in(v, "note")};
-    for (auto const& text :
-         {text_in(field_of(v, "snapshot"), "error"), text_in(v, "certificate_warning")})
-        if (!text.empty()) s.warnings.push_back(text);
-    if (auto const failure = text_in(v, "failure"); !failure.empty()) s.note = failure;
-    if (!number_in(v, "id") || s.state.empty()) return std::nullopt;
-    return s;
-}
-
-inline service::member_view read_member(json::value const& v) {
-    using quorate::reachability;
-    service::member_view m{
-        .id = {number_in(v, "id").value_or(0)},
-        .address = text_in(v, "address"),
-        .store = parse_uuid<quorate::incarnation>(text_in(v, "store")),
-        .votes = flag_in(v, "votes"),
-        .priority = static_cast<std::uint8_t>(number_in(v, "priority").value_or(0)),
-        .answers = !field_of(v, "answers").is_bool() ? reachability::unknown
-                   : flag_in(v, "answers")           ? reachability::yes
-                                                     : reachability::no,
-        .lag = number_in(v, "lag"),
-        .snapshot_percent = number_in(v, "snapshot_percent"),
-        .waits_for_snapshot = flag_in(v, "waits_for_snapshot"),
-        .other_store = service::parse_store(text_in(v, "other_store")),
-        .repairs = flag_in(v, "repairs"),
-        .refuses = flag_in(v, "refuses"),
-        .admin_address = text_in(v, "admin_address")};
-    if (auto const time = number_in(v, "round_trip_us"))
-        m.round_trip = std::chrono::microseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
+/// GET /v1/status. Nothing if this is not the status of a host.
+inline std::optional<messages::host_status> read_host_status(json_tokens body) {
+    auto m = read_response<messages::host_status>(body);
+    if (!m || !m->host || m->id == 0) return std::nullopt;
     return m;
 }
 
-/// GET /v1/members, as far as the commands use it. Nothing if it has no list of members.
-inline std::optional<service::cluster_view> read_members(json::value const& v) {
-    auto const* const members = field_of(v, "members").if_array();
-    if (!members || members->size() > service::address_book::learned_max) return std::nullopt;
-    service::cluster_view view{.asked = {number_in(v, "asked").value_or(0)},
-                               .leader = {number_in(v, "leader").value_or(0)},
-                               .at = {{}, {number_in(v, "index").value_or(0)}},
-                               .committed = flag_in(v, "committed"),
-                               .commit = {number_in(v, "commit").value_or(0)},
-                               .system = text_in(v, "system"),
-                               .change = text_in(v, "change")};
-    for (auto const& m : *members) view.members.push_back(read_member(m));
+/// GET /v1/status. Nothing if this is not the status of a node.
+inline std::optional<seen_server> read_status(json_tokens body) {
+    auto const m = read_response<messages::status>(body);
+    if (!m || m->id == 0 || m->state.empty()) return std::nullopt;
+    seen_server s{
+        .id = {m->id},
+        .store = parse_uuid<quorate::incarnation>(m->store.value_or("")),
+        .cluster = parse_uuid<quorate::cluster_id>(m->cluster.value_or("")),
+        .address = m->address.value_or(""),
+        .state = m->state,
+        .role = m->role.value_or(""),
+        .leader = {m->leader.value_or(0)},
+        .term = m->term,
+        .stalled = m->stalled.value_or(""),
+        .behind = m->behind,
+        .note = m->failure.value_or(m->note.value_or("")),
+        .program_version = m->program_version.value_or(service::unreported_version),
+        .why_unfit = m->repairs ? "it is repairing its log" : m->why_not_ready.value_or(""),
+        .applied = m->applied};
+    for (auto const& text : {m->snapshot.error, m->certificate_warning})
+        if (text) s.warnings.push_back(*text);
+    return s;
+}
+
+inline service::member_view read_member(messages::member const& m) {
+    using quorate::reachability;
+    service::member_view v{.id = {m.id},
+                           .address = m.address,
+                           .store = parse_uuid<quorate::incarnation>(m.store),
+                           .votes = m.votes,
+                           .priority = m.priority,
+                           .lag = m.lag,
+                           .snapshot_percent = m.snapshot_percent,
+                           .waits_for_snapshot = m.waits_for_snapshot,
+                           .other_store = service::parse_store(m.other_store.value_or("")),
+                           .repairs = m.repairs,
+                           .refuses = m.refuses,
+                           .admin_address = m.admin_address.value_or(""),
+                           .program_version = m.program_version.value_or(""),
+                           .level_known = m.level_known};
+    if (m.answers) v.answers = *m.answers ? reachability::yes : reachability::no;
+    if (auto const time = m.round_trip_us)
+        v.round_trip = std::chrono::microseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
+    return v;
+}
+
+/// GET /v1/members, as far as the commands use it. Nothing if this is another body.
+inline std::optional<service::cluster_view> read_members(json_tokens body) {
+    auto const m = read_response<messages::member_list>(body);
+    if (!m || m->asked == 0 || m->members.size() > service::address_book::learned_max)
+        return std::nullopt;
+    service::cluster_view view{.asked = {m->asked},
+                               .leader = {m->leader.value_or(0)},
+                               .at = {{}, {m->index}},
+                               .committed = m->committed,
+                               .commit = {m->commit},
+                               .system = m->system,
+                               .change = m->change.value_or(""),
+                               .level = m->level,
+                               .level_known = m->level_known};
+    for (auto const& each : m->members) view.members.push_back(read_member(each));
     return view;
 }
 
@@ -195,26 +163,28 @@ inline std::string path_of(service::cluster_verb verb) {
     return std::string{"/v1/members/"} + service::to_string(verb);
 }
 
+/// Empty fields are left out: a route refuses those of others, and older servers refuse null.
+inline std::string body_of(messages::request const& m) {
+    service::json_writer out;
+    return service::write_fields(out.begin_object(), m, service::omit_nulls).end_object().take();
+}
+
 /// The body of a change or a transfer.
 inline std::string body_of(service::cluster_request const& r) {
-    service::json_writer out;
-    out.begin_object();
-    if (r.id) out.field("id", r.id.value);
-    if (!r.address.empty()) out.field("address", r.address);
-    if (!r.system.empty()) out.field("system", r.system);
-    if (r.store) out.field("store", quorate::to_text(r.store));
-    if (r.priority) out.field("priority", r.priority);
-    if (r.learner) out.field("learner", true);
-    if (r.force) out.field("force", true);
-    if (r.plan) out.field("plan", true);
-    if (r.zones.empty()) return out.end_object().take();
-    out.key("zones").begin_object();
-    for (auto const& zone : r.zones) {
-        out.key(zone.name).begin_array();
-        for (auto const id : zone.nodes) out.value(id.value);
-        out.end_array();
-    }
-    return out.end_object().end_object().take();
+    messages::request m{.id = service::number_or_null(r.id.value),
+                        .to = service::number_or_null(r.to.value),
+                        .address = service::text_or_null(r.address),
+                        .system = service::text_or_null(r.system),
+                        .priority = r.priority};
+    if (r.store) m.store = quorate::to_text(r.store);
+    if (r.learner) m.learner = true;
+    if (r.force) m.force = true;
+    if (r.plan) m.plan = true;
+    if (r.zones.empty()) return body_of(m);
+    auto& zones = m.zones.emplace();
+    for (auto const& zone : r.zones)
+        for (auto const id : zone.nodes) zones[zone.name].push_back(id.value);
+    return body_of(m);
 }
 
 }  // namespace quoratectl

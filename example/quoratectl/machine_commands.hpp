@@ -34,6 +34,14 @@ enum class repetition : std::uint8_t {
     watch,     ///< as harmless, and silence only means that nothing has changed
 };
 
+/// The fields of a service's answers (doc/http.md) that the operators' answers lack.
+struct service_answer {
+    messages::text position{}, tag{}, session{};
+};
+inline service_answer service_fields(json_tokens object) {
+    return read_response<service_answer>(object).value_or(service_answer{});
+}
+
 /// How a request has ended, after all its tries.
 struct call_result {
     exit_code code = exit_code::refused;
@@ -91,8 +99,7 @@ private:
                             how == repetition::never ? std::max(wait_, try_time) : try_time};
         auto a = client.post(path, body, fields);
         auto const outcome = a.was_sent ? a.outcome() : try_again;
-        if ((is_write ? outcome == applied : a.status == 200) &&
-            !raw_result(a.body, a.value).empty())
+        if ((is_write ? outcome == applied : a.status == 200) && !result_of(a.tokens).empty())
             return {{exit_code::done, std::move(a)}};
 
         auto const why = client.connection().why();
@@ -100,7 +107,7 @@ private:
         bool const is_unknown = is_write && outcome != rejected && outcome != try_again;
         bool const is_final = outcome == rejected || (!is_write && a.status / 100 == 4) ||
                               (is_unknown && how == repetition::never) ||
-                              (is_unknown && !text_in(a.value, "session").empty()) ||
+                              (is_unknown && service_fields(a.tokens).session) ||
                               (a.status == 0 && why == trouble::too_large);
         has_waited_ =
             how == repetition::watch && a.was_sent && a.status == 0 && why == trouble::silence;
@@ -138,12 +145,13 @@ private:
 
 inline ending ending_of(call_result const& r) {
     bool const is_done = r.code == exit_code::done;
-    auto const result = is_done ? raw_result(r.last.body, r.last.value) : "";
-    auto const fields = [result, value = r.last.value](service::json_writer& out) {
+    auto const result = is_done ? json_text(result_of(r.last.tokens)) : "";
+    auto const fields = [result, more = service_fields(r.last.tokens),
+                         code = r.last.fields.error](service::json_writer& out) {
         if (!result.empty()) out.key("result").literal(result);
-        for (auto const* const name : {"position", "tag"})
-            if (auto const text = text_in(value, name); !text.empty()) out.field(name, text);
-        if (auto const name = text_in(value, "error"); !name.empty()) out.field("code", name);
+        if (more.position) out.field("position", *more.position);
+        if (more.tag) out.field("tag", *more.tag);
+        if (code) out.field("code", *code);
     };
     return {r.code, result, r.error, fields, true};
 }
@@ -156,7 +164,8 @@ inline ending propose(service_caller& caller, machine_request const& request) {
     if (opened.code != exit_code::done) return ending_of(opened);
     auto const session =
         "Quorate-Session: " +
-        percent_encoded(text_in(field_of(opened.last.value, "result"), "session")) + "\r\n";
+        percent_encoded(service_fields(result_of(opened.last.tokens)).session.value_or("")) +
+        "\r\n";
     auto const result = caller.call(request.path, request.body, repetition::in_session,
                                     session + "Quorate-Number: 1\r\n");
     caller.notify("/v1/sessions/close", session);
@@ -169,7 +178,7 @@ inline ending query(options const& o, service_caller& caller, machine_request co
     while (o.own.contains("--watch") && result.code == exit_code::done) {
         print("quoratectl", ending_of(result), o.json);
         if (std::ferror(stdout) != 0) return fail(exit_code::refused, "cannot write the answer");
-        auto const tag = percent_encoded(text_in(result.last.value, "tag"));
+        auto const tag = percent_encoded(service_fields(result.last.tokens).tag.value_or(""));
         result = caller.call(request.path + "?unlike=" + tag, request.body, repetition::watch);
     }
     return ending_of(result);

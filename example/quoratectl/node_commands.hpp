@@ -22,56 +22,64 @@ namespace quoratectl {
 
 /// Adds a row for each field that is not null. An inner object's name begins those of its fields.
 // NOLINTNEXTLINE(misc-no-recursion): the parser limits the depth
-inline void add_rows(std::vector<table_row>& rows, std::string const& name, json::value const& v) {
+inline void add_rows(std::vector<table_row>& rows, std::string const& name, json_tokens v) {
     constexpr std::size_t name_max = 64;
-    if (auto const* const object = v.if_object()) {
-        for (auto const& member : *object) {
-            auto inner = name + (name.empty() ? "" : " ") + std::string{member.key()};
-            std::ranges::replace(inner, '_', ' ');
-            add_rows(rows, inner.substr(0, name_max), member.value());
-        }
-    } else if (v.is_string()) rows.push_back({name, std::string{v.get_string()}});
-    else if (v.is_bool()) rows.push_back({name, v.get_bool() ? "yes" : "no"});
-    else if (v.is_int64()) rows.push_back({name, std::to_string(v.get_int64())});
-    else if (v.is_uint64()) rows.push_back({name, std::to_string(v.get_uint64())});
+    // NOLINTNEXTLINE(misc-no-recursion): as above
+    service::for_each_field(v, [&](std::string const& key, json_tokens value) {
+        auto inner = name + (name.empty() ? "" : " ") + key;
+        std::ranges::replace(inner, '_', ' ');
+        add_rows(rows, inner.substr(0, name_max), value);
+    });
+    auto const& [is, text] = v.front();
+    if (is == token_kind::boolean) rows.push_back({name, text == "true" ? "yes" : "no"});
+    if (is == token_kind::string || is == token_kind::number) rows.push_back({name, text});
 }
 
 /// Adds a row for each link of a host, and for each of its worst troubles.
-inline void add_host_rows(std::vector<table_row>& rows, json::value const& status) {
-    auto const name = [](char const* kind, json::value const& v, char const* field) {
-        return kind + std::to_string(number_in(v, field).value_or(0));
-    };
-    for (auto const& l : array_in(status, "links"))
-        rows.push_back(
-            {name("link to host ", l, "id"),
-             text_in(l, "address") + (flag_in(l, "up") ? " up" : " DOWN " + text_in(l, "why"))});
-    for (auto const& t : array_in(status, "troubles"))
-        rows.push_back(
-            {name("group ", t, "group"), text_in(t, "trouble") + ": " + text_in(t, "text")});
+inline void add_host_rows(std::vector<table_row>& rows, messages::host_status const& status) {
+    for (auto const& l : status.links)
+        rows.push_back({"link to host " + std::to_string(l.id),
+                        l.address.value_or("") + (l.up ? " up" : " DOWN " + l.why.value_or(""))});
+    for (auto const& t : status.troubles)
+        rows.push_back({"group " + std::to_string(t.group), t.trouble + ": " + t.text});
+}
+
+/// The addresses of --at, with one for each server behind a load balancer.
+inline std::vector<service::server_address> each_server(options const& o, credentials const& own) {
+    std::vector<service::server_address> all;
+    for (auto const& at : o.at) {
+        auto ids = servers_behind(own, {at});
+        if (ids.size() < 2) ids = {node_id{}};
+        for (auto const id : ids) all.push_back({at, {}, id});
+    }
+    return all;
 }
 
 /// Shows each server's own status. They may belong to different clusters: this is how to find out.
 inline ending show_status(options const& o, credentials const& own) {
-    std::vector<std::pair<std::string, json::value>> all;
+    std::vector<std::pair<std::string, std::vector<service::json_token>>> all;
     std::vector<std::string> tables;
     std::vector<std::string> missing;
-    for (auto const& at : o.at) {
-        admin_client client{own, {at}, std::chrono::seconds{2}};
+    for (auto const& at : each_server(o, own)) {
+        admin_client client{own, at, std::chrono::seconds{2}};
         auto const a = client.get("/v1/status");
-        if (a.status != 200 || !read_status(a.value)) {
+        if (at.pinned && a.fields.error == "wrong_group") continue;
+        auto const host = read_host_status(a.tokens);
+        if (a.status != 200 || !(host || read_status(a.tokens))) {
             missing.push_back(client.complaint(a));
             continue;
         }
-        std::vector<table_row> rows{{"at", at}};
-        add_rows(rows, "", a.value);
-        add_host_rows(rows, a.value);
+        std::vector<table_row> rows{{"at", at.text}};
+        add_rows(rows, "", a.tokens);
+        if (host) add_host_rows(rows, *host);
         tables.push_back(aligned(rows, [](std::size_t) { return false; }));
-        all.emplace_back(at, a.value);
+        all.emplace_back(at.text, a.tokens);
     }
+    if (all.empty() && missing.empty()) missing.emplace_back("no host in --at has this group");
     auto const fields = [all](service::json_writer& out) {
         out.key("servers").begin_array();
         for (auto const& [at, status] : all) {
-            write_fields(out.begin_object().field("at", at), status);
+            copy_fields(out.begin_object().field("at", at), status);
             out.end_object();
         }
         out.end_array();

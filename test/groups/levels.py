@@ -42,14 +42,16 @@ def upgrade(trial: Trial, newer: str) -> set[int]:
     restart(trial.servers[2], newer)
     trial.ctl("upgrade", ALL, 1, "run different versions: update all hosts first")
     trial.ctl("--group 1 transfer 1", ALL)  # for one group, the check is left to its leader
-    trial.ctl("--group 1 upgrade", ALL, 1, "start a newer program there first")
+    trial.ctl("--group 1 upgrade", ALL, 1, "the old program still runs on node 3 (")
+    trial.ctl("--group 1 transfer 3", ALL)  # an old leader has nothing to enable, but must refuse
+    trial.ctl("--group 1 upgrade", ALL, 1, "the old program still runs on node 3 (")
     expect(of_groups(first, "level") == before, "a level rose while a host ran the old program")
 
     restart(trial.servers[3], newer)
     trial.ctl('--group 1 propose erase {"key":"first"}', ALL, 1, "level")
     trial.ctl("plan upgrade", ALL, 0, f"{GROUPS} groups would be upgraded")
     expect(of_groups(first, "level") == before, "a dry run has raised a level")
-    trial.ctl("upgrade", ALL, 0, f"upgraded {GROUPS} groups")
+    trial.ctl("upgrade", ALL, 0, f"upgraded {GROUPS} groups\n  groups 1-{GROUPS}: enabled 1 new")
     known = of_groups(first, "level_known")
     expect(len(known) == 1 and known != before, (known, before))
     return known

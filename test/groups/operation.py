@@ -308,7 +308,7 @@ class Trial:
             self.ctl("backup backup", [2], 0, f"backup: {self.groups} groups")
         self.ctl("backup backup", [2], 1, "name a new directory")
         with timed("verify"):
-            self.ctl("verify backup", [2], 0, f"whole: {self.groups} groups")
+            self.ctl("verify backup", [2], 0, f"intact: {self.groups} groups")
         restored = self.servers[9]
         with timed("restore"):
             restored.start("--name", "restored", "--restore", str(self.root / "backup"))
@@ -426,7 +426,7 @@ class Trial:
         wait_until(lambda: self.servers[6].status()["groups"] == 1, "host 6 to delete group 2")
         self.ctl("--group 2 top --once", [3], 0, "applied/s")
         self.ctl("--group 2 backup one.backup", [6], 0, "bytes of state")
-        self.ctl("verify one.backup", [6], 0, "whole")
+        self.ctl("verify one.backup", [6], 0, "intact")
         self.ctl(f"--group {self.groups + 1} members", [6], 1, "no host has group")
         self.ctl("upgrade", [3], 0, f"upgraded 0 groups; {self.groups} needed no change")
 

@@ -52,7 +52,7 @@ def run(trial: Trial) -> None:
 
     advice = "host 1 (members 1) and host 2 (members 1,2,3,4) have different groups"
     wait_until(lambda: advice in trial.ctl("groups trouble", SURVIVORS), "the old replica")
-    trial.ctl("--group 1 members", SURVIVORS, 1, "'groups trouble', without --group")
+    trial.ctl("--group 1 members", SURVIVORS, 1, "'groups trouble' without --group")
     trial.ctl("drop 1 on 1", SURVIVORS, 1, "use 'drop ID on HOST force'")
     trial.ctl("drop 1-2 on 1 force", SURVIVORS, 0, "for a single group, deletes any other replica")
     trial.ctl("drop 1 on 2 force", SURVIVORS, 0, "dropped 1 group")

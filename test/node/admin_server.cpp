@@ -214,9 +214,9 @@ BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_and_a_broken_file_changes_nothing)
     BOOST_TEST(o.admin->reload().text.find("line 1") != std::string::npos);
     BOOST_TEST(snapshot(new_token) == 401);
     BOOST_TEST(snapshot(old_token) == 200);
-    BOOST_TEST(o.log().find("the reload failed") != std::string::npos, o.log());
+    BOOST_TEST(o.log().find("reloading failed") != std::string::npos, o.log());
     write_secret(file, "ada admin certificate ada");
-    BOOST_TEST(o.admin->reload().text.find("the port asks for none") != std::string::npos);
+    BOOST_TEST(o.admin->reload().text.find("the port requests no client") != std::string::npos);
     write_secret(file, "ada admin token " + new_token);
     BOOST_TEST(!o.admin->reload());
     BOOST_TEST(snapshot(old_token) == 401);

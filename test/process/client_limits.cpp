@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(one_client_too_many_is_told_so_and_gets_the_next_free_place
         BOOST_TEST(third.wait_closed());
         auto const at = server.nodes.client_address(1);
         auto const top = run(server.nodes, {QUORATE_KV_CTL_BINARY, "--at", at, "top", "--once"});
-        BOOST_TEST(top.says(at + " says: ERR max number of clients reached"), top.text);
+        BOOST_TEST(top.says(at + " reports: ERR max number of clients reached"), top.text);
     }
     server.admitted();
 }

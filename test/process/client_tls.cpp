@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(clients_come_through_tls_and_only_so) {
     redis_connection::how = {};
     auto const forgotten =
         run(e.nodes, {QUORATE_KV_CTL_BINARY, "members", "--at", e.nodes.client_address(1)});
-    BOOST_TEST(forgotten.says("wants TLS (--cacert)"), forgotten.text);
+    BOOST_TEST(forgotten.says("needs TLS (--cacert)"), forgotten.text);
     redis_connection plain;
     BOOST_REQUIRE(plain.connect(e.nodes.client_address(1)));
     BOOST_TEST(plain.send({"GET", "n"}));
@@ -212,7 +212,7 @@ BOOST_AUTO_TEST_CASE(a_stranger_has_no_certificate_and_costs_little) {
     auto const trusted = redis_connection::how;
     auto const forgotten = run(e.nodes, {QUORATE_KV_CTL_BINARY, "--cacert", trusted.authorities,
                                          "members", "--at", e.nodes.client_address(1)});
-    BOOST_TEST(forgotten.says("wants a certificate of yours"), forgotten.text);
+    BOOST_TEST(forgotten.says("needs a client certificate"), forgotten.text);
     // Only now: kv_ctl has tried for seconds, and a sanitizer keeps what the server freed then.
     auto const before = resident_kilobytes(e.nodes[1].pid());
     redis_connection::how = {};

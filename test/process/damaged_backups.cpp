@@ -93,7 +93,7 @@ BOOST_FIXTURE_TEST_CASE(another_server_goes_on_when_one_dies, three_with_state) 
 BOOST_FIXTURE_TEST_CASE(a_backup_goes_through_pipes, with_state) {
     auto const packed = shell("ctl backup - | gzip -1 > packed && gunzip < packed | ctl verify -");
     BOOST_TEST(packed.code == 0, packed.text);
-    BOOST_TEST(packed.says("whole: "), packed.text);
+    BOOST_TEST(packed.says("intact: "), packed.text);
     // What a program prints besides must not stand in the backup.
     BOOST_TEST(shell("ctl --json backup - > piped 2>/dev/null && ctl verify piped").code == 0);
     auto const restored =

@@ -32,7 +32,7 @@ BOOST_AUTO_TEST_CASE(options_stand_anywhere_and_programs_read_the_answer) {
     BOOST_TEST(said.says("\"address\":\"" + c.peer_address(1) + "\""), said.text);
     auto const refused = run(c, {QUORATE_KV_CTL_BINARY, at, "remove", "7", "--json"});
     BOOST_TEST(refused.code == 1);
-    BOOST_TEST(refused.text.starts_with("{\"error\":\"node 7 is no member"), refused.text);
+    BOOST_TEST(refused.text.starts_with("{\"error\":\"node 7 is not a member"), refused.text);
     BOOST_TEST(run(c, {QUORATE_KV_CTL_BINARY, "--version"}).says("kv_ctl " QUORATE_VERSION_STRING));
 }
 
@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(advice_rests_on_measured_round_trips_and_can_be_followed) {
     auto const changed = ctl({"advise", "survive", "1", "nodes"});
     BOOST_TEST(changed.says("it misses the demands"), changed.text);
     BOOST_TEST(changed.says("  system '2 of (1, 2, 3)'\n"), changed.text);
-    BOOST_TEST(ctl({"members"}).says("decides: 3 of (1, 2, 3)"));  // advice changes nothing
+    BOOST_TEST(ctl({"members"}).says("quorum system: 3 of (1, 2, 3)"));  // advice changes nothing
     BOOST_TEST(ctl({"system", "2 of (1, 2, 3)"}).code == 0);
     BOOST_TEST(ctl({"advise", "survive", "1", "nodes"}).says("Keep the system"));
 
@@ -104,9 +104,9 @@ BOOST_AUTO_TEST_CASE(a_server_that_is_silent_is_told_from_none_and_from_another_
     network.stop();
     greeter.join();
     BOOST_TEST(e.code == 1);
-    BOOST_TEST(e.says(c.client_address(1) + " is not there"), e.text);
+    BOOST_TEST(e.says(c.client_address(1) + " refuses the connection"), e.text);
     BOOST_TEST(e.says(address(silent) + " did not answer"), e.text);
-    BOOST_TEST(e.says(address(other) + " is no kv server"), e.text);
+    BOOST_TEST(e.says(address(other) + " is not a kv server"), e.text);
 }
 
 // "localhost" is two addresses, and a server listens at one of them. Another address of a name may
@@ -136,7 +136,7 @@ BOOST_AUTO_TEST_CASE(each_address_of_a_name_gets_its_turn) {
     }
     auto const e = run(c, {"/usr/bin/env", preload, QUORATE_KV_CTL_BINARY, "members", "--at",
                            "v6.3.test:" + port});
-    BOOST_TEST(e.says("v6.3.test:" + port + " is not there"), e.text);
+    BOOST_TEST(e.says("v6.3.test:" + port + " refuses the connection"), e.text);
 }
 
 // Whoever reads "in time" would wait longer the next time.

@@ -122,7 +122,7 @@ bool replace_and_grow(cluster& c, writer& w) {
     auto const shown = ctl(c, {"members"});
     for (std::size_t id = 1; id <= 5; ++id)
         BOOST_TEST(shown.says(c.peer_address(id) + "  voter"), shown.text);
-    BOOST_TEST(shown.says("decides: majority of (1,2,3,4,5)"), shown.text);
+    BOOST_TEST(shown.says("quorum system: majority of (1,2,3,4,5)"), shown.text);
     BOOST_TEST(!shown.says("DOES NOT ANSWER"), shown.text);
     if (c.field(1, "term") != term) return false;
     BOOST_TEST(w.lines("unknown ") == 0U);
@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_CASE(two_regions_survive_a_node_of_each_and_stall_without_one_of
     cluster c{5};
     c.start_all();
     check_done(c, {"system", "2 of (2 of (1,2,3), 1 of (4,5))"}, "2 of (2 of (1, 2, 3)");
-    check_done(c, {"members"}, "decides: 2 of (2 of (1, 2, 3), 1 of (4, 5))");
+    check_done(c, {"members"}, "quorum system: 2 of (2 of (1, 2, 3), 1 of (4, 5))");
     c[3].kill();
     c[4].kill();
     BOOST_TEST(eventually([&] { return writes(c, "a node of each is gone"); }), c.logs());
@@ -186,13 +186,13 @@ BOOST_AUTO_TEST_CASE(a_plan_changes_nothing_and_a_follower_names_the_leader) {
                "step 2 of 2: majority of {1, 2, 3, 4}");
     check_done(c, {"plan", "replace", "3", c.peer_address(3)}, "vacant {3}");
     check_fails(c, 1, {"plan", "zone", "east", "1,44", "demote", "3"},
-                "zone 'east': node 44 is no member");
+                "zone 'east': node 44 is not a member");
     BOOST_TEST(configured_at(c) == before);
     auto const follower = leader % 3 + 1;
     auto const said = c.connect(follower).call({"CLUSTER.REMOVE", "3"});
     BOOST_REQUIRE(said);
     BOOST_TEST(said->text == "NOTLEADER node " + std::to_string(leader) +
-                                 " leads: ask its server, at its --client "
+                                 " is the leader: send the request to its --client "
                                  "(its --peer is " +
                                  c.peer_address(leader) + ")");
     // Asks for nothing.
@@ -204,7 +204,7 @@ BOOST_AUTO_TEST_CASE(a_plan_changes_nothing_and_a_follower_names_the_leader) {
     auto const e = run(c, {QUORATE_KV_CTL_BINARY, "--at", c.client_address(follower), "--wait", "1",
                            "remove", "3"});
     BOOST_TEST(e.code == 1);
-    BOOST_TEST(e.says("node " + std::to_string(leader) + " leads"), e.text);
+    BOOST_TEST(e.says("node " + std::to_string(leader) + " is the leader"), e.text);
     BOOST_TEST(configured_at(c) == before);
 }
 
@@ -214,7 +214,7 @@ BOOST_AUTO_TEST_CASE(whether_a_node_that_does_not_answer_takes_over_is_not_known
     auto const gone = c.leader() % 3 + 1;
     c[gone].kill();
     check_fails(c, 3, {"transfer", std::to_string(gone)},
-                "whether node " + std::to_string(gone) + " takes over");
+                "whether node " + std::to_string(gone) + " becomes the leader");
     check_done(c, {"members"}, "majority of (1,2,3)");
 }
 
@@ -223,17 +223,17 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_done_is_refused_in_one_line) {
     c.start_all();
     check_fails(c, 2, {"add", "4"}, "an address is missing; usage: ADD id host:port");
     check_fails(c, 2, {"grow"}, "unknown command 'grow'");
-    check_fails(c, 1, {"remove", "7"}, "node 7 is no member");
+    check_fails(c, 1, {"remove", "7"}, "node 7 is not a member");
     check_fails(c, 2, {"address", "3", "x y,votes=no,lag=77:1"},
-                "'x y,votes=no,lag=77:1' is no address");
+                "'x y,votes=no,lag=77:1' is not a valid address");
     // A client that waits for less time than the server does hears why, too.
     check_fails(c, 1, {"--wait", "3", "add", "4", c.peer_address(4)},
-                "nobody answers as node 4 at " + c.peer_address(4) + "; see that it runs there");
+                "nobody answers as node 4 at " + c.peer_address(4) + "; check that it runs there");
     check_fails(c, 1, {"add", "4", c.client_address(1)},
                 "the address of its --peer, not of its --client");
     check_fails(c, 2, {"system", "1 off (1,2,3)"}, "1:3: expected \"of\"");
     check_fails(c, 1, {"system", "1 of (1,2,3)"}, "and they share no node");
-    check_fails(c, 1, {"transfer", "9"}, "node 9 does not vote");
+    check_fails(c, 1, {"transfer", "9"}, "node 9 is not a voter");
     auto const none = run(c, {QUORATE_KV_CTL_BINARY, "remove", "3"});
     BOOST_TEST(none.code == 2);
     BOOST_TEST(none.says("--at is needed"), none.text);
@@ -256,11 +256,11 @@ BOOST_AUTO_TEST_CASE(a_store_that_answers_keeps_its_seat_and_one_that_is_there_i
     auto const before = configured_at(c);
     auto const at = c.peer_address(follower);
     check_fails(c, 1, {"--wait", "3", "replace", id, at, "store", std::string(32, '7')},
-                "so it keeps its seat");
+                "so it was not replaced");
     check_fails(c, 1, {"replace", id, at, "store", c.field(c.leader(), "store")},
-                " is that of node ");
+                " belongs to node ");
     check_done(c, {"replace", id, at},
-               "node " + id + " is there already, with store " + c.field(follower, "store"));
+               "node " + id + " is a member already, with store " + c.field(follower, "store"));
     BOOST_TEST(configured_at(c) == before);
 }
 
@@ -329,7 +329,7 @@ BOOST_AUTO_TEST_CASE(one_survivor_of_three_goes_on_alone_and_old_members_are_ref
     c.start(2);
     BOOST_TEST(eventually([&] { return c.leader() == 2; }), c.logs());
     BOOST_TEST(c.connect(2).call({"GET", "k"})->text == "v");
-    check_done(c, {"members"}, "decides: majority of (2)");
+    check_done(c, {"members"}, "quorum system: majority of (2)");
     c.start(3);  // it has forgotten nothing, and belongs to the old cluster
     BOOST_TEST(eventually([&] {
                    auto const note = c.field(3, "note");

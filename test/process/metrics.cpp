@@ -104,7 +104,7 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
         run(c, {QUORATE_KV_CTL_BINARY, "--at", c.client_address(1) + ",127.0.0.1:1", "top"});
     BOOST_TEST(top.code == 0);
     BOOST_TEST(top.says("\n 1  leader    0"), top.text);
-    BOOST_TEST(top.says("127.0.0.1:1 is not there"), top.text);
+    BOOST_TEST(top.says("127.0.0.1:1 refuses the connection"), top.text);
 }
 
 BOOST_AUTO_TEST_CASE(strangers_at_the_port_for_monitors_get_little) {

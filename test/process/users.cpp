@@ -118,7 +118,7 @@ BOOST_AUTO_TEST_CASE(a_user_may_do_what_its_right_says) {
     BOOST_TEST(members.code == 0, members.text);
     auto const refused =
         run(g.nodes, {QUORATE_KV_CTL_BINARY, "members", "--at", g.nodes.client_address(1)});
-    BOOST_TEST(refused.says("wants a password"), refused.text);
+    BOOST_TEST(refused.says("needs a password"), refused.text);
     if (!run(g.nodes, {"/usr/bin/env", "redis-cli", "--version"}).says("redis-cli")) return;
     auto const cli = run(g.nodes, {"/usr/bin/env", "REDISCLI_AUTH=of eye", "redis-cli", "-p",
                                    g.port(), "--user", "eye", "GET", "k"});
@@ -257,7 +257,7 @@ BOOST_AUTO_TEST_CASE(a_password_is_its_line_however_that_was_saved) {
             c,
             {"/bin/sh", "-c", "printf '" + input + "' | '" QUORATE_KV_CTL_BINARY "' user me read"});
         BOOST_TEST(refused.code == 2, input);
-        BOOST_TEST(refused.says("a password has 1 to 511 bytes"), refused.text);
+        BOOST_TEST(refused.says("a password must have 1 to 511 bytes"), refused.text);
     }
     auto const odd = run(
         c, {"/bin/sh", "-c", "printf 'a\\302\\240b' | '" QUORATE_KV_CTL_BINARY "' user me read"});

@@ -101,7 +101,7 @@ def stock_from_older_snapshot(trial: Trial, server: Server) -> None:
 
 def stock_from_backup(trial: Trial, server: Server) -> None:
     backup = shutil.copy(STORED / "stock.backup", trial.root)
-    trial.ctl("verify stock.backup", [1], 0, "whole")
+    trial.ctl("verify stock.backup", [1], 0, "intact")
     done = server.run(f"--restore {backup}")
     expect(done.returncode == 0, done)
     check_stock(server, snapshot=34)
@@ -149,7 +149,7 @@ def host_from_older_snapshot(trial: Trial, server: Server) -> None:
 
 def host_from_backup(trial: Trial, server: Server) -> None:
     backup = shutil.copytree(STORED / "host.backup", trial.root / "host.backup")
-    trial.ctl("verify host.backup", [1], 0, f"whole: {len(GROUPS)} groups")
+    trial.ctl("verify host.backup", [1], 0, f"intact: {len(GROUPS)} groups")
     server.start("--restore", str(backup))
     check_host(trial, server, snapshots={LARGE_GROUP: 8, SMALL_GROUP: 6})
 

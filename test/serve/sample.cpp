@@ -90,7 +90,8 @@ int main(int argc, char** argv) {
                  node.async_lead([&node](quorate::error_code ec, quorate::office) {
                      if (!ec) node.async_propose(tickets::note_leader{}, boost::asio::detached);
                  });
-             }});
+             },
+         .version = "1.4.2"});
 }
 
 #endif

@@ -32,7 +32,8 @@ MEMBERS = {
     # The contracts about who decides: the only ones that the protocol knows.
     "decisions": {"quorum_system", "quorum_kind", "term_policy"},
     "analysis": TO_ANALYSIS | {"membership/survival"},
-    "status": {"node/status", "node/program_version", "hosting/status", "hosting/log_figures", "hosting/preferred_leader"},
+    "status": {"node/status", "node/program_version", "hosting/status", "hosting/log_figures",
+               "hosting/preferred_leader"},
     # What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
     "node values": {"node/announced_address", "node/blocking_executor", "node/check_contracts",
                     "node/check_policies", "node/changes", "node/default_parts",

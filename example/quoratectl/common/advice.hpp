@@ -79,8 +79,8 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
                  (service::same_word(word(2), "ZONES") || service::same_word(word(2), "ZONE")))
             r.survive_zones = static_cast<std::size_t>(count);
         else
-            return analysis::bad_input("wrong words from " + service::in_quotes(word(0)) +
-                                       " on; it is " + std::string{advise_words});
+            return analysis::bad_input("invalid arguments at " + service::in_quotes(word(0)) +
+                                       "; usage: " + std::string{advise_words});
         i += 3;
     }
     if (r.survive_zones.value_or(0) != 0 && r.zones.empty())
@@ -111,14 +111,14 @@ inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_mem
     for (auto const& [name, ids] : r.zones)
         for (auto const id : ids) {
             auto const at = d.position_of(id);
-            if (at == voters.size()) return wrong(id, " is no voter: leave it out of its ZONE");
+            if (at == voters.size()) return wrong(id, " is not a voter: leave it out of its ZONE");
             if (!d.nodes[at].zone.empty())
                 return wrong(id, " is named twice: leave it in one ZONE");
             d.nodes[at].zone = name;
         }
     for (auto const id : r.clients) {
         auto const at = d.position_of(id);
-        if (at == voters.size()) return wrong(id, " is no voter: leave it out of CLIENTS");
+        if (at == voters.size()) return wrong(id, " is not a voter: leave it out of CLIENTS");
         d.nodes[at].clients = 1;
     }
     for (auto const& from : voters) {
@@ -130,7 +130,7 @@ inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_mem
                     analysis::fault::unreachable,
                     "no round trip is known between the nodes " + std::to_string(from.id.value) +
                         " and " + std::to_string(to.id.value) +
-                        ": both must run, on Linux, and --at must have the server of one of them"};
+                        ": both must run, on Linux, and --at must list one of them"};
             row.push_back(*time);
         }
     }
@@ -151,8 +151,8 @@ inline std::string commands_for(analysis::advice const& a, std::vector<seen_memb
         if (!are_in_order && voters[l.node].priority != l.priority)
             out += "  priority " + std::to_string(voters[l.node].id.value) + " " +
                    std::to_string(l.priority) + "\n";
-    return out.empty() ? "Nothing is to be done.\n"
-                       : "To follow this advice, tell " + program + ":\n" + out;
+    return out.empty() ? "No change is needed.\n"
+                       : "To follow this advice, run these commands of " + program + ":\n" + out;
 }
 
 inline void print_round_trips(std::ostream& out, analysis::deployment const& d) {

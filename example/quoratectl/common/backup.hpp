@@ -148,7 +148,7 @@ backup_result verify(std::string const& name, Source& from) {
     quorate::work_progress progress;
     service::progress_line const line{progress};
     if (auto f = quorate::backups::read_all(from, progress)) return {"", f};
-    return {name + ": whole: " + backup_text(from.head(), from.id()), {}};
+    return {name + ": the backup is intact: " + backup_text(from.head(), from.id()), {}};
 }
 inline backup_result verify_backup(std::string const& path) {
     if (auto pipe = service::piped_backup(path)) return verify(path, *pipe);

@@ -44,15 +44,15 @@ inline std::string refuse_file(std::string const& path) {
     if (is_standard_output(path))
         return ::isatty(STDOUT_FILENO) == 0
                    ? ""
-                   : "the backup would go to your terminal: name a file, or a program behind a |";
+                   : "the backup would go to your terminal: name a file, or pipe it to a program";
     auto const above = fs::path{path}.parent_path();
     if (fs::is_directory(there) || path.ends_with('/'))
         return path + " is a directory: name a file in it";
     if (fs::is_regular_file(there)) return path + ": exists already; name a new file";
     if (fs::exists(there))
-        return path + " is no file: name a new one, or - for the standard output";
+        return path + " is not a regular file: name a new one, or - for the standard output";
     if (!above.empty() && !fs::is_directory(above, ignored))
-        return above.string() + " is no directory: make it first";
+        return above.string() + " is not a directory: create it first";
     return "";
 }
 

@@ -24,10 +24,13 @@ ending show_members(servers& all) {
     std::string why_no_leader;
     auto a = all.read([](auto const&) { return service::cluster_request{}; }, why_no_leader);
     if (!a.members) return {refused, "", std::move(a.text), std::move(a.fields)};
+    auto const* const asked = a.members->find(a.members->asked);
+    if (all.link().list && asked && asked->program_version.empty())
+        add_programs(*a.members, all.look(reach::all).servers);
     ending e{done, members_table(*a.members, all.link().texts.program), "", a.fields, true};
     if (why_no_leader.empty()) return e;
     e.code = refused;
-    e.error = "no leader was asked, so who answers and who lags is not known: " + why_no_leader;
+    e.error = "no leader was reached, so the members' health and lag are unknown: " + why_no_leader;
     return e;
 }
 
@@ -44,7 +47,7 @@ ending advise(options const& o, servers& all) {
     auto const a = all.at_leader(remember, reach::all);
     if (!a.members) return fail(refused, a.text);
     if (!a.members->change.empty())
-        return fail(refused, "a change of the members is under way: ask again when it has ended");
+        return fail(refused, "a membership change is in progress: try again when it is complete");
     std::vector<seen_member> members;
     for (auto const& m : a.members->members) {
         members.push_back({m.id, m.priority, {}});
@@ -57,9 +60,20 @@ ending advise(options const& o, servers& all) {
     return {.text = std::get<std::string>(std::move(text))};
 }
 
+/// A leader of an earlier release would report success although other members are newer.
+std::string check_programs_for_old_leader(servers& all) {
+    auto const seen = all.look(reach::all).servers;
+    auto const* const leader = leader_of(seen);
+    if (!leader || !leader->members || leader->program_version != service::unreported_version)
+        return "";
+    auto view = *leader->members;
+    add_programs(view, seen);
+    return service::why_not_upgradable(view.members);
+}
+
 ending run_file_command(options const& o, servers& all) {
     if (o.words.size() != 2)
-        return fail(wrong_arguments, "name the file of the backup, and no more");
+        return fail(wrong_arguments, o.words[0] + " takes one argument: the backup's file");
     auto [text, bad] = o.is_command("verify") ? verify_backup(o.words[1])
                                               : take_backup(all, o.words[1], o.rate << 20U);
     if (bad) return fail(refused, std::move(bad.text));
@@ -74,7 +88,7 @@ ending run_command(options const& o, server_link const& link) {
     if (o.is_command("advise")) return advise(o, all);
     if (o.is_command("top"))
         return o.words.size() == 1 ? top(all, o.once || o.json)
-                                   : fail(wrong_arguments, "top takes no more words");
+                                   : fail(wrong_arguments, "top takes no arguments");
     service::cluster_parser parser{o.words, link.texts.hints};
     auto const parsed = parser.parse();
     if (auto const* error = std::get_if<std::string>(&parsed))
@@ -82,6 +96,9 @@ ending run_command(options const& o, server_link const& link) {
                     *error + (parser.met_unknown_command() ? "; --help lists them" : ""));
     auto const& request = std::get<service::cluster_request>(parsed);
     if (request.verb == service::cluster_verb::members) return show_members(all);
+    if (request.verb == service::cluster_verb::upgrade && !request.force)
+        if (auto why = check_programs_for_old_leader(all); !why.empty())
+            return fail(refused, std::move(why));
     auto const make = [&](auto const& seen) { return with_store(request, seen); };
     std::string why_no_leader;
     return ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));

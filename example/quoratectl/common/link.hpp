@@ -27,9 +27,10 @@ using json_fields = std::function<void(service::json_writer&)>;
 
 /// Why no server was seen at an address.
 struct absence {
-    std::string text;        ///< begins with the address
-    bool is_denied = false;  ///< it refused the credentials, so asking again is of no use
-    bool is_host = false;    ///< it is a host of many groups, and no group was named
+    std::string text;          ///< begins with the address
+    bool is_denied = false;    ///< it refused the credentials, so asking again is of no use
+    bool is_host = false;      ///< it is a host of many groups, and no group was named
+    bool lacks_group = false;  ///< it is a host without a replica of the group that was named
 };
 using sighting = std::variant<seen_server, absence>;
 
@@ -74,7 +75,7 @@ struct top_column {
 struct tool_texts {
     std::string program;
     std::string no_server;       ///< follows the reasons why no address has answered
-    std::string leader_unseen;   ///< follows "node 2 leads, says node 1"
+    std::string leader_unseen;   ///< follows "node 1 reports that node 2 is the leader"
     std::string no_cluster;      ///< all servers wait to become members
     std::string second_cluster;  ///< what to do about a server of another cluster
     service::admin_hints hints{};
@@ -94,6 +95,8 @@ struct server_link {
         ask;
     /// Asks for the backup with this key (INDEX-TIME) if it is still held, or else for a new one.
     std::function<backup_offer(seen_server const&, std::string const& resume_key)> open_backup;
+    /// The IDs of the servers to which a load balancer at this address leads. May be empty.
+    std::function<std::vector<quorate::node_id>(service::server_address const&)> list{};
 };
 
 /// A server answers a request for a backup or a snapshot when its state is saved, which takes

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/text/escape.hpp>
 #include <string>
 #include <vector>
@@ -47,7 +48,8 @@ inline std::string lag_text(service::member_view const& m) {
 
 inline std::string reachability_text(service::member_view const& m, quorate::node_id asked) {
     if (m.answers == quorate::reachability::unknown) return m.id == asked ? "was asked" : "?";
-    if (m.answers == quorate::reachability::no) return "DOES NOT ANSWER";
+    if (m.answers == quorate::reachability::no)
+        return "DOES NOT ANSWER: down, or refused as incompatible (see its log)";
     if (m.waits_for_snapshot) return "answers, waits for a snapshot";
     if (!m.snapshot_percent) return "answers";
     return "answers, has " + std::to_string(*m.snapshot_percent) + " % of a snapshot";
@@ -56,13 +58,26 @@ inline std::string reachability_text(service::member_view const& m, quorate::nod
 inline std::string state_text(service::member_view const& m, service::cluster_view const& v,
                               std::string const& program) {
     if (m.other_store)
-        return "ANOTHER STORE " + quorate::to_text(*m.other_store).substr(0, 8) +
-               "... answers there: wiped? then: " + program + " replace " +
+        return "ANOTHER DATA DIRECTORY (" + quorate::to_text(*m.other_store).substr(0, 8) +
+               "...) uses this ID; if its disk was wiped, run: " + program + " replace " +
                std::to_string(m.id.value) + " " + m.address;
     if (m.id == v.leader) return "leads";
     return reachability_text(m, v.asked) +
-           (m.repairs ? ", REPAIRS ITS LOG: no vote until it is whole" : "") +
+           (m.repairs ? ", REPAIRS ITS LOG: cannot vote until that is complete" : "") +
            (m.refuses ? ", REFUSES ENTRIES: see doc/repair.md" : "");
+}
+
+/// The level in use, and a line for each program that members run. Empty if the server reports
+/// neither.
+inline std::string programs_text(service::cluster_view const& v) {
+    if (v.level == 0 &&
+        std::ranges::none_of(v.members, [](auto const& m) { return m.level_known.has_value(); }))
+        return "";
+    auto out = "\nlevel in use: " + quorate::announcements::level_text(v.level) + "\n";
+    for (auto const& p : service::programs_of(v.members))
+        out += p.nodes + ": " + service::terminal_text(p.program) +
+               (p.is_old ? "; OLD PROGRAM\n" : "\n");
+    return out;
 }
 
 /// `program` is the name of the tool, for the commands that the table suggests.
@@ -71,11 +86,12 @@ inline std::string members_table(service::cluster_view const& v, std::string con
     for (auto const& m : v.members)
         rows.push_back({std::to_string(m.id.value), m.address, m.votes ? "voter" : "learner",
                         lag_text(m), std::to_string(m.priority), state_text(m, v, program)});
-    auto out = "decides: " + service::terminal_text(v.system) + "  (configuration " +
+    auto out = "quorum system: " + service::terminal_text(v.system) + "  (configuration " +
                std::to_string(v.at.index.value) + (v.committed ? "" : ", not committed") +
                ", commit index " + std::to_string(v.commit.value) + ")\n";
-    if (!v.change.empty()) out += "under way: " + service::terminal_text(v.change) + "\n";
-    return out + aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
+    if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
+    out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
+    return out + programs_text(v);
 }
 
 }  // namespace quoratectl

@@ -39,6 +39,9 @@ struct seen_server {
     std::map<std::uint64_t, std::int64_t> round_trips_us{};  ///< by the id of the other node
     std::optional<service::cluster_view> members{};
     std::string metrics{};  ///< in the text format of Prometheus
+    std::string program_version{};
+    std::string why_unfit{};  ///< why its vote and its log must not be counted on; usually empty
+    std::uint64_t applied = 0;
 
     bool leads() const { return role == "leader"; }
     bool runs() const { return state == "running"; }

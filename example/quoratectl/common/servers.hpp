@@ -51,6 +51,7 @@ public:
         auto round = book_.given();
         for (int i = 0; i < rounds_max && !round.empty(); ++i) {
             look_at(round, closely, all);
+            if (i == 0) look_behind_balancers(closely, all);
             asked.insert(asked.end(), round.begin(), round.end());
             if (wanted == reach::given || !all.conflict.empty()) break;
             round = next_round(wanted, all, asked);
@@ -122,15 +123,47 @@ private:
         if (auto const* const leader = leader_of(all.servers)) learn_from(*leader, true);
     }
 
+    /// Also asks the other servers to which the given addresses lead.
+    void look_behind_balancers(bool closely, sight& all) {
+        if (!link_.list || !all.conflict.empty()) return;
+        std::vector<service::server_address> round;
+        for (auto const& first : all.servers) {
+            if (has_own_address(first, all)) continue;
+            for (auto const id : link_.list(first.at))
+                if (std::ranges::count(all.servers, id, &seen_server::id) == 0 &&
+                    std::ranges::count(round, id, &service::server_address::pinned) == 0)
+                    round.push_back({first.at.text, {}, id});
+        }
+        if (round.empty()) return;
+        // At the same time, requests would disturb each other's turns at the balancer.
+        for (auto const& at : round) look_at({at}, closely, all);
+        std::ranges::stable_sort(all.servers, {}, &seen_server::id);
+    }
+    /// Whether the members know the address as that of this server alone.
+    static bool has_own_address(seen_server const& server, sight const& all) {
+        bool is_own = false;
+        for (auto const& s : all.servers) {
+            if (!s.members) continue;
+            for (auto const& m : s.members->members) {
+                if (m.admin_address != server.at.text) continue;
+                if (m.id != server.id) return false;
+                is_own = true;
+            }
+        }
+        return is_own;
+    }
+
     void record(service::server_address const& at, sighting found, sight& all) {
         auto const prefix = at.is_learned() ? node_name(at.node) + ": " : "";
         if (auto const* const absent = std::get_if<absence>(&found)) {
+            if (absent->lacks_group && at.pinned) return;
             all.missing.push_back(prefix + service::terminal_text(absent->text));
             if (absent->is_denied) all.denied.push_back(at);
             return;
         }
         auto& server = std::get<seen_server>(found);
         server.at = at;
+        server.at.pinned = server.id;
         auto const check = book_.check(at, server.id, server.cluster);
         if (check == service::server_check::accepted) {
             if (server.cluster && first_member_.empty()) first_member_ = at.text;
@@ -144,9 +177,9 @@ private:
         all.missing.push_back(prefix + at.text + what);
         if (at.is_learned() || !all.conflict.empty()) return;
         all.conflict = at.text == first_member_
-                           ? at.text + " belongs to another cluster than a moment ago"
+                           ? at.text + " leads to servers of different clusters"
                            : first_member_ + " and " + at.text +
-                                 " belong to different clusters: ask them one by one. " +
+                                 " belong to different clusters: put only one cluster in --at. " +
                                  link_.texts.second_cluster;
     }
 
@@ -188,17 +221,18 @@ private:
         if (seen.servers.empty()) return missing + (is_locked_out(seen) ? "" : texts.no_server);
         if (!missing.empty()) missing.insert(0, "; ");
         if (auto const* const s = witness_of(seen.servers))
-            return node_name(s->leader) + " leads, says " + node_name(s->id) + texts.leader_unseen +
-                   missing;
+            return node_name(s->id) + " reports that " + node_name(s->leader) + " is the leader" +
+                   texts.leader_unseen + missing;
         std::string notes;
         for (auto const& s : seen.servers)
             if (!s.note.empty())
-                notes += "\n  " + node_name(s.id) + " says: " + service::terminal_text(s.note);
+                notes += "\n  " + node_name(s.id) + " reports: " + service::terminal_text(s.note);
         if (std::ranges::all_of(seen.servers, &seen_server::waits))
             return texts.no_cluster + missing + notes;
-        return "no leader is known to " + std::to_string(seen.servers.size()) +
-               " of these servers; a quorum of the members must run, and reach each other" +
-               missing + notes;
+        return "no leader is known to the servers that respond (" +
+               std::to_string(seen.servers.size()) +
+               "); a quorum of the members must be running and able to reach each other" + missing +
+               notes;
     }
 
     server_link const& link_;
@@ -221,6 +255,16 @@ inline service::cluster_request with_store(service::cluster_request r,
         break;
     }
     return r;
+}
+
+/// Adds the programs of the members that were seen. A leader of an earlier release knows none.
+inline void add_programs(service::cluster_view& view, std::vector<seen_server> const& seen) {
+    for (auto& m : view.members) {
+        auto const s = std::ranges::find(seen, m.id, &seen_server::id);
+        if (s == seen.end() || !s->members) continue;
+        m.program_version = s->program_version;
+        m.level_known = s->members->level_known;
+    }
 }
 
 }  // namespace quoratectl

@@ -34,7 +34,7 @@ inline ending top(servers& all, bool once) {
     }
     terminal const screen;
     auto const show = [&](moment const& now, moment const& old) {
-        terminal::show(top_table(now, old, columns) + "\nq ends it\n");
+        terminal::show(top_table(now, old, columns) + "\npress q to quit\n");
     };
     show(before, {});
     while (terminal::wait(before.when + each)) {

@@ -48,7 +48,7 @@ struct moment {
 /// this tool and yet not reach its leader.
 inline std::string top_role(service::member_view const& m, seen_server const* server) {
     if (server && !server->runs()) return server->state;
-    if (m.answers == quorate::reachability::no) return "SILENT";
+    if (m.answers == quorate::reachability::no) return "DOWN";
     if (!server) return m.answers == quorate::reachability::yes ? "answers" : "?";
     if (server->role == "pre_candidate") return "candidate";
     return server->role == "follower" && !m.votes ? "learner" : server->role;
@@ -75,11 +75,13 @@ inline std::string top_notes(moment const& now) {
         auto const add = [&](std::string const& text) {
             out += node_name(s.id) + ": " + service::terminal_text(text) + "\n";
         };
-        if (!s.stalled.empty()) add("its " + s.stalled + " stands still");
+        if (!s.stalled.empty())
+            add(s.stalled == "machine" ? "its state machine is stalled"
+                                       : "its " + s.stalled + " is stalled");
         if (s.behind) add("it is far behind in applying the log");
         for (auto const& text : s.warnings) add(text);
         if (now.numbers.at(s.id.value).value("quorate_repairs") != 0)
-            add("it has lost a part of its log, and has no vote until it is back");
+            add("it is repairing its log, and cannot vote until that is complete");
         if (!s.runs()) add(s.note);
         else if (!s.leader) add("it knows no leader; " + s.note);
     }
@@ -111,7 +113,7 @@ inline std::string top_table(moment const& now, moment const& before,
     }
     return (guide->leader ? node_name(guide->leader) : "nobody") + " leads in term " +
            std::to_string(guide->term) +
-           "; decides: " + service::terminal_text(guide->members->system) + "\n\n" +
+           "; quorum system: " + service::terminal_text(guide->members->system) + "\n\n" +
            aligned(rows, [](std::size_t i) { return i != 1; }) + top_notes(now);
 }
 

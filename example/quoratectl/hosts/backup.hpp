@@ -121,7 +121,8 @@ inline ending verify_directory(std::string const& directory) {
         failed.write(out.field("groups", count), "failed");
     };
     if (failed.empty())
-        return {.text = directory + ": whole: " + contents_text(listed), .fields = fields};
+        return {.text = directory + ": the backup is intact: " + contents_text(listed),
+                .fields = fields};
     return {exit_code::refused, "", directory + ": these groups are damaged:" + failed.lines(),
             fields};
 }

@@ -29,7 +29,7 @@ namespace quoratectl {
 inline bool is_at_a_host(options const& o, credentials const& own) {
     for (auto const& at : o.at) {
         auto const a = admin_client{own, {at}, std::chrono::seconds{2}}.get("/v1/status");
-        if (a.status == 200) return is_host_status(a.value);
+        if (a.status == 200) return read_host_status(a.tokens).has_value();
     }
     return false;
 }
@@ -76,7 +76,7 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
 inline std::string locate_group(options& o, credentials& own) {
     auto const lacks_it = [&](std::string const& at) {
         auto const a = admin_client{own, {at}, std::chrono::seconds{2}}.get("/v1/status");
-        return a.status == 0 || text_in(a.value, "error") == "wrong_group";
+        return a.status == 0 || a.fields.error == "wrong_group";
     };
     if (!std::ranges::all_of(o.at, lacks_it)) return "";
     auto of_hosts = own;

@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/service/client/address_book.hpp>
-#include <quorate/service/json/writer.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -18,49 +17,50 @@
 namespace quoratectl {
 
 /// GET /v1/status. Nothing if this is not the status of a host.
-inline std::optional<seen_host> read_host(json::value const& v) {
-    auto const number = [&](char const* name) { return number_in(v, name).value_or(0); };
-    seen_host h{.id = {number("id")},
-                .name = text_in(v, "name"),
-                .address = text_in(v, "address"),
-                .state = text_in(v, "state"),
-                .version = text_in(v, "version"),
-                .groups = number("groups"),
-                .groups_max = number_in(v, "groups_max").value_or(UINT64_MAX),
-                .is_full = flag_in(v, "full"),
-                .leading = number("leading"),
-                .resting = number("resting")};
-    for (auto const* const name : {"stopped", "orphans", "stalled", "leaderless", "degraded"})
-        h.in_trouble += number(name);
-    for (auto const& l : array_in(v, "links"))
-        if (node_id const id{number_in(l, "id").value_or(0)})
-            h.links.push_back(
-                {id, flag_in(l, "up"), text_in(l, "admin_address"), text_in(l, "address")});
-    if (!is_host_status(v) || !h.id) return std::nullopt;
+inline std::optional<seen_host> read_host(json_tokens body) {
+    auto const m = read_host_status(body);
+    if (!m) return std::nullopt;
+    seen_host h{.id = {m->id},
+                .name = m->name,
+                .address = m->address.value_or(""),
+                .state = m->state,
+                .version = m->version,
+                .groups = m->groups,
+                .groups_max = m->groups_max,
+                .is_full = m->full,
+                .leading = m->leading,
+                .resting = m->resting,
+                .in_trouble = m->stopped + m->orphans + m->stalled + m->leaderless + m->degraded,
+                .program_version = m->program_version.value_or(service::unreported_version),
+                .why_not_ready = m->why_not_ready.value_or("")};
+    for (auto const& l : m->links)
+        if (l.id != 0)
+            h.links.push_back({{l.id}, l.up, l.admin_address.value_or(""), l.address.value_or("")});
     return h;
 }
 
-inline seen_replica read_replica(json::value const& v, node_id host) {
-    auto const number = [&](char const* name) { return number_in(v, name).value_or(0); };
+inline seen_replica read_replica(messages::replica const& m, node_id host) {
     seen_replica r{.host = host,
-                   .cluster = parse_uuid<quorate::cluster_id>(text_in(v, "cluster")),
-                   .state = text_in(v, "state"),
-                   .leads = text_in(v, "role") == "leader",
-                   .term = number("term"),
-                   .leader = {number("leader")},
-                   .is_resting = flag_in(v, "resting"),
-                   .is_changing = flag_in(v, "changing"),
-                   .commit = number("commit"),
-                   .level = static_cast<std::uint32_t>(number("level")),
-                   .level_known = static_cast<std::uint32_t>(number("level_known")),
-                   .trouble = text_in(v, "trouble"),
-                   .text = text_in(v, "text")};
-    for (auto const& m : array_in(v, "members")) {
-        r.members.push_back({number_in(m, "id").value_or(0)});
-        r.addresses[r.members.back()] = text_in(m, "address");
-        if (!flag_in(m, "votes")) r.learners.push_back(r.members.back());
-        if (auto const priority = number_in(m, "priority").value_or(0))
-            r.priorities[r.members.back()] = priority;
+                   .cluster = parse_uuid<quorate::cluster_id>(m.cluster.value_or("")),
+                   .state = m.state.value_or(""),
+                   .leads = m.role == "leader",
+                   .term = m.term.value_or(0),
+                   .leader = {m.leader.value_or(0)},
+                   .is_resting = m.resting.value_or(false),
+                   .is_changing = m.changing.value_or(false),
+                   .commit = m.commit.value_or(0),
+                   .level = m.level.value_or(0),
+                   .level_known = m.level_known.value_or(0),
+                   .trouble = m.trouble.value_or(""),
+                   .text = m.text.value_or(""),
+                   .applied = m.applied.value_or(0),
+                   .system = m.system.value_or("")};
+    if (!m.members) return r;
+    for (auto const& each : *m.members) {
+        auto const id = r.members.emplace_back(node_id{each.id});
+        r.addresses[id] = each.address;
+        if (!each.votes.value_or(false)) r.learners.push_back(id);
+        if (each.priority != 0) r.priorities[id] = each.priority;
     }
     return r;
 }
@@ -72,11 +72,12 @@ struct replica_page {
 };
 
 /// GET /v1/groups. Nothing unless the groups ascend from `first`, so that paging always ends.
-inline std::optional<replica_page> read_page(json::value const& v, node_id host, group_id first) {
-    if (!field_of(v, "groups").is_array()) return std::nullopt;
-    replica_page page{.last = {first.value - 1}, .has_more = !field_of(v, "next").is_null()};
-    for (auto const& each : array_in(v, "groups")) {
-        group_id const group{number_in(each, "group").value_or(0)};
+inline std::optional<replica_page> read_page(json_tokens body, node_id host, group_id first) {
+    auto const m = read_response<messages::replica_page>(body);
+    if (!m || !m->groups) return std::nullopt;
+    replica_page page{.last = {first.value - 1}, .has_more = m->next.has_value()};
+    for (auto const& each : *m->groups) {
+        group_id const group{each.group};
         if (group <= page.last || group.value > group_number_max) return std::nullopt;
         page.replicas.emplace_back(group, read_replica(each, host));
         page.last = group;
@@ -97,24 +98,18 @@ inline char const* path_of(step_kind kind) {
 
 /// Precondition: the step was planned from `seen`.
 inline std::string body_of(step const& s, survey const& seen, bool is_dry_run) {
-    service::json_writer out;
-    out.begin_object();
+    messages::request m;
     if (s.kind == step_kind::create) {
-        out.key("members").begin_array();
-        for (auto const id : s.to) {
-            out.begin_object().field("id", id.value);
-            out.field("address", seen.hosts.at(id).address).end_object();
-        }
-        out.end_array();
-    } else if (s.kind == step_kind::move) {
-        out.field("id", s.from.value).field("to", s.to.front().value);
-        out.field("address", seen.hosts.at(s.to.front()).address);
-    } else if (s.kind == step_kind::address) {
-        out.field("id", s.to.front().value).field("address", seen.hosts.at(s.to.front()).address);
+        auto& members = m.members.emplace();
+        for (auto const id : s.to) members.push_back({id.value, seen.hosts.at(id).address, 0});
+    } else if (s.kind == step_kind::move || s.kind == step_kind::address) {
+        m.id = (s.kind == step_kind::move ? s.from : s.to.front()).value;
+        if (s.kind == step_kind::move) m.to = s.to.front().value;
+        m.address = seen.hosts.at(s.to.front()).address;
     }
-    if (s.force) out.field("force", true);
-    if (is_dry_run) out.field("plan", true);
-    return out.end_object().take();
+    if (s.force) m.force = true;
+    if (is_dry_run) m.plan = true;
+    return body_of(m);
 }
 
 }  // namespace quoratectl

@@ -49,8 +49,12 @@ public:
             listed.insert(s.group);
             auto* const e = reopen(s.group);
             if (!e) continue;
-            if (e->has_succeeded) e->why = "its step has succeeded, but the hosts do not show that";
-            else if (e->why.empty()) e->why = "it was not tried, because nothing else succeeded";
+            if (e->has_succeeded)
+                e->why =
+                    "the change succeeded, but the hosts do not report it yet; repeat the command";
+            else if (e->why.empty())
+                e->why =
+                    "it was not tried, because no other group made progress; repeat the command";
             if (!s.to.empty()) placed_[s.group] = s.to;
             e->last = s;
             steps.push_back(std::move(s));

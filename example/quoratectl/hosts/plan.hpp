@@ -9,6 +9,7 @@
 #include <map>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <string>
 #include <utility>
@@ -35,6 +36,7 @@ struct step {
     std::string hint{};                             ///< is appended to the reason if the step fails
     /// For `drop`: the hosts whose replicas are outdated, with their commit indexes.
     std::map<node_id, std::uint64_t> outdated{};
+    std::string enables{};  ///< for `upgrade`, in words
     friend bool operator==(step const&, step const&) = default;
 };
 
@@ -137,6 +139,9 @@ private:
     }
     obstacle check_request() const {
         if (request_.force) return {};
+        if (is(host_verb::upgrade))
+            if (auto why = service::why_not_upgradable(programs_in(seen_), "host"); !why.empty())
+                return {{}, std::move(why), true};
         auto const lost = seen_.hosts.find(request_.from);
         if (is(host_verb::replace) && lost != seen_.hosts.end() && lost->second.groups != 0)
             return {{}, host_name(request_.from) + " runs and has replicas: use 'drain'", true};
@@ -155,7 +160,7 @@ private:
         if (!deletes || request_.plan || request_.groups.count() == 1 || selected_ == 0) return {};
         return {{},
                 "this can delete the data of " + count_text(selected_) +
-                    " for ever, so nothing was done; check it with 'plan', then append 'force'",
+                    " permanently, so nothing was done; check it with 'plan', then append 'force'",
                 true};
     }
     /// A host with outdated replicas keeps dialing their former members, which then seem missing.
@@ -204,11 +209,12 @@ private:
     std::string why_unfit(node_id id) const {
         auto const& host = seen_.hosts.at(id);
         if (host.groups_max <= load_.at(id))
-            return host_name(id) + " is full: raise its groups_max";
+            return host_name(id) + " is full: raise its limit on groups (groups_max)";
         if (host.is_full)
             return host_name(id) + " is full: free disk space, or raise its live_bytes_max";
         if (service::is_dialable(host.address)) return "";
-        return host_name(id) + " has no address to dial: set its transport.advertise";
+        return host_name(id) +
+               " advertises no usable peer address: configure one (transport.advertise)";
     }
     /// The hosts that the request names, or else all.
     std::vector<node_id> allowed_hosts() const {
@@ -390,8 +396,9 @@ private:
     void update_address(group_id g, seen_replica const& guide) {
         auto const id = request_.hosts.front();
         if (!service::is_dialable(seen_.hosts.at(id).address))
-            return refuse(g,
-                          host_name(id) + " has no address to dial: set its transport.advertise");
+            return refuse(
+                g, host_name(id) +
+                       " advertises no usable peer address: configure one (transport.advertise)");
         if (guide.members.empty()) return wait(g, "its members are unknown");
         plan_.steps.push_back({step_kind::address, g, {guide.host}, {}, {id}, request_.force});
     }
@@ -474,8 +481,12 @@ private:
                 return refuse(
                     g, hosts_name({std::min(guide.host, r.host), std::max(guide.host, r.host)}) +
                            " run different versions: update all hosts first");
-        if (quorate::levels::covers(guide.level, guide.level_known)) ++plan_.unchanged;
-        else plan_.steps.push_back({step_kind::upgrade, g, {guide.host}, {}, {}, request_.force});
+        if (quorate::levels::covers(guide.level, guide.level_known)) return void(++plan_.unchanged);
+        plan_.steps.push_back({.kind = step_kind::upgrade,
+                               .group = g,
+                               .at = {guide.host},
+                               .force = request_.force,
+                               .enables = service::enabled_text(guide.level, guide.level_known)});
     }
 
     /// Followers come first, in an order that spreads the work.

@@ -140,6 +140,7 @@ inline ending report_of(host_request const& r, run_result const& run) {
             (e.may_have_run ? unknown : failed).add(e.why, group);
         } else if (!r.plan) {
             ++done;
+            if (!e.last.enables.empty()) planned.add("enabled " + e.last.enables, group);
         } else if (!e.last.at.empty()) {
             planned.add(action_text(e.last), group);
             add_warnings(warnings, e.answer, group);

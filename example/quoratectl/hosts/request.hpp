@@ -147,7 +147,8 @@ public:
         if (request_.plan && only_lists) fail("this changes nothing, so there is nothing to plan");
         arguments(request_);
         request_.force = !only_lists && take("force");
-        if (at_ != words_.size()) fail(service::in_quotes(words_[at_]) + " is one word too many");
+        if (at_ != words_.size())
+            fail(service::in_quotes(words_[at_]) + " is an unexpected argument");
         if (std::ranges::count(request_.hosts, request_.from) != 0)
             fail(request_.verb == host_verb::replace
                      ? new_id_advice(std::to_string(request_.from.value))

@@ -85,8 +85,8 @@ private:
         auto const a = client.get("/v1/status");
         if (a.status == 0) round_.note_silence(host, client.complaint(a));
         if (a.status != 200) return {answer::kind::try_again, client.reason(a)};
-        if (number_in(a.value, "leader") ||
-            number_in(a.value, "commit").value_or(0) != s.outdated.at(host))
+        auto const now = read_response<messages::status>(a.tokens);
+        if (!now || now->leader || now->commit != s.outdated.at(host))
             return {answer::kind::try_again, host_name(host) + " has heard from a leader again"};
         s.force = true;
         return send_to(host, s.group, path_of(s.kind), body_of(s, round_.seen, false), false);
@@ -122,7 +122,7 @@ private:
         auto& client = client_for(host, s.group);
         auto const a = client.get("/v1/members");
         if (a.status == 0) round_.note_silence(host, client.complaint(a));
-        auto const view = a.status == 200 ? read_members(a.value) : std::nullopt;
+        auto const view = a.status == 200 ? read_members(a.tokens) : std::nullopt;
         if (!view) return {answer::kind::try_again, client.reason(a)};
         if (is_plain_majority(view->system)) return {answer::kind::done};
         return {answer::kind::refused,
@@ -140,13 +140,13 @@ private:
             auto& client = client_for(host, group);
             auto const a = client.post(path, body);
             if (a.status == 0) round_.note_silence(host, client.complaint(a));
-            auto const code = text_in(a.value, "error");
+            auto const code = a.fields.error;
             auto what = answer_of(client, a, is_dry_run).what;
             // Another change came first, or the replica has gone since the survey.
             if (what == answer::kind::refused && (a.status == 409 || code == "wrong_group"))
                 return {answer::kind::try_again, client.reason(a)};
-            if (what == answer::kind::done) return {what, text_in(a.value, "text")};
-            node_id const leader{number_in(a.value, "leader").value_or(0)};
+            if (what == answer::kind::done) return {what, a.text()};
+            node_id const leader{a.fields.leader.value_or(0)};
             bool const is_redirected = code == "not_leader" && round_.seen.hosts.contains(leader);
             if (what != answer::kind::try_again || tries == tries_max ||
                 !(is_redirected || code == "queue_full"))

@@ -41,6 +41,8 @@ struct seen_host {
     std::uint64_t resting = 0;
     std::uint64_t in_trouble = 0;
     std::vector<seen_link> links{};
+    std::string program_version{};
+    std::string why_not_ready{};
 };
 
 struct seen_replica {
@@ -61,6 +63,8 @@ struct seen_replica {
     std::string trouble{};                          ///< the name of a `quorate::trouble`, or empty
     std::string text{};                             ///< about the trouble
     std::map<node_id, std::string> addresses{};     ///< of the members
+    std::uint64_t applied = 0;
+    std::string system{};  ///< empty if its host is of an earlier release
 
     bool runs() const { return state == "running"; }
     /// It waits for its group to be created, or to admit it.
@@ -176,6 +180,15 @@ inline std::string missing_text(survey const& seen) {
     parts.reserve(seen.missing.size());
     for (auto const& m : seen.missing) parts.push_back(missing_text(m));
     return joined(parts, "; ");
+}
+
+/// The hosts with their programs' versions.
+inline std::vector<service::member_view> programs_in(survey const& seen) {
+    std::vector<service::member_view> all;
+    all.reserve(seen.hosts.size());
+    for (auto const& [id, h] : seen.hosts)
+        all.push_back({.id = id, .program_version = h.program_version});
+    return all;
 }
 
 /// Precondition: the group has a rival.

@@ -74,14 +74,15 @@ private:
     sighting ask(service::server_address const& at) {
         admin_client client{own_, at, status_patience};
         auto const a = client.get("/v1/status");
-        auto const host = a.status == 200 ? read_host(a.value) : std::nullopt;
-        bool const is_node = !host && a.status == 200 && read_status(a.value);
+        auto const host = a.status == 200 ? read_host(a.tokens) : std::nullopt;
+        bool const is_node = !host && a.status == 200 && read_status(a.tokens);
         auto const error = host      ? ""
                            : is_node ? at.text + " is a single node, and not a host of many groups"
                                      : client.complaint(a);
         {
             std::lock_guard const lock{guard_};
-            reports_[at.text] = {host.value_or(seen_host{}), error};
+            if (!at.pinned || !host) reports_[at.text] = {host.value_or(seen_host{}), error};
+            if (host) hosts_[{at.text, host->id}] = *host;
         }
         if (!host) return absence{error, a.is_denied() || (is_node && !at.is_learned())};
         seen_server server{.id = host->id,
@@ -94,14 +95,22 @@ private:
 
     survey find_hosts() {
         reports_.clear();
+        hosts_.clear();
         auto const found = finder_.look(reach::all);
         survey seen{.refusal = found.conflict};
         if (!found.denied.empty()) seen.refusal = reports_.at(found.denied.front().text).error;
         for (auto const& server : found.servers) {
-            auto host = reports_.at(server.at.text).host;
+            auto host = hosts_.at({server.at.text, server.id});
             host.at = server.at;
             seen.hosts.emplace(host.id, host);
             refuse_duplicate(seen, host);
+            // Such a host would answer the requests for others, with its own replicas.
+            if (host.program_version == service::unreported_version &&
+                std::ranges::any_of(found.servers, [&](seen_server const& other) {
+                    return other.at.text == server.at.text && other.id != server.id;
+                }))
+                seen.refusal = host_name(host.id) + " runs a release of quorate that cannot be " +
+                               "operated through a load balancer: list the hosts in --at";
         }
         for (auto const& [id, address] : conflicting_addresses(seen)) {
             service::server_address const at{address, id};
@@ -153,7 +162,7 @@ private:
             auto const limit = std::min(page_size, wanted.ranges().back().last - first.value + 1);
             auto const a = client.get("/v1/groups?after=" + std::to_string(first.value - 1) +
                                       "&limit=" + std::to_string(limit));
-            auto page = a.status == 200 ? read_page(a.value, host.id, first) : std::nullopt;
+            auto page = a.status == 200 ? read_page(a.tokens, host.id, first) : std::nullopt;
             if (!page) return {{}, client.complaint(a)};
             for (auto& each : page->replicas)
                 if (wanted.contains(each.first)) all.replicas.push_back(std::move(each));
@@ -169,6 +178,7 @@ private:
     servers finder_;
     std::mutex guard_;
     std::map<std::string, report> reports_;  ///< of the current survey, by address
+    std::map<std::pair<std::string, node_id>, seen_host> hosts_;  ///< a balancer leads to several
 };
 
 }  // namespace quoratectl

@@ -34,11 +34,15 @@ inline ending hosts_table(survey const& seen) {
     using std::to_string;
     std::vector<table_row> rows{
         {"id", "at", "address", "version", "groups", "leading", "resting", "trouble", "state"}};
+    auto const programs = programs_in(seen);
     for (auto const& [id, h] : seen.hosts) {
         auto const down = links_down(h);
-        rows.push_back({to_string(id.value), h.at.text, h.address, h.version, to_string(h.groups),
-                        to_string(h.leading), to_string(h.resting), to_string(h.in_trouble),
-                        h.state + (h.is_full ? ", FULL" : "") +
+        bool const is_old =
+            service::runs_old_program({.id = id, .program_version = h.program_version}, programs);
+        rows.push_back({to_string(id.value), h.at.text, h.address, h.program_version,
+                        to_string(h.groups), to_string(h.leading), to_string(h.resting),
+                        to_string(h.in_trouble),
+                        h.state + (h.is_full ? ", FULL" : "") + (is_old ? ", OLD PROGRAM" : "") +
                             (down.empty() ? "" : ", no link to " + hosts_name(down))});
     }
     for (auto const& m : seen.missing)
@@ -50,7 +54,7 @@ inline ending hosts_table(survey const& seen) {
             out.begin_object().field("id", id.value).field("at", h.at.text);
             out.field("address", h.address).field("version", h.version).field("groups", h.groups);
             out.field("groups_max", h.groups_max).field("full", h.is_full);
-            out.field("leading", h.leading);
+            out.field("leading", h.leading).field("program_version", h.program_version);
             out.field("resting", h.resting).field("trouble", h.in_trouble);
             write_ids(out, "links_down", links_down(h));
             out.end_object();

@@ -80,7 +80,7 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     members[2].priority = members[3].priority = 7;
     BOOST_TEST(
         must(ask({"advise", "clients", "3,14"}, "commit 2 of (1,2,3,14) elect 3 of (1,2,3,14)"))
-            .ends_with("Nothing is to be done.\n"));
+            .ends_with("No change is needed.\n"));
     BOOST_TEST(fails(ask({"advise", "zone", "x", "9"}), fault::bad_input, "node 9 is no voter"));
     BOOST_TEST(
         fails(ask({"advise", "zone", "x", "1", "zone", "y", "1"}), fault::bad_input, "twice"));

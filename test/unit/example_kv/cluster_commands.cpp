@@ -23,7 +23,7 @@ BOOST_AUTO_TEST_CASE(a_member_that_repairs_its_log_is_named) {
     auto r = report();
     auto const named = [&] {
         auto const text = kv::members_text(kv::view_of(r, status()));
-        return table_of(text).find("answers, REPAIRS ITS LOG: no vote") != text.npos;
+        return table_of(text).find("answers, REPAIRS ITS LOG: cannot vote") != text.npos;
     };
     BOOST_TEST(!named());
     r.members[1].repairs = true;
@@ -74,14 +74,15 @@ BOOST_AUTO_TEST_CASE(a_reply_says_what_to_do_next) {
     };
     auto const not_found = [&](errc refusal) { return reply(errc::node_not_found, refusal); };
     BOOST_TEST(not_found(errc::ok).ends_with(
-        "the address of its --peer, not of its --client; then ask again\r\n"));
-    BOOST_TEST(not_found(errc::wrong_quorum) == "-ERR no; then ask again\r\n");
+        "the address of its --peer, not of its --client; then try again\r\n"));
+    BOOST_TEST(not_found(errc::wrong_quorum) == "-ERR no; then try again\r\n");
     BOOST_TEST(not_found(errc::wrong_cluster).ends_with("with --join and an empty directory\r\n"));
-    BOOST_TEST(not_found(errc::wrong_identity).ends_with("the address of one server\r\n"));
+    BOOST_TEST(not_found(errc::wrong_identity).ends_with("belong to the same server\r\n"));
     BOOST_TEST(reply(errc::catch_up_failed, errc::ok)
-                   .starts_with("-ERR no; see that node 3 with store 77 runs"));
-    BOOST_TEST(reply(errc::membership_changed, errc::ok) ==
-               "-CONFLICT no; look at CLUSTER.MEMBERS, and decide again\r\n");
+                   .starts_with("-ERR no; check that node 3 with store 77 runs"));
+    BOOST_TEST(
+        reply(errc::membership_changed, errc::ok) ==
+        "-CONFLICT no; check CLUSTER.MEMBERS, and try again if the change is still needed\r\n");
 }
 
 BOOST_AUTO_TEST_CASE(what_became_of_a_transfer_that_had_begun_is_not_known) {
@@ -91,13 +92,14 @@ BOOST_AUTO_TEST_CASE(what_became_of_a_transfer_that_had_begun_is_not_known) {
             .substr(1);
     };
     BOOST_TEST(transfer_error(errc::transfer_failed, true)
-                   .starts_with("UNKNOWN whether node 2 takes over: "));
+                   .starts_with("UNKNOWN it is unknown whether node 2 becomes the leader: "));
     BOOST_TEST(transfer_error(errc::not_running, true).starts_with("UNKNOWN "));
     BOOST_TEST(transfer_error(errc::not_running, false).starts_with("TRYAGAIN "));
     BOOST_TEST(transfer_error(errc::transfer_in_progress, true).starts_with("TRYAGAIN "));
     BOOST_TEST(transfer_error(errc::unknown_node, true) ==
-               "ERR node 2 does not vote: it cannot lead\r\n");
-    BOOST_TEST(transfer_error(errc::not_leader, true).starts_with("NOTLEADER node 1 leads"));
+               "ERR node 2 is not a voter, so it cannot be the leader\r\n");
+    BOOST_TEST(
+        transfer_error(errc::not_leader, true).starts_with("NOTLEADER node 1 is the leader"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -45,12 +45,12 @@ BOOST_AUTO_TEST_CASE(it_shows_what_was_done_between_two_moments) {
           node("2", "follower", "")},
          {"c:1 is not there"}}};
     BOOST_TEST(top_table(now, before, kv_ctl::top_columns()) ==
-               R"(node 1 leads in term 4; decides: majority of (1,2,3)
+               R"(node 1 leads in term 4; quorum system: majority of (1,2,3)
 
 id  role      lag  clients  reads/s  p99 ms  writes/s  p99 ms  sync ms
  1  leader      0        3     1000       -         0       -      3.0
  2  follower    7        -        -       -         -       -        -
- 3  SILENT      ?        -        -       -         -       -        -
+ 3  DOWN        ?        -        -       -         -       -        -
 
 c:1 is not there
 )");
@@ -71,10 +71,10 @@ BOOST_AUTO_TEST_CASE(it_says_why_a_member_takes_no_part) {
                                                       "note:refused by node 1\r\n")},
                       {}}};
     auto const table = top_table(now, now, kv_ctl::top_columns());
-    BOOST_TEST(table.find("\n 3  SILENT") != table.npos, table);
+    BOOST_TEST(table.find("\n 3  DOWN") != table.npos, table);
     BOOST_TEST(table.ends_with(R"(
 node 3: it has expired
-node 3: it has lost a part of its log, and has no vote until it is back
+node 3: it is repairing its log, and cannot vote until that is complete
 node 3: it knows no leader; refused by node 1
 )"),
                table);

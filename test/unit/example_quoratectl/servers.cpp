@@ -6,6 +6,7 @@
 #include <map>
 #include <mutex>
 #include <quoratectl/common/servers.hpp>
+#include <quoratectl/hosts/stop_check.hpp>
 #include <set>
 #include <string>
 #include <vector>
@@ -114,6 +115,36 @@ BOOST_FIXTURE_TEST_CASE(replace_takes_the_store_of_the_server_at_the_new_address
     fresh.id = {2};
     fresh.state = "running";
     BOOST_TEST(!store());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_stop_is_safe_only_if_the_others_are_a_caught_up_quorum, network) {
+    auto& view = *at["n3:1"].members;
+    view.system = "majority of (1,2,3)";
+    view.committed = true;
+    view.commit = {10};
+    for (auto& m : view.members) m.votes = true;
+    at["n1:1"].members = view;
+    at["n3:1"].applied = 10;
+    quoratectl::stop_check check{{1}, "node"};
+    auto const why = [&] {
+        auto const seen = survey_of(quoratectl::servers{link, {"n3:1"}, {}}.look(reach::all));
+        return check.why_unsafe({1}, seen.groups.at({1}), seen);
+    };
+    BOOST_TEST(why() == "node 2 has not caught up");
+    at["n2:1"].applied = 10;
+    view.commit = {20};  // it need only reach the previous survey
+    BOOST_TEST(why() == "");
+    at["n2:1"].applied = at["n3:1"].applied = 20;
+    at["n2:1"].why_unfit = "it is repairing its log";
+    BOOST_TEST(why() == "node 2 is not ready: it is repairing its log");
+    at["n2:1"].why_unfit = "";
+    view.system = "commit 1 of (1,2,3) elect 3 of (1,2,3)";
+    BOOST_TEST(why() == "the other voters are too few for a quorum");
+    view.system = "majority of (1,2,3)";
+    at.erase("n2:1");
+    BOOST_TEST(why() == "node 2 cannot be reached");
+    view.change = "a change";
+    BOOST_TEST(why() == "a membership change is in progress");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

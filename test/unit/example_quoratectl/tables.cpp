@@ -15,15 +15,15 @@ BOOST_AUTO_TEST_CASE(text_of_a_server_adds_no_line_and_no_escape_sequence) {
     cluster_view view{.asked = {1}, .leader = {1}, .system = bad, .change = bad};
     view.members = {{.id = {1}, .address = bad, .votes = true}};
     BOOST_TEST(quoratectl::members_table(view, "ctl") ==
-               R"(decides: \x1b[2J\x0a  (configuration 0, not committed, commit index 0)
-under way: \x1b[2J\x0a
+               R"(quorum system: \x1b[2J\x0a  (configuration 0, not committed, commit index 0)
+change in progress: \x1b[2J\x0a
 id  address      role   lag  priority  state
  1  \x1b[2J\x0a  voter    ?         0  leads
 )");
     quoratectl::seen_server const server{.id = {1}, .state = bad, .note = bad, .members = view};
     quoratectl::moment const now{{}, {{server}, {bad}}};
     BOOST_TEST(quoratectl::top_table(now, now, {}) ==
-               R"(nobody leads in term 0; decides: \x1b[2J\x0a
+               R"(nobody leads in term 0; quorum system: \x1b[2J\x0a
 
 id  role         lag  sync ms
  1  \x1b[2J\x0a    ?        -

@@ -16,6 +16,7 @@
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_desk.hpp>
 #include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/admin/openapi.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/admin/program_hooks.hpp>
@@ -105,9 +106,10 @@ private:
     admin_service(boost::asio::any_io_executor const& executor, std::string const& kind, node_id id,
                   backup_source const& backups, admin_options options)
         : options_{std::move(options)},
+          id_{id},
           strand_{executor},
           hooks_{std::make_shared<program_hooks>(kind + std::to_string(id.value), options_)},
-          nodes_{std::make_shared<node_desk>(strand_, hooks_, bool{options_.tls}, backups.is_host)},
+          nodes_{std::make_shared<node_desk>(strand_, hooks_, bool{options_.tls})},
           downloads_{std::make_shared<download_desk>(strand_, hooks_, backups)} {}
 
     port_owner owner() const { return host_ ? port_owner::host : port_owner::node; }
@@ -126,8 +128,8 @@ private:
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
             self->hooks_->log(
-                bad ? "admin: the reload failed, and what was read before stays valid: " + bad.text
-                    : "admin: the credentials were read again");
+                bad ? "admin: reloading failed, so the old credentials stay in use: " + bad.text
+                    : "admin: the credentials were reloaded");
         });
         return bad;
     }
@@ -145,8 +147,8 @@ private:
         for (auto const& e : list.entries())
             if (!e.is_token && !options_.tls.verifies_clients)
                 return {errc::option_invalid, options_.access + ": the line of " + e.name +
-                                                  " names a certificate, but the port asks for "
-                                                  "none: give its TLS a file of authorities"};
+                                                  " names a certificate, but the port requests no "
+                                                  "client certificates: add a CA file to its TLS"};
         access = std::move(list);
         return {};
     }
@@ -206,8 +208,14 @@ private:
     }
 
     void run(http_request const& r, http_client const& client, http_responder const& respond) {
+        // This follows the body, so that the connection is not reset before the client has read it.
+        if (r.head.count(server_field) != 0 &&
+            r.head.field(server_field) != std::to_string(id_.value))
+            return respond(misdirected_response(id_));
         if (more_ && more_->run(r, client, respond)) return;
         auto const route = route_of(r.head, owner());
+        if (route.is == admin_route::kind::openapi)
+            return respond({200, "application/json", admin_openapi::text(owner(), bool{access_})});
         admin_call const call{route, r, client, respond};
         if (!host_) {
             if (!route.group || route.group == node_->group) return run_at(*node_, call);
@@ -238,6 +246,7 @@ private:
     /// that the strand and the timers are destroyed before that context.
     std::function<callback<>(callback<>)> when_stopped_;
     admin_options options_;
+    node_id id_;
     port_executor strand_;
     std::shared_ptr<program_hooks> hooks_;
     std::shared_ptr<node_desk> nodes_;

@@ -8,85 +8,134 @@
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/message_json.hpp>
+#include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/json/error_names.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/version.hpp>
 #include <string>
+#include <string_view>
+#include <utility>
 
 /// The operator's answers in JSON; doc/admin_http.md lists the fields. What is unknown is null.
 namespace quorate::inline v1::service {
 
-inline std::optional<std::uint64_t> id_or_null(node_id id) {
-    return id ? std::optional{id.value} : std::nullopt;
-}
 template <class Uuid>
-std::optional<std::string> uuid_or_null(Uuid const& id) {
-    return id ? std::optional{to_text(id)} : std::nullopt;
+messages::text uuid_or_null(Uuid const& id) {
+    return text_or_null(id ? to_text(id) : "");
+}
+inline messages::text role_or_null(node_status const& s) {
+    return text_or_null(s.state == run_state::running ? to_string(s.role) : "");
 }
 
-inline void write_snapshots(json_writer& out, snapshot_status const& s) {
-    out.key("snapshot").begin_object().field("index", s.newest.value).field("bytes", s.bytes);
-    out.field("saved_bytes", s.saved).field("receives_from", id_or_null(s.from));
-    out.field("received_percent", s.from ? std::optional{percent_of(s.done, s.of)} : std::nullopt);
-    out.text_or_null("error", s.failure.text).end_object();
+template <class Message>
+http_response message_response(Message const& m) {
+    json_writer out;
+    return json_response(200, write_object(out, m));
+}
+/// The response to a POST that was applied.
+template <class Result>
+http_response result_response(messages::text text, Result const& result) {
+    json_writer out;
+    write_fields(out.begin_object(), messages::answer{"applied", {}, std::move(text)}, omit_nulls);
+    return json_response(200, write_object(out.key("result"), result).end_object());
 }
 
 /// GET /v1/status. `of_group`: it was asked for below /v1/groups/ID/.
-inline void write_status(json_writer& out, node_status const& s, bool of_group = false) {
+inline http_response status_response(node_status const& s, bool of_group = false) {
     auto const why_not = why_not_ready(s);
-    out.begin_object().field("id", s.id.value).field("version", QUORATE_VERSION_STRING);
-    out.field("store", uuid_or_null(s.store)).field("cluster", uuid_or_null(s.cluster));
-    out.text_or_null("address", s.address).field("state", to_string(s.state));
-    out.text_or_null("role", s.state == run_state::running ? to_string(s.role) : "");
-    out.field("term", s.term.value).field("leader", id_or_null(s.leader));
-    out.field("ready", why_not.empty()).text_or_null("why_not_ready", why_not);
-    out.field("commit", s.commit.value).field("applied", s.applied.value);
-    out.field("last_index", s.last_index.value).field("base", s.base.value);
-    out.field("pending_writes", s.pending_writes).field("pending_reads", s.pending_reads);
-    out.field("opened_bytes", s.opened_bytes).field("opening_bytes", s.opening_bytes);
-    out.field("removed", s.removed).field("repairs", s.repairs).field("behind", s.behind);
-    out.text_or_null("stalled", s.stalled.disk ? "disk" : s.stalled.machine ? "machine" : "");
-    if (of_group) out.field("resting", s.resting);
-    else out.field("disk", to_string(s.disk.level));
-    write_snapshots(out, s.snapshots);
-    out.text_or_null("certificate_warning", s.certificate.warning);
-    out.text_or_null("failure", s.failure.text).text_or_null("note", s.text).end_object();
+    auto const& saved = s.snapshots;
+    messages::status const m{
+        .id = s.id.value,
+        .version = QUORATE_VERSION_STRING,
+        .store = uuid_or_null(s.store),
+        .cluster = uuid_or_null(s.cluster),
+        .address = text_or_null(s.address),
+        .state = to_string(s.state),
+        .role = role_or_null(s),
+        .term = s.term.value,
+        .leader = number_or_null(s.leader.value),
+        .ready = why_not.empty(),
+        .why_not_ready = text_or_null(why_not),
+        .commit = s.commit.value,
+        .applied = s.applied.value,
+        .last_index = s.last_index.value,
+        .base = s.base.value,
+        .pending_writes = s.pending_writes,
+        .pending_reads = s.pending_reads,
+        .opened_bytes = s.opened_bytes,
+        .opening_bytes = s.opening_bytes,
+        .removed = s.removed,
+        .repairs = s.repairs,
+        .behind = s.behind,
+        .stalled = text_or_null(s.stalled.disk      ? "disk"
+                                : s.stalled.machine ? "machine"
+                                                    : ""),
+        .resting = of_group ? messages::flag{s.resting} : std::nullopt,
+        .disk = text_or_null(of_group ? "" : to_string(s.disk.level)),
+        .snapshot = {saved.newest.value, saved.bytes, saved.saved, number_or_null(saved.from.value),
+                     saved.from ? messages::number{percent_of(saved.done, saved.of)} : std::nullopt,
+                     text_or_null(saved.failure.text)},
+        .certificate_warning = text_or_null(s.certificate.warning),
+        .failure = text_or_null(s.failure.text),
+        .note = text_or_null(s.text),
+        .program_version = text_or_null(s.program_version),
+        .level_in_use = announcements::level_text(s.level),
+        .level_supported = announcements::level_text(s.level_known)};
+    auto const omits = [](std::string_view name) { return name == "resting" || name == "disk"; };
+    json_writer out;
+    return json_response(200, write_fields(out.begin_object(), m, omits).end_object());
 }
 
-inline void write_member(json_writer& out, member_view const& m) {
-    using std::chrono::microseconds;
-    out.begin_object().field("id", m.id.value).field("address", m.address);
-    out.field("store", to_text(m.store)).field("votes", m.votes).field("priority", m.priority);
-    out.field("answers", m.answers == reachability::unknown
-                             ? std::nullopt
-                             : std::optional{m.answers == reachability::yes});
-    out.field("lag", m.lag).field("snapshot_percent", m.snapshot_percent);
-    out.field("waits_for_snapshot", m.waits_for_snapshot);
-    out.field("other_store", uuid_or_null(m.other_store.value_or(incarnation{})));
-    out.field("repairs", m.repairs).field("refuses", m.refuses).key("round_trip_us");
-    if (m.round_trip) out.value(std::chrono::ceil<microseconds>(*m.round_trip).count());
-    else out.value(nullptr);
-    out.text_or_null("client_address", m.client_address);
-    out.text_or_null("admin_address", m.admin_address).end_object();
+inline messages::member to_message(member_view const& m, bool is_old) {
+    messages::member out{.id = m.id.value,
+                         .address = m.address,
+                         .store = to_text(m.store),
+                         .votes = m.votes,
+                         .priority = m.priority,
+                         .lag = m.lag,
+                         .snapshot_percent = m.snapshot_percent,
+                         .waits_for_snapshot = m.waits_for_snapshot,
+                         .other_store = uuid_or_null(m.other_store.value_or(incarnation{})),
+                         .repairs = m.repairs,
+                         .refuses = m.refuses,
+                         .client_address = text_or_null(m.client_address),
+                         .admin_address = text_or_null(m.admin_address),
+                         .program_version = text_or_null(m.program_version),
+                         .level_known = m.level_known,
+                         .old_program = is_old};
+    if (m.answers != reachability::unknown) out.answers = m.answers == reachability::yes;
+    if (m.round_trip)
+        out.round_trip_us = static_cast<std::uint64_t>(
+            std::chrono::ceil<std::chrono::microseconds>(*m.round_trip).count());
+    return out;
 }
 
 /// GET /v1/members
-inline void write_members(json_writer& out, cluster_view const& v) {
-    out.begin_object().field("asked", v.asked.value).field("leader", id_or_null(v.leader));
-    out.field("system", v.system).field("lease_ms", v.lease / std::chrono::milliseconds{1});
-    out.field("configuration", configuration_id_text(v.at)).field("index", v.at.index.value);
-    out.field("committed", v.committed).field("commit", v.commit.value);
-    out.text_or_null("change", v.change).field("level", v.level);
-    out.field("level_possible", v.level_possible).field("level_known", v.level_known);
-    out.key("members").begin_array();
-    for (auto const& m : v.members) write_member(out, m);
-    out.end_array().end_object();
+inline messages::member_list to_message(cluster_view const& v) {
+    messages::member_list out{
+        .asked = v.asked.value,
+        .leader = number_or_null(v.leader.value),
+        .system = v.system,
+        .lease_ms = static_cast<std::uint64_t>(v.lease / std::chrono::milliseconds{1}),
+        .configuration = configuration_id_text(v.at),
+        .index = v.at.index.value,
+        .committed = v.committed,
+        .commit = v.commit.value,
+        .change = text_or_null(v.change),
+        .level = v.level,
+        .level_possible = v.level_possible,
+        .level_known = v.level_known};
+    for (auto const& m : v.members)
+        out.members.push_back(to_message(m, runs_old_program(m, v.members)));
+    return out;
 }
 
 inline unsigned http_status_of(cluster_answer const& a) {
@@ -112,22 +161,34 @@ inline char const* outcome_name(answer_kind kind) {
 
 /// The response to a change or a transfer, or to a read of the members that failed.
 inline http_response answer_response(cluster_answer const& a) {
-    json_writer out;
-    out.begin_object().field("outcome", outcome_name(a.kind));
-    if (a.error != errc::ok) out.field("error", error_name(a.error));
+    messages::answer m{outcome_name(a.kind), {}, a.text};
+    if (a.error != errc::ok) m.error = error_name(a.error);
+    if (a.kind == answer_kind::planned && a.view) m.based_on = configuration_id_text(a.view->at);
     auto const* const leader = a.view ? a.view->find(a.view->leader) : nullptr;
-    bool const redirects =
-        a.kind == answer_kind::not_leader && leader && leader->id != a.view->asked;
-    out.field("text", redirects && !leader->admin_address.empty()
-                          ? "node " + std::to_string(leader->id.value) + " leads: ask it at " +
-                                leader->admin_address
-                          : a.text);
-    if (a.index) out.key("result").begin_object().field("index", a.index.value).end_object();
-    if (a.kind == answer_kind::planned && a.view)
-        out.field("based_on", configuration_id_text(a.view->at));
-    if (redirects)
-        out.field("leader", leader->id.value).text_or_null("leader_address", leader->admin_address);
+    if (a.kind == answer_kind::not_leader && leader && leader->id != a.view->asked) {
+        m.leader = leader->id.value;
+        m.leader_address = text_or_null(leader->admin_address);
+        if (m.leader_address)
+            m.text = "node " + std::to_string(leader->id.value) +
+                     " is the leader: send the request to " + leader->admin_address;
+    }
+    json_writer out;
+    write_fields(out.begin_object(), m,
+                 [&](std::string_view name) { return name != "leader_address" || !m.leader; });
+    if (a.index) write_object(out.key("result"), messages::change_result{a.index.value});
     return json_response(http_status_of(a), out.end_object());
+}
+
+/// The response to a request whose `server_field` names another server than `own`.
+inline http_response misdirected_response(node_id own) {
+    messages::answer const m{
+        .outcome = "rejected",
+        .error = std::string{error_name(errc::wrong_identity)},
+        .text = "this server's ID is " + std::to_string(own.value) + ", but the header " +
+                server_field + " names another: send the request again, to reach the next server",
+        .id = own.value};
+    json_writer out;
+    return json_response(421, write_fields(out.begin_object(), m, omit_nulls).end_object());
 }
 
 /// The response for a failure of `host_handle::why_missing`.
@@ -144,12 +205,9 @@ inline http_response storage_rejection(failure const& why) {
 }
 
 inline http_response snapshot_response(snapshot_report const& r) {
-    json_writer out;
-    out.begin_object().field("outcome", "applied");
-    out.field("text", "saved the state at index " + std::to_string(r.at.index.value) + ": " +
-                          std::to_string(r.bytes) + " bytes");
-    out.key("result").begin_object().field("index", r.at.index.value).field("bytes", r.bytes);
-    return json_response(200, out.end_object().end_object());
+    return result_response("saved a snapshot at index " + std::to_string(r.at.index.value) + ": " +
+                               std::to_string(r.bytes) + " bytes",
+                           messages::snapshot_result{r.at.index.value, r.bytes});
 }
 
 }  // namespace quorate::inline v1::service

@@ -44,12 +44,10 @@ struct backup_source {
               if (auto const node = find(group)) return node->take_backup(std::move(done));
               done(why(group).code, {});
           }},
-          run_blocking{host.run_blocking},
-          is_host{true} {}
+          run_blocking{host.run_blocking} {}
 
     std::function<void(group_id, callback<error_code, open_backup>)> take;
     std::function<void(callback<>)> run_blocking;
-    bool is_host = false;
 };
 
 /// Takes the backups that clients fetch, and reads their chunks where blocking is allowed. The
@@ -145,8 +143,10 @@ private:
         if (at->second.waiting.empty()) return void(takers_.erase(at));
         at->second.taking.swap(at->second.waiting);
         if (!held_.make_room(now(), group, takers_.size() - 1))
-            return answer(group, {errc::queue_full, "others fetch backups from this server"},
-                          nullptr);
+            return answer(
+                group,
+                {errc::queue_full, "this server is busy with other backups; try again later"},
+                nullptr);
         source_.take(group, [to = inbox_, group](error_code ec, open_backup from) {
             deliver(to, [group, ec, from = std::move(from)](backup_desk& desk) {
                 desk.taken(group, ec, from);
@@ -154,7 +154,9 @@ private:
         });
     }
     void taken(group_id group, error_code const& ec, open_backup const& from) {
-        if (ec) return answer(group, {code_of(ec), "no backup now: " + message_of(ec)}, nullptr);
+        if (ec)
+            return answer(group, {code_of(ec), "cannot take a backup now: " + message_of(ec)},
+                          nullptr);
         auto const b =
             held_.add(from, static_cast<std::uint64_t>(std::time(nullptr)), now(), group);
         close_idle_later();

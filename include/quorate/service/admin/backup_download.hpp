@@ -10,6 +10,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
+#include <quorate/service/admin/answer_json.hpp>
 #include <quorate/service/admin/held_backups.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/text/words.hpp>
@@ -108,13 +109,11 @@ private:
 
 /// The response to POST /v1/backups. See `route_prefix`.
 inline http_response backup_response(held_backup const& b, std::string const& prefix) {
-    json_writer out;
-    out.begin_object().field("outcome", "applied").key("result").begin_object();
-    out.field("name", b.name).field("path", prefix + "backups/" + b.name);
-    out.field("bytes", backup_image{b.from}.size()).field("index", b.from.id.at.index.value);
-    out.field("cluster", to_text(b.from.head.cluster)).field("taken_at", b.from.head.taken_at);
-    out.field("resume", b.resume_key());
-    return json_response(200, out.end_object().end_object());
+    return result_response(
+        {},
+        messages::backup_result{b.name, prefix + "backups/" + b.name, backup_image{b.from}.size(),
+                                b.from.id.at.index.value, to_text(b.from.head.cluster),
+                                b.from.head.taken_at, b.resume_key()});
 }
 
 /// The response to GET /v1/backups/NAME for a file of this size, without its `source`. Sets the

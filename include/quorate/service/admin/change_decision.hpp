@@ -41,12 +41,12 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
         text += "WARNING: " + risk + "\n";
     for (auto const& m : now.members) {
         auto const warning = "WARNING: node " + std::to_string(m.what.who.id.value);
+        if (m.reachable == reachability::no || m.other_store)
+            text += warning + " is down, so the cluster now survives fewer failures than shown\n";
         if (m.refuses)
-            text +=
-                warning + " refuses entries, so it helps to commit nothing: stop no other one\n";
+            text += warning + " refuses entries, so it cannot help to commit: stop no other node\n";
         if (m.repairs)
-            text += warning +
-                    " repairs its log, and has no vote until that is whole: stop no other one\n";
+            text += warning + " is repairing its log, so it cannot vote: stop no other node\n";
     }
     return text;
 }
@@ -66,7 +66,9 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
     membership_edit<Quorum> edit{now, hints};
     if (auto bad = edit.apply(r))
         return cluster_answer{refusal(edit.may_be_possible_soon()), bad.code, bad.text};
-    if (edit.is_done()) return cluster_answer{answer_kind::done, errc::ok, edit.note()};
+    if (edit.is_done())
+        return cluster_answer{r.plan ? answer_kind::planned : answer_kind::done, errc::ok,
+                              edit.note()};
 
     auto const plan = membership::make_plan<Terms>(now, edit.wanted());
     auto const* const steps = std::get_if<0>(&plan);
@@ -80,9 +82,10 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
     // Without steps, the node refuses the change and says why.
     if (auto const risk = steps && !r.force ? missed_by(now, *steps) : missed_members{};
         !risk.text.empty())
-        return cluster_answer{
-            refusal(risk.may_come), errc::configuration_invalid,
-            risk.text + ", so nothing was done; start what is missing, or say FORCE"};
+        return cluster_answer{refusal(risk.may_come), errc::configuration_invalid,
+                              risk.text +
+                                  ", so nothing was done; start the missing nodes, or repeat the "
+                                  "change with 'force'"};
     return approved_change<Quorum>{edit.wanted(), edit.note(), edit.newcomer()};
 }
 

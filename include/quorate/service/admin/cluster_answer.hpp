@@ -51,11 +51,11 @@ inline cluster_answer not_leader(node_status const& status, admin_hints const& h
     if (!status.leader)
         return {answer_kind::try_again, errc::no_leader,
                 "no leader is known; nothing was done; try again after an election"};
-    auto text = "node " + std::to_string(status.leader.value) + " leads";
+    auto text = "node " + std::to_string(status.leader.value) + " is the leader";
     auto const m = std::ranges::find(status.members, status.leader,
                                      [](auto const& each) { return each.who.id; });
     if (m != status.members.end())
-        text += ": ask its server, at its " + hints.client_port + " (its " + hints.peer_port +
+        text += ": send the request to its " + hints.client_port + " (its " + hints.peer_port +
                 " is " + m->address + ")";
     return {answer_kind::not_leader, errc::not_leader, text};
 }
@@ -67,12 +67,13 @@ inline std::string advice_after(errc refusal, admin_hints const& hints) {
             return "; to make it a member here, start it with " + hints.join +
                    " and an empty directory";
         case errc::wrong_quorum:
-        case errc::wrong_policies: return "; then ask again";
-        case errc::wrong_identity: return "; give the id and the address of one server";
+        case errc::wrong_policies: return "; then try again";
+        case errc::wrong_identity:
+            return "; check that the ID and the address belong to the same server";
         default:
-            return "; see that it runs there, a new one with " + hints.join +
-                   ", and give the address of its " + hints.peer_port + ", not of its " +
-                   hints.client_port + "; then ask again";
+            return "; check that it runs there (start a new server with " + hints.join +
+                   "), and give the address of its " + hints.peer_port + ", not of its " +
+                   hints.client_port + "; then try again";
     }
 }
 
@@ -90,16 +91,19 @@ inline cluster_answer change_error(error_code const& ec, change_report const& re
         case errc::not_running:
         case errc::no_configuration: return {try_again, code, what};
         case errc::change_in_progress:
-            return {conflict, code, what + "; " + hints.members + " shows when it is"};
+            return {conflict, code, what + "; " + hints.members + " shows its progress"};
         case errc::membership_changed:
-            return {conflict, code, what + "; look at " + hints.members + ", and decide again"};
+            return {conflict, code,
+                    what + "; check " + hints.members +
+                        ", and try again if the change is still needed"};
         case errc::outcome_unknown:
-            return {unknown, code, what + "; " + hints.members + " at the new leader shows it"};
+            return {unknown, code,
+                    what + "; " + hints.members + " shows whether the change was made"};
         case errc::node_not_found:
             return {refused, code, what + advice_after(report.refusal, hints)};
         case errc::catch_up_failed:
             return {refused, code,
-                    what + "; see that " + newcomer + " runs and is reached, then ask again"};
+                    what + "; check that " + newcomer + " runs and is reachable, then try again"};
         default: return {refused, code, what};
     }
 }
@@ -112,14 +116,14 @@ inline cluster_answer transfer_error(error_code const& ec, node_id to, bool was_
     auto const who = to ? "node " + std::to_string(to.value) : "another node";
     if (ec == errc::unknown_node)
         return {answer_kind::refused, errc::unknown_node,
-                to ? who + " does not vote: it cannot lead"
+                to ? who + " is not a voter, so it cannot be the leader"
                    : "there is no other voter that could lead"};
     bool const has_begun = ec == errc::transfer_failed || ec == errc::leadership_lost ||
                            ec == errc::cancelled || (ec == errc::not_running && was_running);
     if (!has_begun) return change_error(ec, {}, status, hints);
     return {answer_kind::unknown, code_of(ec),
-            "whether " + who + " takes over: " + message_of(ec) + "; " + hints.members +
-                " shows who leads"};
+            "it is unknown whether " + who + " becomes the leader: " + message_of(ec) + "; " +
+                hints.members + " shows the leader"};
 }
 
 /// Says which node leads after a transfer, and whether a voter with a higher priority will take

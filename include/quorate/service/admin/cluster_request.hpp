@@ -131,7 +131,8 @@ inline std::optional<incarnation> parse_store(std::string_view text) {
 /// Returns why the text cannot be a member's address, or an empty string.
 inline std::string refuse_member_address(std::string_view text) {
     if (is_dialable(text) && text.size() <= membership::address_size_max) return "";
-    return in_quotes(text) + " is no address to dial: host:port, an IPv6 host in brackets";
+    return in_quotes(text) +
+           " is not a valid address: use host:port, with an IPv6 host in brackets";
 }
 
 /// Returns the syntax error in the text of a quorum system, or an empty string. Whether its quorums

@@ -66,7 +66,8 @@ public:
         r.plan = take("PLAN");
         if (r.plan) zones(r);
         if (ok()) command(r);
-        if (ok() && at_ != words_.size()) fail(in_quotes(words_[at_]) + " is one word too many");
+        if (ok() && at_ != words_.size())
+            fail(in_quotes(words_[at_]) + " is an unexpected argument");
         if (ok()) return r;
         return error_;
     }
@@ -82,12 +83,13 @@ private:
             if (r.plan) usage_ = std::string{"PLAN "}.append(plan_arguments);
             is_unknown_ = !none;
             if (!none) return fail("unknown command " + in_quotes(words_[at_]));
-            return fail(r.plan ? "what is to be planned?" : "a command is missing");
+            return fail(r.plan ? "the change to plan is missing" : "a command is missing");
         }
         usage_ = std::string{c->word}.append(c->arguments.empty() ? "" : " ").append(c->arguments);
         r.verb = c->verb;
         bool const changes = changes_membership(r.verb);
-        if (r.plan && !changes) return fail("this changes no membership: there is nothing to plan");
+        if (r.plan && !changes)
+            return fail("this command does not change the membership, so there is nothing to plan");
         arguments(r);
         r.force = ok() && changes && take("FORCE");
     }
@@ -110,7 +112,7 @@ private:
         while (at_ < words_.size() && !same_word(words_[at_], "FORCE"))
             r.system.append(r.system.empty() ? "" : " ").append(words_[at_++]);
         r.system = with_plain_blanks(r.system);  // it may come from a file
-        if (r.system.empty()) return fail("a text is missing");
+        if (r.system.empty()) return fail("the quorum system is missing");
         if (auto const bad = refuse_system_syntax(r.system); !bad.empty()) fail(bad);
     }
 
@@ -120,9 +122,11 @@ private:
         if (z.name.empty()) fail("a zone needs a name");
         for (auto const item : split_list(word("a list of ids"))) {
             auto const one = parse_id(item);
-            if (!one) fail(in_quotes(item) + " is no number from 1, in zone " + in_quotes(z.name));
+            if (!one)
+                fail(in_quotes(item) + " is not an ID (a number from 1), in zone " +
+                     in_quotes(z.name));
             else if (std::ranges::find(z.nodes, *one) != z.nodes.end())
-                fail(in_quotes(item) + " is twice in a zone");
+                fail(in_quotes(item) + " is listed twice in a zone");
             else z.nodes.push_back(*one);
         }
         return z;
@@ -138,7 +142,7 @@ private:
     node_id id() {
         auto const& text = word("an id");
         auto const value = parse_id(text);
-        if (!value) fail(in_quotes(text) + " is no number from 1");
+        if (!value) fail(in_quotes(text) + " is not an ID, which is a number from 1");
         return value.value_or(node_id{});
     }
     std::string place() {
@@ -150,15 +154,15 @@ private:
         auto const& text = word("a number");
         auto const value = parse_integer(text);
         bool const good = value && 0 <= *value && *value <= 255;
-        if (!good) fail(in_quotes(text) + " is no number from 0 to 255");
+        if (!good) fail(in_quotes(text) + " is not a number from 0 to 255");
         return good ? static_cast<std::uint8_t>(*value) : std::uint8_t{0};
     }
     incarnation store() {
         auto const& text = word("a store");
         auto const value = parse_store(text);
         if (!value)
-            fail(in_quotes(text) + " is no store: 32 hexadecimal digits, as " + hints_.status +
-                 " of its server shows them");
+            fail(in_quotes(text) + " is not a store ID: give 32 hexadecimal digits, as " +
+                 hints_.status + " of its server shows them");
         return value.value_or(incarnation{});
     }
 

@@ -23,31 +23,28 @@ class download_desk : public std::enable_shared_from_this<download_desk> {
 public:
     download_desk(port_executor const& strand, std::shared_ptr<program_hooks> hooks,
                   backup_source source)
-        : hooks_{std::move(hooks)},
-          is_host_{source.is_host},
-          backups_{std::move(source), strand},
-          timer_{strand} {}
+        : hooks_{std::move(hooks)}, backups_{std::move(source), strand}, timer_{strand} {}
 
     void take(admin_call const& call) {
-        std::string key;
-        if (auto bad = read_backup_request(call.request.body, key))
+        messages::request asked;
+        if (auto bad = read_request(call.request.body, backup_fields(), asked))
             return call.respond(rejection(400, bad));
         // `backups_` is a member, and drops its callbacks when the port closes.
         auto opened = [this, caller = caller_text(call.request, call.client),
                        subject = call.subject("backup "), prefix = route_prefix(call.route.group),
                        respond = call.respond](failure const& bad, backup_pointer const& b) {
-            if (!bad) log(caller, subject + b->name);
+            if (!bad) log(b->group, caller, subject + b->name);
             respond(bad ? storage_rejection(bad) : backup_response(*b, prefix));
         };
-        backups_.open(key, std::move(opened), group_of(call));
+        backups_.open(asked.resume.value_or(""), std::move(opened), call.route.hosted_group);
     }
 
     void send(admin_call const& call) {
         auto const& name = call.route.backup;
-        auto const b = backups_.find(name, group_of(call));
+        auto const b = backups_.find(name, call.route.hosted_group);
         if (!b)
             return call.respond(rejection(
-                404, {errc::store_not_found, "this server holds no backup " + in_quotes(name) +
+                404, {errc::store_not_found, "this server has no backup " + in_quotes(name) +
                                                  ": POST " + route_prefix(call.route.group) +
                                                  "backups takes a new one"}));
         if (!backups_.was_requested(b) && resumes_unchecked(call.request.head))
@@ -58,7 +55,7 @@ public:
         auto const d = std::make_shared<download>(name, b->group, backup_image{b->from});
         auto response = download_response(call.request.head, *b, d->image.size(), d->left);
         if (response.source_size == 0) return call.respond(std::move(response));
-        log(caller_text(call.request, call.client),
+        log(b->group, caller_text(call.request, call.client),
             call.subject("download " + name + " from byte " + std::to_string(d->left.begin)));
         backups_.note_download(*b);
         // The connection drops its source when the port closes.
@@ -84,11 +81,6 @@ private:
         byte_range left;
     };
 
-    /// A single node has the same backups with and without the prefix.
-    group_id group_of(admin_call const& call) const {
-        return is_host_ ? call.route.group : group_id{};
-    }
-
     void read(std::shared_ptr<download> const& d,
               callback<std::optional<std::string>> const& take) {
         auto const give = [d, take](failure const& bad, backup_chunk const& c) {
@@ -103,21 +95,21 @@ private:
         else take(std::nullopt);
     }
 
-    void log(std::string const& caller, std::string const& line) {
-        if (is_host_ && digest_.empty()) {
+    /// Only a host, whose backups have a group, shortens its log.
+    void log(group_id group, std::string const& caller, std::string const& line) {
+        if (group && digest_.empty()) {
             timer_.expires_after(log_digest::period);
             timer_.async_wait([weak = weak_from_this()](error_code ec) {
                 if (auto const self = weak.lock(); self && !ec) self->end_period();
             });
         }
-        if (!is_host_ || digest_.admit(caller)) hooks_->log(line);
+        if (!group || digest_.admit(caller)) hooks_->log(line);
     }
     void end_period() {
         for (auto const& line : digest_.take()) hooks_->log(line);
     }
 
     std::shared_ptr<program_hooks> hooks_;
-    bool is_host_;
     backup_desk backups_;
     log_digest digest_;
     boost::asio::steady_timer timer_;  ///< runs while `digest_` is not empty

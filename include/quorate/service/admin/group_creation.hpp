@@ -30,7 +30,7 @@ failure read_first_system(creation_request const& r, admin_hints const& hints, Q
     for (auto const& m : r.members) ids.push_back(m.id);
     if (!r.system.empty()) bad = read_system(r.system, system, hints);
     else if (auto q = service::majority_of(ids, system)) system = std::move(*q);
-    else bad = "this host cannot decide by a majority of these members: give a `system`";
+    else bad = "this host's quorum type has no majority of these members: give a `system`";
     return bad.empty() ? failure{} : failure{errc::configuration_invalid, std::move(bad)};
 }
 
@@ -39,7 +39,8 @@ template <class Quorum>
 std::string creation_plan(group_id group, std::vector<first_member> members, Quorum const& system) {
     if (std::ranges::all_of(members, [](auto const& m) { return m.priority == 0; }))
         spread_leader(group, members, system);
-    auto text = "create " + group_name(group) + ", which decides by " + system_text(system) + "\n";
+    auto text =
+        "create " + group_name(group) + " with the quorum system " + system_text(system) + "\n";
     for (auto const& m : members)
         text += "host " + std::to_string(m.id.value) + " at " + m.address + ", priority " +
                 std::to_string(m.priority) + "\n";

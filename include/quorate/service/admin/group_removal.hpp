@@ -106,7 +106,8 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
                               "most members of " + group_name(replica.group) +
                                   " may still have it, and may be electing a leader; try again, "
                                   "or use force"};
-    std::string const risk = name + " may be a member, and dropping it is the loss of a disk";
+    std::string const risk =
+        name + " may be a member, and dropping it loses its data like a failed disk";
     if (!is_unused && !r.force)
         return cluster_answer{answer_kind::refused, errc::configuration_invalid,
                               risk + "; move it, destroy the group, or use force"};

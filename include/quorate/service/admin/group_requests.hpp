@@ -16,7 +16,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -58,32 +57,28 @@ inline failure read_group_paging(std::string_view query, group_paging& paging) {
     return {};
 }
 
-inline first_member read_first_member(field_reader& in) {
-    first_member m;
-    in.object({"id", "address", "priority"}, 2, [&](std::string const& name) {
-        if (name == "id") m.id = in.id();
-        if (name == "address") in.fail(refuse_member_address(m.address = in.text()));
-        if (name == "priority") m.priority = static_cast<std::uint8_t>(in.integer(0, 255));
-    });
-    return m;
+inline request_fields creation_fields() { return {{"members", "system", "plan"}, 1}; }
+inline request_fields removal_fields(bool takes_force) {
+    return takes_force ? request_fields{{"plan", "force"}} : request_fields{{"plan"}};
 }
 
 /// The body of POST /v1/groups/ID/create.
 inline failure read_creation_request(std::string_view body, creation_request& r) {
-    field_reader in{body};
-    return in.read_all({"members", "system", "plan"}, 1, [&](std::string const& name) {
-        if (name == "plan") r.plan = in.flag();
-        if (name == "system")
-            in.fail(refuse_system_syntax(r.system = with_plain_blanks(in.text())));
-        if (name != "members") return;
-        in.list(R"(must look like [{"id": 1, "address": "10.0.0.1:7479"}])", [&] {
-            auto m = read_first_member(in);
-            for (auto const& other : r.members)
-                if (other.id == m.id || other.address == m.address)
-                    in.fail("each host needs an id and an address of its own");
-            r.members.push_back(std::move(m));
-        });
-    });
+    messages::request m;
+    request_check check{read_request(body, creation_fields(), m)};
+    if (check.bad || !m.members) return check.bad;
+    r = {{}, with_plain_blanks(m.system.value_or("")), m.plan.value_or(false)};
+    if (m.system) check.refuse("system", refuse_system_syntax(r.system));
+    if (m.members->empty()) check.refuse("members", "list at least one host");
+    for (auto const& each : *m.members) {
+        auto const id = check.id("members", each.id);
+        check.refuse("members", refuse_member_address(each.address));
+        for (auto const& other : r.members)
+            if (other.id == id || other.address == each.address)
+                check.refuse("members", "each host needs its own ID and address");
+        r.members.push_back({id, each.address, each.priority.value_or(0)});
+    }
+    return check.bad;
 }
 
 /// The request in the words of `quoratectl`. For a log.
@@ -96,12 +91,10 @@ inline std::string to_text(creation_request const& r) {
 
 /// The body of POST /v1/groups/ID/destroy or drop.
 inline failure read_removal_request(std::string_view body, bool takes_force, removal_request& r) {
-    field_reader in{body};
-    std::vector<std::string_view> known{"plan"};
-    if (takes_force) known.emplace_back("force");
-    return in.read_all(known, 0, [&](std::string const& name) {
-        (name == "plan" ? r.plan : r.force) = in.flag();
-    });
+    messages::request m;
+    auto bad = read_request(body, removal_fields(takes_force), m);
+    r = {m.plan.value_or(false), m.force.value_or(false)};
+    return bad;
 }
 
 }  // namespace quorate::inline v1::service

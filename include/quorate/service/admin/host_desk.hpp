@@ -69,15 +69,13 @@ private:
     }
     http_response response_for(admin_route::kind is, host_status const& status) const {
         if (is == admin_route::kind::page)
-            return host_page(status, host_.name, host_.groups_max, has_tls_);
+            return host_page(status, host_.name, host_.groups_max, has_tls_, hooks_->program());
         if (is == admin_route::kind::metrics) {
             observers::exposition out;
             observers::put_host(out, status);
             return text_response(200, hooks_->metrics_text(std::move(out)));
         }
-        json_writer out;
-        write_host_status(out, status, host_.name, host_.groups_max);
-        return json_response(200, out);
+        return message_response(to_message(status, host_.name, host_.groups_max));
     }
     void list(admin_call const& call) {
         group_paging paging;

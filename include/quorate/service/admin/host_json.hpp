@@ -12,75 +12,86 @@
 #include <quorate/service/json/writer.hpp>
 #include <quorate/version.hpp>
 #include <span>
+#include <string>
 #include <string_view>
 
 /// A host's answers in JSON; doc/admin_http.md lists the fields. What is unknown is null.
 namespace quorate::inline v1::service {
 
 /// GET /v1/status
-inline void write_host_status(json_writer& out, host_status const& s, std::string_view name,
-                              std::size_t groups_max) {
+inline messages::host_status to_message(host_status const& s, std::string const& name,
+                                        std::size_t groups_max) {
     auto const why_not = why_not_ready(s);
-    out.begin_object().field("host", true).field("id", s.id.value).field("name", name);
-    out.field("state", to_string(s.state)).text_or_null("address", s.address);
-    out.field("version", QUORATE_VERSION_STRING).field("ready", why_not.empty());
-    out.text_or_null("why_not_ready", why_not).text_or_null("failure", s.failure.text);
-    out.text_or_null("certificate_warning", s.certificate.warning);
-    out.field("full", s.is_full).field("disk", to_string(s.disk.level));
-    out.field("disk_hung", s.is_disk_hung);
-    out.field("groups", s.groups).field("groups_max", groups_max).field("leading", s.leading);
-    out.field("resting", s.resting).field("stopped", s.stopped).field("orphans", s.orphans);
-    out.field("stalled", s.stalled).field("leaderless", s.leaderless).field("degraded", s.degraded);
-    out.key("log").begin_object().field("bytes", s.log.bytes);
-    out.field("live_bytes", s.log.live_bytes).end_object().key("links").begin_array();
-    for (auto const& l : s.links) {
-        out.begin_object().field("id", l.id.value).text_or_null("address", l.address);
-        out.field("up", l.is_up).text_or_null("why", l.why.text);
-        out.text_or_null("client_address", l.client_address);
-        out.text_or_null("admin_address", l.admin_address).end_object();
-    }
-    out.end_array().key("troubles").begin_array();
-    for (auto const& t : s.troubles) {
-        out.begin_object().field("group", t.group.value).field("trouble", to_string(t.what));
-        out.field("text", t.text).end_object();
-    }
-    out.end_array().end_object();
+    messages::host_status m{.host = true,
+                            .id = s.id.value,
+                            .name = name,
+                            .state = to_string(s.state),
+                            .address = text_or_null(s.address),
+                            .version = QUORATE_VERSION_STRING,
+                            .ready = why_not.empty(),
+                            .why_not_ready = text_or_null(why_not),
+                            .failure = text_or_null(s.failure.text),
+                            .certificate_warning = text_or_null(s.certificate.warning),
+                            .full = s.is_full,
+                            .disk = to_string(s.disk.level),
+                            .disk_hung = s.is_disk_hung,
+                            .groups = s.groups,
+                            .groups_max = groups_max,
+                            .leading = s.leading,
+                            .resting = s.resting,
+                            .stopped = s.stopped,
+                            .orphans = s.orphans,
+                            .stalled = s.stalled,
+                            .leaderless = s.leaderless,
+                            .degraded = s.degraded,
+                            .log = {s.log.bytes, s.log.live_bytes},
+                            .program_version = text_or_null(s.program_version)};
+    for (auto const& l : s.links)
+        m.links.push_back({l.id.value, text_or_null(l.address), l.is_up, text_or_null(l.why.text),
+                           text_or_null(l.client_address), text_or_null(l.admin_address),
+                           text_or_null(l.program_version)});
+    for (auto const& t : s.troubles)
+        m.troubles.push_back({t.group.value, to_string(t.what), t.text});
+    return m;
 }
 
 /// `view` is empty if the node has reported no membership, as after its stop.
-inline void write_replica_node(json_writer& out, node_status const& s,
-                               std::optional<cluster_view> const& view) {
-    auto const if_known = [&](auto get) { return view ? std::optional{get(*view)} : std::nullopt; };
-    out.field("cluster", uuid_or_null(s.cluster)).field("state", to_string(s.state));
-    out.text_or_null("role", s.state == run_state::running ? to_string(s.role) : "");
-    out.field("term", s.term.value).field("leader", id_or_null(s.leader));
-    out.field("resting", s.resting).field("commit", s.commit.value);
-    out.field("applied", s.applied.value);
-    out.field("level", if_known([](auto const& v) { return v.level; }));
-    out.field("level_known", if_known([](auto const& v) { return v.level_known; }));
-    out.field("changing",
-              if_known([](auto const& v) { return !v.change.empty() || !v.committed; }));
-    out.key("members").begin_array();
-    auto const put = [&](node_id id, auto const& m, std::optional<bool> votes) {
-        out.begin_object().field("id", id.value).field("address", m.address);
-        out.field("votes", votes).field("priority", m.priority).end_object();
-    };
-    if (view)
-        for (auto const& m : view->members) put(m.id, m, m.votes);
-    else
-        for (auto const& m : s.members) put(m.who.id, m, std::nullopt);
-    out.end_array();
+inline messages::replica to_message(node_status const& s, std::optional<cluster_view> const& view) {
+    messages::replica m{.cluster = uuid_or_null(s.cluster),
+                        .state = to_string(s.state),
+                        .role = role_or_null(s),
+                        .term = s.term.value,
+                        .leader = number_or_null(s.leader.value),
+                        .resting = s.resting,
+                        .commit = s.commit.value,
+                        .applied = s.applied.value};
+    auto& members = m.members.emplace();
+    if (!view) {
+        for (auto const& each : s.members)
+            members.push_back({each.who.id.value, each.address, {}, each.priority});
+        return m;
+    }
+    m.level = view->level;
+    m.level_known = view->level_known;
+    m.changing = !view->change.empty() || !view->committed;
+    m.system = view->system;
+    for (auto const& each : view->members)
+        members.push_back({each.id.value, each.address, each.votes, each.priority});
+    return m;
 }
 
 /// One item of GET /v1/groups.
 inline void write_replica(json_writer& out, hosting::replica_status const& r,
                           std::optional<cluster_view> const& view,
                           std::span<link_status const> links) {
-    out.begin_object().field("group", r.group.value);
-    if (r.node) write_replica_node(out, *r.node, view);
-    auto const found = hosting::trouble_of(r, links);
-    out.text_or_null("trouble", found ? to_string(found->what) : "");
-    out.text_or_null("text", found ? found->text : r.node ? "" : "it is starting").end_object();
+    auto m = r.node ? to_message(*r.node, view) : messages::replica{.text = "it is starting"};
+    m.group = r.group.value;
+    if (auto const found = hosting::trouble_of(r, links)) {
+        m.trouble = to_string(found->what);
+        m.text = text_or_null(found->text);
+    }
+    auto const omits = [&](std::string_view name) { return !r.node && name != "trouble"; };
+    write_fields(out.begin_object(), m, omits).end_object();
 }
 
 }  // namespace quorate::inline v1::service

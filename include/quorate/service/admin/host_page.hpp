@@ -14,6 +14,7 @@
 #include <quorate/service/page/member_table.hpp>
 #include <quorate/service/page/verdict.hpp>
 #include <string>
+#include <vector>
 
 /// The status page of a host (doc/status_page.md). Pure.
 namespace quorate::inline v1::service {
@@ -31,11 +32,11 @@ inline page_verdict verdict_of(host_status const& s) {
     if (s.failure) return {severity::bad, "This host has stopped", s.failure.text};
     if (s.state < run_state::running)
         return {severity::neutral, "This host is starting",
-                "It reads its log and starts replicas."};
+                "It is reading its log and starting its replicas."};
     if (run_state::running < s.state)
         return {severity::neutral, "This host is shutting down", "It serves no requests."};
     if (s.is_disk_hung)
-        return {severity::bad, "The disk of this host hangs",
+        return {severity::bad, "The disk of this host is not responding",
                 "Its links are down until the log is synced. Check the disk, or replace the host."};
     if (disk_level::full <= s.disk.level)
         return {severity::bad, "This host's disk is nearly full",
@@ -91,8 +92,8 @@ inline html trouble_section(host_status const& s) {
 inline html host_row(html const& name, html const& state, std::string const& address) {
     return html{
         "<tr><th scope='row'>{}</th><td class='health'>{}</td>"
-        "<td class='address'><code>{}</code></td></tr>\n",
-        name, state, address};
+        "<td class='address'>{}</td></tr>\n",
+        name, state, address_code(address)};
 }
 
 inline html hosts_section(host_status const& s, bool has_tls) {
@@ -126,6 +127,15 @@ inline std::string size_text(std::uint64_t bytes) {
                        : std::to_string((kib + 1023) / 1024) + " MiB";
 }
 
+inline html host_programs_section(host_status const& s) {
+    std::vector<member_view> hosts{{.id = s.id, .program_version = s.program_version}};
+    for (auto const& l : s.links)
+        hosts.push_back(
+            {.id = l.id, .program_version = version_of({l.client_address, {}, l.program_version})});
+    std::ranges::sort(hosts, {}, &member_view::id);
+    return html{"<section><h2>Programs</h2>{}</section>\n", program_table(hosts, "Host")};
+}
+
 inline html own_host_section(host_status const& s, std::string const& name,
                              std::size_t groups_max) {
     html facts;
@@ -136,7 +146,7 @@ inline html own_host_section(host_status const& s, std::string const& name,
     add("", "Leading", html{"{}", s.leading});
     add("", "Resting", html{"{}", s.resting});
     add("", "In trouble", html{"{}", groups_in_trouble(s)});
-    add("half", "Name of the hosts", html{"<code>{}</code>", name});
+    add("half", "Cluster name", html{"<code>{}</code>", name});
     add("half", "Shared log",
         html{"{} <span class='muted'>with {} in use</span>", size_text(s.log.bytes),
              size_text(s.log.live_bytes)});
@@ -147,15 +157,17 @@ inline html own_host_section(host_status const& s, std::string const& name,
 
 /// GET /. `has_tls` selects the scheme of links.
 inline http_response host_page(host_status const& s, std::string const& name,
-                               std::size_t groups_max, bool has_tls) {
+                               std::size_t groups_max, bool has_tls,
+                               std::string const& program = {}) {
     auto const verdict = verdict_of(s);
     auto const title = "Host " + std::to_string(s.id.value);
     auto sections = verdict_section(verdict, {});
     sections += trouble_section(s);
     sections += hosts_section(s, has_tls);
+    sections += host_programs_section(s);
     sections += own_host_section(s, name, groups_max);
     return page_response(title + ": " + verdict.headline,
-                         page_header(html{"{}", title}, why_not_ready(s)), sections);
+                         page_header(html{"{}", title}, program, why_not_ready(s)), sections);
 }
 
 }  // namespace quorate::inline v1::service

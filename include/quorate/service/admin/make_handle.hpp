@@ -67,7 +67,8 @@ private:
         auto const status = engine_->status();
         if (status.state == run_state::waiting)
             return finish({answer_kind::try_again, errc::no_configuration,
-                           "this node belongs to no cluster yet: ask a member to add it"});
+                           "this node belongs to no cluster yet: send the request to a member, or "
+                           "add this node there"});
         if (ec) return finish({answer_kind::try_again, code_of(ec), message_of(ec)});
         view_ = service::view_of(now, status);
         if (request_.verb == cluster_verb::members) return finish({});
@@ -84,8 +85,11 @@ private:
             if (ec)
                 return self->finish(
                     change_error(ec, r, self->engine_->status(), self->hints_, newcomer));
-            self->finish({answer_kind::done, errc::ok, note.empty() ? r.text : r.text + "; " + note,
-                          r.index});
+            auto const verb = self->request_.verb;
+            bool const keeps_voters =
+                verb == cluster_verb::upgrade || verb == cluster_verb::priority;
+            auto const text = keeps_voters ? note : r.text + (note.empty() ? "" : "; ") + note;
+            self->finish({answer_kind::done, errc::ok, text, r.index});
         };
         ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended),
                                                      std::move(c.wanted));
@@ -162,7 +166,7 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
                         admin_hints const& hints) {
     static_assert(
         std::constructible_from<boost::asio::any_io_executor, typename Policies::executor>,
-        "admin_server: the node's executor must be one on which Asio's sockets can run");
+        "admin_server: the node's executor must be convertible to asio::any_io_executor");
     node_handle h;
     h.executor = engine->executor();
     h.group = engine->group();

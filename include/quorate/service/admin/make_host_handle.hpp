@@ -96,7 +96,8 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
     if (auto const bad = service::read_first_system(r, hints, system))
         return refuse({answer_kind::refused, bad.code, bad.text});
     if (engine->board().state() != run_state::running)
-        return refuse({answer_kind::try_again, errc::not_running, "this host does not run"});
+        return refuse({answer_kind::try_again, errc::not_running,
+                       "this host is not running; try another one"});
     auto const node = engine->board().find(group);
     bool const existed = node && node->status().cluster;
     auto plan = r.plan && !existed ? service::creation_plan(group, r.members, system) : "";
@@ -104,7 +105,10 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
                   done = std::move(done)](error_code ec) {
         if (!ec && !plan.empty()) return done({answer_kind::planned, errc::ok, plan});
         bool const continues = !is_plan && engine->board().entry_of(group);
-        done(creation_answer(group, {code_of(ec), ec ? message_of(ec) : ""}, existed, continues));
+        auto a =
+            creation_answer(group, {code_of(ec), ec ? message_of(ec) : ""}, existed, continues);
+        if (is_plan && !ec) a.kind = answer_kind::planned;
+        done(std::move(a));
     };
     auto const id = engine->next_id();
     service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
@@ -121,9 +125,9 @@ void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
     service::ask_host(engine, std::move(done), [&](driver::plain_operation op) {
         if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
         engine->complete_on_strand(
-            driver::as_error_code(
-                errc::configuration_invalid,
-                "this host's quorum type has no majority, so the program must call async_destroy"),
+            driver::as_error_code(errc::configuration_invalid,
+                                  "this host's quorum type has no majority, so only the program "
+                                  "itself can destroy a group"),
             std::move(op));
     });
 }

@@ -14,6 +14,8 @@
 #include <quorate/membership/report.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
 #include <quorate/service/admin/hints.hpp>
+#include <quorate/service/admin/make_view.hpp>
+#include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -43,7 +45,8 @@ public:
     failure apply(cluster_request const& r) {
         if (now_.configuration.target)
             return {errc::change_in_progress,
-                    "another change is under way; wait for its end, MEMBERS shows it"};
+                    "another membership change is in progress; wait until 'members' no longer "
+                    "shows it"};
         auto bad = edit(r);
         if (bad.empty()) bad = stray(r.zones);
         if (bad.empty()) return {};
@@ -73,25 +76,25 @@ private:
             case cluster_verb::address: return change_address(r);
             case cluster_verb::move: return move(r);
             case cluster_verb::priority: return rank(r);
-            case cluster_verb::upgrade: return upgrade();
+            case cluster_verb::upgrade: return upgrade(r);
             case cluster_verb::members:
             case cluster_verb::transfer: break;
         }
-        return "this changes no membership";
+        return "this command does not change the membership";
     }
     std::string add(cluster_request const& r) {
         if (find(r.id))
-            return name(r.id) + " is a member already; REPLACE is for one that lost its disk";
+            return name(r.id) + " is a member already; if it has lost its disk, use 'replace'";
         if (auto bad = taken(r); !bad.empty()) return bad;
         if (r.learner && votes(r.id))
             return name(r.id) +
-                   " has a vacant seat, so it would vote; ADD it without LEARNER, or REMOVE it "
-                   "first";
+                   " is still listed in the quorum system, so it would vote; add it without "
+                   "'learner', or remove it first";
         wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0)});
         if (r.learner || votes(r.id)) return "";
         if (majority_) return with_voter(r.id);
         note_ = name(r.id) +
-                " only learns: which sets of members decide with it, only you can say, by SYSTEM";
+                " is a learner; to make it a voter, include it in the quorum system with 'system'";
         return "";
     }
     std::string remove(cluster_request const& r) {
@@ -130,13 +133,13 @@ private:
         return "";
     }
     std::string is_there(cluster_request const& r, member_report const& old) {
-        auto const text = name(r.id) + " is there already, with " + text_of(old.what.who.store);
+        auto const text = name(r.id) + " is a member already, with " + text_of(old.what.who.store);
         if (old.what.address != r.address)
-            return text + ", at " + old.what.address + ": ADDRESS says where the others find it";
+            return text + ", at " + old.what.address + ": to change its address, use 'address'";
         if (old.reachable != reachability::yes) {
             missed_ = old.reachable == reachability::unknown;
             return text + (missed_ ? ", but has not answered yet" : ", but it does not answer") +
-                   ": start it, it needs no REPLACE";
+                   ": start it instead of replacing it";
         }
         note_ = text + ", and it answers: nothing was done";
         is_done_ = true;
@@ -147,43 +150,44 @@ private:
     std::string stays(cluster_request const& r, member_report const& old, incarnation store,
                       std::optional<incarnation> met) {
         if (store && store == met) return "";
-        if (store && met) return "at " + r.address + " " + text_of(*met) + " answers, not this one";
+        if (store && met)
+            return "the server at " + r.address + " has " + text_of(*met) + ", not the given store";
         bool const may_live = old.reachable != reachability::no;
         missed_ = !store || may_live;
         if (may_live)
-            return name(r.id) + " is there already, with " + text_of(old.what.who.store) +
+            return name(r.id) + " is a member already, with " + text_of(old.what.who.store) +
                    (old.reachable == reachability::yes ? ", and answered a moment ago"
                                                        : ", and may answer yet") +
-                   ", so it keeps its seat: stop it first" + (store ? ", or say FORCE" : "");
+                   ", so it was not replaced: stop it first" + (store ? ", or use 'force'" : "");
         if (store) return "";
         auto const start =
             hints_.program.empty()
                 ? hints_.join
                 : hints_.program + " --id " + std::to_string(r.id.value) + " " + hints_.join;
-        return "the leader has met no other store of " + name(r.id) + " at " + r.address +
+        return "the leader has found no new server for " + name(r.id) + " at " + r.address +
                "; start one there: " + start + ", with an empty directory; " + hints_.status +
-               " of that server shows its store: give it by STORE";
+               " of that server shows its store ID: pass it as 'store'";
     }
     std::string promote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
-        if (votes(r.id)) return name(r.id) + " votes already";
+        if (votes(r.id)) return name(r.id) + " is a voter already";
         return majority_ ? with_voter(r.id) : needs_system(r.id);
     }
     std::string demote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
-        if (!votes(r.id)) return name(r.id) + " only learns already";
+        if (!votes(r.id)) return name(r.id) + " is a learner already";
         return majority_ ? without_voter(r.id) : needs_system(r.id);
     }
     std::string change_system(cluster_request const& r) {
         if (auto bad = read_system(r.system, wanted_.quorum, hints_); !bad.empty()) return bad;
         for (auto id : wanted_.quorum.members())
-            if (!find(id)) return name(id) + " is no member: ADD it first, as LEARNER";
+            if (!find(id)) return name(id) + " is not a member: add it as a learner first";
         auto const& next = wanted_.quorum.members();
         std::string gone;
         for (auto id : voters())
             if (std::find(next.begin(), next.end(), id) == next.end())
                 gone += (gone.empty() ? "" : ", ") + std::to_string(id.value);
-        if (!gone.empty()) note_ = "without a vote from then on: " + gone;
+        if (!gone.empty()) note_ = "these nodes become learners: " + gone;
         // The steps of a plan show some types only by their name and their voters.
         auto const text = system_text(wanted_.quorum);
         auto const lease = membership::lease_text(quorums::lease_of(wanted_.quorum));
@@ -205,7 +209,7 @@ private:
             return "";
         }
         if (find(r.to) || votes(r.to))
-            return name(r.to) + " is a member already; choose another, or REMOVE " + name(r.id);
+            return name(r.to) + " is a member already; choose another, or remove " + name(r.id);
         bool const is_spread = r.hosted_group && has_spread_priorities(r.hosted_group);
         if (votes(r.id)) {
             auto moved = with_seat_moved(wanted_.quorum, r.id, r.to);
@@ -237,14 +241,26 @@ private:
         auto* m = find(r.id);
         if (!m) return unknown(r.id);
         m->priority = r.priority.value_or(0);
+        note_ = name(r.id) + (r.plan ? " would have" : " now has") + " priority " +
+                std::to_string(m->priority);
         return "";
     }
 
-    std::string upgrade() {
-        // If a member has an older version, or is away, the leader refuses and names it.
+    std::string upgrade(cluster_request const& r) {
+        std::vector<member_view> members;
+        members.reserve(now_.members.size());
+        for (auto const& m : now_.members) members.push_back(service::view_of(m, false, {}, {}));
+        if (auto bad = why_not_upgradable(members); !bad.empty() && !r.force) return bad;
+        // If a member is not connected, the leader refuses and names it.
         wanted_.level = now_.level_known;
         is_done_ = levels::covers(now_.level, wanted_.level);
-        if (is_done_) note_ = "all that this version has is in use already: nothing was done";
+        if (is_done_)
+            note_ = "nothing to enable: the cluster already uses " +
+                    announcements::level_text(now_.level);
+        else
+            note_ = (r.plan ? "would enable " : "enabled ") +
+                    enabled_text(now_.level, wanted_.level) + ", which cannot be undone; the " +
+                    "new level is " + announcements::level_text(wanted_.level);
         return "";
     }
 
@@ -266,7 +282,8 @@ private:
     std::string without_voter(node_id id) {
         auto all = voters();
         std::erase(all, id);
-        return decide_by_majority_of(all, "the last voter cannot go: nobody would decide");
+        return decide_by_majority_of(
+            all, "the last voter cannot be removed or demoted: add another voter first");
     }
     std::string decide_by_majority_of(std::vector<node_id> const& all, char const* otherwise) {
         auto q = majority_of(all, wanted_.quorum);
@@ -281,12 +298,12 @@ private:
     static std::string text_of(incarnation store) { return "store " + to_text(store); }
     std::string unknown(node_id id) {
         is_unknown_ = true;
-        return name(id) + " is no member; MEMBERS lists them";
+        return name(id) + " is not a member; 'members' lists them";
     }
     std::string needs_system(node_id id) const {
-        return "the members decide by " + system_text(now_.configuration.current.quorum) +
-               ": which sets decide " + (votes(id) ? "without the vote of " : "with the vote of ") +
-               name(id) + ", only you can say: give that SYSTEM";
+        return "the quorum system " + system_text(now_.configuration.current.quorum) +
+               " cannot be adjusted automatically: use 'system' to set one " +
+               (votes(id) ? "without " : "with ") + name(id);
     }
     std::string taken(cluster_request const& r) const {
         for (auto const& m : wanted_.members)
@@ -298,7 +315,7 @@ private:
     std::string taken(incarnation store) const {
         for (auto const& m : now_.members)
             if (store && m.what.who.store == store)
-                return text_of(store) + " is that of " + name(m.what.who.id);
+                return text_of(store) + " belongs to " + name(m.what.who.id);
         return "";
     }
 
@@ -308,7 +325,7 @@ private:
             for (auto id : z.nodes)
                 if (!find(id) && !reported(id) && !votes(id))
                     return "zone " + in_quotes(z.name) + ": " + name(id) +
-                           " is no member, neither now nor then";
+                           " is not a member, before or after the change";
         return "";
     }
 

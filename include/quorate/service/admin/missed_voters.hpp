@@ -63,7 +63,7 @@ missed_members missed_by(membership_report<Quorum> const& now,
         for (auto id : missed) names += (names.empty() ? "" : ", ") + std::to_string(id.value);
         auto const who = missed.size() == 1 ? "node " + names + one + ": without it, "
                                             : "nodes " + names + several + ": without them, ";
-        return who + decider_text(step) + " cannot decide";
+        return who + decider_text(step) + " has no quorum";
     };
     for (auto const& step : plan.steps)
         if (auto const missed =

@@ -21,13 +21,8 @@ namespace quorate::inline v1::service {
 /// make of its answers. It runs on the port's strand.
 class node_desk : public std::enable_shared_from_this<node_desk> {
 public:
-    /// `is_host`: the nodes are replicas, whose pages link to each other below /v1/groups/.
-    node_desk(port_executor strand, std::shared_ptr<program_hooks> hooks, bool has_tls,
-              bool is_host)
-        : strand_{std::move(strand)},
-          hooks_{std::move(hooks)},
-          has_tls_{has_tls},
-          is_host_{is_host} {}
+    node_desk(port_executor strand, std::shared_ptr<program_hooks> hooks, bool has_tls)
+        : strand_{std::move(strand)}, hooks_{std::move(hooks)}, has_tls_{has_tls} {}
 
     port_executor const& strand() const { return strand_; }
 
@@ -39,12 +34,10 @@ public:
         call.respond(text_response(200, hooks_->metrics_text(std::move(out))));
     }
     void show_status(node_handle const& node, admin_call const& call) const {
-        json_writer out;
-        write_status(out, node.status(), bool{call.route.group});
-        call.respond(json_response(200, out));
+        call.respond(status_response(node.status(), bool{call.route.group}));
     }
     void show_page(node_handle const& node, admin_call const& call) {
-        page_place const place{has_tls_, is_host_ ? node.group : group_id{}};
+        page_place const place{has_tls_, call.route.hosted_group, hooks_->program()};
         ask(node, {}, call,
             [place, status = node.status, respond = call.respond](cluster_answer const& a) {
                 respond(status_page(status(), a.view, place));
@@ -52,10 +45,7 @@ public:
     }
     void show_members(node_handle const& node, admin_call const& call) {
         ask(node, {}, call, [respond = call.respond](cluster_answer const& a) {
-            if (!a.view) return respond(answer_response(a));
-            json_writer out;
-            write_members(out, *a.view);
-            respond(json_response(200, out));
+            respond(a.view ? message_response(to_message(*a.view)) : answer_response(a));
         });
     }
     void change(node_handle const& node, admin_call const& call) {
@@ -91,7 +81,6 @@ private:
     port_executor strand_;
     std::shared_ptr<program_hooks> hooks_;
     bool has_tls_;
-    bool is_host_;
 };
 
 }  // namespace quorate::inline v1::service

@@ -25,10 +25,13 @@ public:
     /// `owner` begins each line of the log, as in "node 1".
     program_hooks(std::string owner, admin_options const& options)
         : owner_{std::move(owner)},
+          program_{options.hints.program},
           log_{options.log},
           more_metrics_{options.more_metrics},
           numbers_{options.metrics} {}
 
+    /// The program's name; empty if unknown.
+    std::string const& program() const { return program_; }
     /// The program's functions and numbers are not used after this returns.
     void revoke() {
         std::lock_guard const lock{guard_};
@@ -53,6 +56,7 @@ public:
 
 private:
     std::string owner_;
+    std::string program_;
     std::function<void(std::string_view)> log_;
     std::function<std::string()> more_metrics_;
     observers::metrics::numbers const* numbers_;

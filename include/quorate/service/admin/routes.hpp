@@ -17,6 +17,9 @@
 /// The operator's routes, and the right that each needs. Pure.
 namespace quorate::inline v1::service {
 
+/// Whose port it is.
+enum class port_owner : std::uint8_t { node, host };
+
 struct admin_route {
     enum class kind : std::uint8_t {
         unknown,
@@ -29,6 +32,7 @@ struct admin_route {
         snapshot,
         take_backup,
         fetch_backup,
+        openapi,
         bad_group,  ///< the path has no number after /v1/groups/
         // Only on a host.
         groups,
@@ -42,10 +46,9 @@ struct admin_route {
     cluster_verb verb = cluster_verb::members;  ///< of a cluster request
     std::string backup{};                       ///< the name of the backup to fetch
     group_id group{};                           ///< none unless the path is below /v1/groups/ID/
+    /// The same on a host. None on a single node, which has the same routes without the prefix.
+    group_id hosted_group{};
 };
-
-/// Whose port it is.
-enum class port_owner : std::uint8_t { node, host };
 
 inline admin_route node_route_of(std::string const& path) {
     using enum admin_route::kind;
@@ -81,9 +84,11 @@ inline admin_route group_route_of(group_path const& path, port_owner owner) {
 inline admin_route route_of(http_head const& head, port_owner owner = port_owner::node) {
     using enum admin_route::kind;
     if (is_readiness_probe(head) || head.path == "/ready") return {ready, right::none};
+    if (head.path == "/v1/admin/openapi.json") return {openapi};
     if (auto const path = split_group_path(head.path)) {
         auto route = group_route_of(*path, owner);
         route.group = path->group;
+        if (owner == port_owner::host) route.hosted_group = path->group;
         return route;
     }
     auto route = node_route_of(head.path);
@@ -95,7 +100,7 @@ inline admin_route route_of(http_head const& head, port_owner owner = port_owner
 /// `others` lists the routes that the port has in addition, each followed by ", ".
 inline http_response no_such_route(http_head const& head, std::string_view others = {},
                                    port_owner owner = port_owner::node) {
-    auto known = std::string{others} + "/, /ready, /metrics, /v1/status, ";
+    auto known = std::string{others} + "/, /ready, /metrics, /v1/admin/openapi.json, /v1/status, ";
     known +=
         owner == port_owner::node
             ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, and below /v1/members/:"
@@ -103,7 +108,7 @@ inline http_response no_such_route(http_head const& head, std::string_view other
               "snapshots, backups, and below /v1/groups/ID/members/: move";
     for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));
     return rejection(404, {errc::request_invalid,
-                           in_quotes(head.path) + " is no route; the routes are " + known});
+                           in_quotes(head.path) + " is not a route; the routes are " + known});
 }
 
 /// The verdict on a request to an admin port.

@@ -35,8 +35,10 @@ inline std::string page_policy() {
 }
 
 /// `why_not_ready` is empty if the node or host is ready.
-inline html page_header(html const& name, std::string const& why_not_ready) {
-    return html{"<header><h1>{} <span class='muted'>quorate</span></h1><p>{}</p></header>\n", name,
+inline html page_header(html const& name, std::string const& program,
+                        std::string const& why_not_ready) {
+    return html{"<header><h1>{} <span class='muted'>{}</span></h1><p>{}</p></header>\n", name,
+                program.empty() ? "quorate" : program,
                 why_not_ready.empty()
                     ? state_label(severity::good, "Ready")
                     : state_label(severity::warning, "Not ready: " + why_not_ready)};
@@ -72,7 +74,7 @@ inline http_response page_response(std::string const& title, html const& header,
 
 /// What follows the verdict on a node.
 inline html verdict_notes(node_status const& status, std::optional<cluster_view> const& view,
-                          page_place place) {
+                          page_place const& place) {
     html more;
     if (view && !is_removed(status))
         more = html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
@@ -96,14 +98,18 @@ inline html notice_sections(cluster_view const& view, group_id group) {
             view.committed ? html{}
                            : html{"<p class='muted'>As far as this node knows, this "
                                   "configuration is not committed yet.</p>"}};
-    if (!levels::covers(view.level, view.level_known) &&
-        levels::covers(view.level_possible, view.level_known))
+    if (!why_not_upgradable(view.members).empty())
         out += html{
-            "<section><h2>An upgrade is possible</h2><p>The cluster uses level {}, and all "
-            "members support level {}. <code>quoratectl upgrade{}</code> raises the level, "
-            "which cannot be undone.</p></section>\n",
-            levels::text(view.level), levels::text(view.level_known),
-            group ? " " + std::to_string(group.value) : ""};
+            "<section><h2>An upgrade is in progress</h2><p>Some members still run the old "
+            "program; see Programs below. Start the new one there, one at a time.</p>"
+            "</section>\n"};
+    else if (!levels::covers(view.level, view.level_known) &&
+             levels::covers(view.level_possible, view.level_known))
+        out += html{
+            "<section><h2>An upgrade is possible</h2><p>All members run the new program. "
+            "<code>quoratectl upgrade{}</code> enables {}, which cannot be undone.</p></section>\n",
+            group ? " " + std::to_string(group.value) : "",
+            enabled_text(view.level, view.level_known)};
     return out;
 }
 
@@ -113,7 +119,8 @@ inline html quorum_section(node_status const& status, cluster_view const& view) 
     auto const& systems = view.quorum.systems;
     bool const is_joint = systems.size() > 1;
     html out;
-    if (is_joint) out = html{"<p>Until the change is complete, each decision needs both.</p>"};
+    if (is_joint)
+        out = html{"<p>Until the change is complete, each decision needs both systems.</p>"};
     for (auto const& system : systems) {
         if (is_joint) out += html{"<h3>{} system</h3>", &system == systems.data() ? "Old" : "New"};
         // A long text, such as a list of sets, would push the drawing off the screen.
@@ -136,8 +143,10 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
     add("", "Latest snapshot",
         snapshots.newest ? html{"At index {}", snapshots.newest.value} : html{"None"});
     if (status.cluster) add("half", "Cluster", code(to_text(status.cluster)));
-    if (status.store) add("half", "Store", code(to_text(status.store)));
+    if (status.store) add("half", "Store (data directory) ID", code(to_text(status.store)));
     if (!view && !status.address.empty()) add("half", "Peer address", code(status.address));
+    if (!view && !status.program_version.empty())
+        add("half", "Program version", html{"{}", status.program_version});
     if (view && view->lease != duration{})
         add("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
     if (status.resting) add("half", "Activity", html{"Resting until a request wakes it"});
@@ -153,7 +162,7 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
 
 /// GET /. `view` is empty if the node knows no membership.
 inline http_response status_page(node_status const& status, std::optional<cluster_view> const& view,
-                                 page_place place) {
+                                 page_place const& place) {
     auto const verdict = verdict_of(status, view);
     auto sections = verdict_section(verdict, verdict_notes(status, view, place));
     if (view) {
@@ -161,6 +170,8 @@ inline http_response status_page(node_status const& status, std::optional<cluste
         sections += html{"<section><h2>Members{}</h2>{}</section>\n",
                          is_removed(status) ? ", as this node last knew them" : "",
                          member_table(status, *view, place)};
+        sections += html{"<section><h2>Programs</h2><p>Level in use: {}.</p>{}</section>\n",
+                         announcements::level_text(view->level), program_table(view->members)};
         sections += quorum_section(status, *view);
     }
     sections += node_section(status, view);
@@ -171,7 +182,8 @@ inline http_response status_page(node_status const& status, std::optional<cluste
         place.group ? html{"{}<a href='/'>host {}</a>", group, id} : html{"{}", title};
     auto const why = status.state == run_state::waiting ? "this node belongs to no cluster"
                                                         : why_not_ready(status);
-    return page_response(title + ": " + verdict.headline, page_header(name, why), sections);
+    return page_response(title + ": " + verdict.headline, page_header(name, place.program, why),
+                         sections);
 }
 
 }  // namespace quorate::inline v1::service

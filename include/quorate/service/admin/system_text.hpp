@@ -179,8 +179,8 @@ std::string read_system(std::string_view text, Quorum& system, admin_hints const
     if (auto const error = threshold_tree::parse(text, names, tree)) return to_text(error, text);
     auto q = service::from_tree(tree, system);
     if (!q)
-        return "this server decides by '" + std::string{std::string_view{Quorum::name}} +
-               "', which cannot say that; which systems a server knows is " + hints.quorum_choice;
+        return "this server's quorum type '" + std::string{std::string_view{Quorum::name}} +
+               "' cannot express that system; the type is " + hints.quorum_choice;
     system = std::move(*q);
     return "";
 }

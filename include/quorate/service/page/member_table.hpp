@@ -3,14 +3,16 @@
 #ifndef QUORATE_SERVICE_PAGE_MEMBER_TABLE_HPP
 #define QUORATE_SERVICE_PAGE_MEMBER_TABLE_HPP
 
-#include <quorate/codecs/uuid_text.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/page/html.hpp>
 #include <quorate/service/page/verdict.hpp>
 #include <quorate/service/text/addresses.hpp>
+#include <span>
 #include <string>
+#include <string_view>
 
 /// The members on the status page, and the links to their pages. Pure.
 namespace quorate::inline v1::service {
@@ -18,12 +20,14 @@ namespace quorate::inline v1::service {
 /// What a page's links to other servers have in common.
 struct page_place {
     bool has_tls = false;
-    group_id group{};  ///< of a replica's page on a host; none for a single node and a host
+    group_id group{};       ///< of a replica's page on a host; none for a single node and a host
+    std::string program{};  ///< its name, for the heading; empty if unknown
 };
 
 /// A link to the same status page at `address`, which a peer announced. The URL is built from the
 /// parsed host and port alone (rule: text-stays-text). Empty if a browser could not open it.
-inline html page_link(std::string const& address, page_place place, std::string const& text) {
+inline html page_link(std::string const& address, page_place const& place,
+                      std::string const& text) {
     auto const parts = parse_strict_address(address);
     // Browsers do not accept the zone of an IPv6 address.
     if (!parts || !is_dialable(address) || parts->host.find('%') != std::string::npos) return {};
@@ -38,6 +42,12 @@ inline html page_link(std::string const& address, page_place place, std::string 
 
 inline html state_label(severity s, std::string const& text) {
     return html{"<span class='state {}'>{}</span>", class_of(s), text};
+}
+
+/// An address that does not wrap inside its port.
+inline html address_code(std::string_view address) {
+    auto const host = address.substr(0, address.rfind(':'));
+    return html{"<code>{}<span class='brief'>{}</span></code>", host, address.substr(host.size())};
 }
 
 inline html member_state(member_view const& m, node_status const& status, bool is_known) {
@@ -62,14 +72,14 @@ inline html member_state(member_view const& m, node_status const& status, bool i
     else if (m.snapshot_percent) note(html{"Receiving a snapshot: {}%.", *m.snapshot_percent});
     if (m.other_store)
         note(
-            html{"Another store uses this id: <code>{}</code>. The disk was wiped, or another "
-                 "node was started with this id.",
-                 to_text(*m.other_store)});
+            html{"A server with another data directory uses this ID. If its disk was wiped, run "
+                 "<code>quoratectl replace {} {}</code>.",
+                 m.id.value, m.address});
     return out;
 }
 
 inline html member_row(member_view const& m, node_status const& status, cluster_view const& view,
-                       page_place place) {
+                       page_place const& place) {
     bool const is_known = knows_health(status, view);
     bool const is_self = m.id == status.id;
     bool const leads = m.id == (is_known ? status.id : followed_leader(status, view));
@@ -81,17 +91,18 @@ inline html member_row(member_view const& m, node_status const& status, cluster_
         "<tr><th scope='row'>{}{}</th><td class='health'>{}</td><td>{}</td>"
         "<td class='number' data-label='Lag'>{}</td>"
         "<td class='number' data-label='Priority'>{}</td>"
-        "<td class='address'><code>{}</code></td></tr>\n",
+        "<td class='address'>{}</td></tr>\n",
         link.empty() ? html{"{}", name} : link,
         is_self ? html{" <span class='tag'>this node</span>"} : html{},
         member_state(m, status, is_known),
         leads ? html{"<b>Leader</b>"} : html{"{}", m.votes ? "Voter" : "Learner"},
         lag,
         m.priority,
-        m.address};
+        address_code(m.address)};
 }
 
-inline html member_table(node_status const& status, cluster_view const& view, page_place place) {
+inline html member_table(node_status const& status, cluster_view const& view,
+                         page_place const& place) {
     html rows;
     for (auto const& m : view.members) rows += member_row(m, status, view, place);
     return html{
@@ -100,6 +111,18 @@ inline html member_table(node_status const& status, cluster_view const& view, pa
         "<th scope='col' class='number'>Priority</th><th scope='col'>Peer address</th></tr>"
         "</thead>\n<tbody>{}</tbody></table>",
         rows};
+}
+
+/// A row for each program that members run.
+inline html program_table(std::span<member_view const> members, std::string const& noun = "Node") {
+    html rows;
+    for (auto const& p : programs_of(members, noun)) {
+        rows += html{
+            "<tr><th scope='row'>{}</th><td class='health'>{}</td>"
+            "<td class='program'>{}</td></tr>\n",
+            p.nodes, p.is_old ? state_label(severity::warning, "Old program") : html{}, p.program};
+    }
+    return html{"<table><tbody>{}</tbody></table>", rows};
 }
 
 }  // namespace quorate::inline v1::service

@@ -62,7 +62,9 @@ th, td { padding: 8px 20px 8px 0; text-align: left; vertical-align: baseline;
 thead th { padding-top: 0; font-weight: 400 }
 tbody tr { border-top: 1px solid var(--line) }
 .number { text-align: right; font-variant-numeric: tabular-nums; white-space: nowrap }
-.address, thead th:last-child { max-width: 18em; padding: 0 0 8px 16px; overflow-wrap: anywhere }
+.address, thead th:last-child { min-width: 12em; max-width: 18em; padding: 0 0 8px 16px;
+  overflow-wrap: anywhere }
+h2 + p + table { margin-top: 8px }
 .brief { white-space: nowrap }
 .why { width: 100%; padding: 8px 0 8px 16px }
 .figures { display: flex; flex-wrap: wrap; gap: 12px 28px; margin-top: 10px }
@@ -90,15 +92,17 @@ dl .whole { grid-column: 1 / -1 }
   #verdict::before { top: 17px; left: 16px; width: 24px; font-size: 15px; line-height: 24px }
   #verdict h2 { font-size: 20px; line-height: 26px; text-wrap: balance }
   table, tbody { display: block }
+  td:empty { display: none }
   thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%);
     display: block }
   tbody tr { display: flex; flex-wrap: wrap; align-items: baseline; gap: 2px 14px; padding: 10px 0 }
-  tbody th, td, td.address, td.why { max-width: 100%; padding: 0; overflow-wrap: anywhere }
+  tbody th, td, td.address, td.why { min-width: 0; max-width: 100%; padding: 0;
+    overflow-wrap: anywhere }
   tbody th { width: calc(50% - 14px) }
   td { font-size: 13px }
   td.health { width: 50%; font-size: 15px; text-align: right }
   td.health:has(small), th:has(+ td small) { width: 100%; text-align: left }
-  td.address { width: 100%; color: var(--muted) }
+  td.address, td.program { width: 100%; color: var(--muted) }
   td[data-label]::before { content: attr(data-label) " "; color: var(--muted) }
   svg.wide { display: none }
   svg.narrow { display: block }
@@ -108,7 +112,7 @@ dl .whole { grid-column: 1 / -1 }
 
 /// The SHA-256 of `page_style` in Base64. A browser ignores a style with another hash. The unit
 /// test of this header prints the right value.
-inline constexpr std::string_view page_style_hash = "D1ABiMvfjuBVDYbEXpm0MCBLU2Sww14M9QwtlYy/WxQ=";
+inline constexpr std::string_view page_style_hash = "iQtrQ+iu2iKAT5Tblj2n1qGJaBehxYwC+RKE5uCG9Xw=";
 
 }  // namespace quorate::inline v1::service
 

@@ -104,7 +104,7 @@ inline page_verdict leader_verdict(cluster_view const& view) {
     auto const working = working_now(view);
     if (!working.unknown.empty())
         return {
-            severity::neutral, "Waiting for answers",
+            severity::neutral, "Waiting for responses",
             "It is too early to tell the state of " + all_voters_of(quorum, working.unknown) + "."};
     auto const margin = margin_of(quorum, working);
     auto detail = missing_voters_text(quorum, working);
@@ -113,7 +113,7 @@ inline page_verdict leader_verdict(cluster_view const& view) {
     if (!margin.elects)
         return {severity::bad, "No quorum for an election",
                 detail + "Writes commit only as long as this node stays the leader."};
-    if (is_complete) detail = "All voters answer. ";
+    if (is_complete) detail = "All voters respond. ";
     if (margin.survived == 0)
         detail += "The quorum is lost if " + any_voter_of(quorum, margin.indispensable) + " fails.";
     else if (margin.fatal.empty())
@@ -146,7 +146,8 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
                         "% of its data."};
         case run_state::waiting:
             return {severity::neutral, "This node is waiting to be added",
-                    "It belongs to no cluster yet. Ask a member to add it."};
+                    "It belongs to no cluster yet. If it is new, add it with 'quoratectl add'. If "
+                    "it has lost its disk, use 'quoratectl replace'."};
         case run_state::stopping:
         case run_state::stopped:
             if (status.failure)
@@ -166,11 +167,11 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
                 "This node could not report its members just now."};
     if (auto const leader = followed_leader(status, *view))
         return {severity::neutral, "This node follows node " + std::to_string(leader.value),
-                "Only the leader knows which members answer, and so which further failure the "
+                "Only the leader knows which members respond, and so which further failure the "
                 "cluster would survive."};
     return {severity::bad, "No leader is known",
             "An election is in progress, or this node cannot reach a quorum. It cannot tell which "
-            "members answer."};
+            "members respond."};
 }
 
 }  // namespace quorate::inline v1::service

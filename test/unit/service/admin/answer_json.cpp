@@ -2,8 +2,10 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/service/admin/answer_json.hpp>
+#include <quorate/service/admin/host_json.hpp>
 #include <quorate/service/admin/make_view.hpp>
 #include <quorate/service/admin/visible_addresses.hpp>
+#include <quorate/service/json/parser.hpp>
 #include <string>
 #include <support/sample_members.hpp>
 
@@ -39,21 +41,69 @@ BOOST_AUTO_TEST_CASE(a_follower_names_the_admin_address_of_its_leader) {
     cluster_view v{.asked = {2}, .leader = {1}};
     v.members = {{.id = {1}, .admin_address = "a:9"}};
     auto const r = answer_response({answer_kind::not_leader, errc::not_leader, "t", {}, v});
-    BOOST_TEST(r.body.ends_with(R"(leads: ask it at a:9","leader":1,"leader_address":"a:9"})"
-                                "\n"),
+    BOOST_TEST(r.body.ends_with(
+                   R"(is the leader: send the request to a:9","leader":1,"leader_address":"a:9"})"
+                   "\n"),
                r.body);
 }
 
 BOOST_AUTO_TEST_CASE(what_is_unknown_of_a_member_is_null) {
     json_writer out;
-    write_member(out, view_of(sample_members::report(), sample_members::status()).members[2]);
+    auto const view = view_of(sample_members::report(), sample_members::status());
+    write_object(out, to_message(view).members[2]);
     BOOST_TEST(
         out.take() ==
         R"({"id":3,"address":"h:3","store":"00000000000000090000000000000003","votes":false,)"
         R"("priority":0,"answers":false,"lag":null,"snapshot_percent":null,)"
         R"("waits_for_snapshot":false,"other_store":null,"repairs":false,"refuses":false,)"
-        R"("round_trip_us":null,"client_address":null,"admin_address":null})"
+        R"("round_trip_us":null,"client_address":null,"admin_address":null,)"
+        R"("program_version":null,"level_known":null,"old_program":false})"
         "\n");
+}
+
+// A new field may be appended. The others are released, with their types and their absence.
+BOOST_AUTO_TEST_CASE(the_bodies_keep_their_released_fields) {
+    auto s = sample_members::status();
+    s.text = "a\xff";
+    std::string const node = status_response(s).body;
+    BOOST_TEST(
+        node.substr(node.find(R"("store")"))
+            .starts_with(
+                R"("store":null,"cluster":null,"address":null,"state":"running","role":"follower",)"
+                R"("term":0,"leader":1,"ready":true,"why_not_ready":null,"commit":0,"applied":0,)"
+                R"("last_index":0,"base":0,"pending_writes":0,"pending_reads":0,"opened_bytes":0,)"
+                R"("opening_bytes":0,"removed":false,"repairs":false,"behind":false,)"
+                R"("stalled":null,)"
+                R"("disk":"ample","snapshot":{"index":0,"bytes":0,"saved_bytes":0,)"
+                R"("receives_from":null,"received_percent":null,"error":null},)"
+                R"("certificate_warning":null,"failure":null,"note":"a)"),
+        node);
+    BOOST_TEST(status_response(s, true).body.find(R"(null,"resting":false,"snapshot")") !=
+               node.npos);
+    auto const members = message_response(to_message(view_of(sample_members::report(), s))).body;
+    BOOST_TEST(members.starts_with(
+                   R"x({"asked":1,"leader":1,"system":"majority of (1,2)","lease_ms":0,)x"
+                   R"("configuration":"1-7","index":7,"committed":false,"commit":90,"change":null,)"
+                   R"("level":0,"level_possible":0,"level_known":0,"members":[{)"),
+               members);
+    json_writer out;
+    write_replica(out, {.group = {7}}, {}, {});
+    write_replica(out, {.group = {8}, .node = s}, {}, {});
+    BOOST_TEST(out.take_value() ==
+               R"({"group":7,"trouble":null,"text":"it is starting"},{"group":8,"cluster":null,)"
+               R"("state":"running","role":"follower","term":0,"leader":1,"resting":false,)"
+               R"("commit":0,"applied":0,"level":null,"level_known":null,"changing":null,)"
+               R"("members":[],"trouble":null,"text":null,"system":null})");
+}
+
+BOOST_AUTO_TEST_CASE(the_bodies_of_other_releases_are_read) {
+    auto const read = [](std::string_view body) {
+        std::vector<json_token> tokens;
+        BOOST_REQUIRE(!parse_json(body, tokens));
+        return read_response<messages::status>(tokens).value_or(messages::status{}).id;
+    };
+    BOOST_TEST(read(R"({"later":{"id":[1,{}]},"id":4,"snapshot":{"later":null}})") == 4U);
+    BOOST_TEST(read(R"({"id":4,"state":5})") == 0U);
 }
 
 // (rule: members-announce-their-address)

@@ -35,9 +35,34 @@ BOOST_AUTO_TEST_CASE(a_plan_changes_nothing_and_warns_of_a_member_that_repairs_i
     r.leads = false;
     auto const a = decide({.verb = cluster_verb::remove, .plan = true, .id = {3}}, r);
     BOOST_TEST((a.kind == answer_kind::planned));
-    BOOST_TEST(a.text.find("WARNING: node 2 repairs its log") != std::string::npos, a.text);
+    BOOST_TEST(a.text.find("WARNING: node 2 is repairing its log") != std::string::npos, a.text);
     BOOST_TEST(
         (decide({.verb = cluster_verb::remove, .id = {3}}, r).kind == answer_kind::not_leader));
+}
+
+BOOST_AUTO_TEST_CASE(a_plan_warns_of_a_member_that_is_down) {
+    auto const text =
+        decide({.verb = cluster_verb::remove, .plan = true, .id = {3}}, report()).text;
+    BOOST_TEST(text.find("WARNING: node 3 is down") != std::string::npos, text);
+}
+
+BOOST_AUTO_TEST_CASE(a_dry_run_with_nothing_to_do_is_planned) {
+    BOOST_TEST((decide({.verb = cluster_verb::upgrade, .plan = true}, report()).kind ==
+                answer_kind::planned));
+}
+
+BOOST_AUTO_TEST_CASE(an_upgrade_is_refused_while_a_member_runs_the_old_program) {
+    auto r = report();
+    r.level = r.level_known = 2;
+    for (auto& m : r.members) m.level_known = 2;
+    r.members[1].level_known = 3;
+    auto const mixed = decide({.verb = cluster_verb::upgrade}, r);
+    BOOST_TEST((mixed.kind == answer_kind::refused));
+    BOOST_TEST(mixed.text.starts_with("the old program still runs on nodes 1, 3 ("), mixed.text);
+    r.level_known = 3;
+    for (auto& m : r.members) m.level_known = 3;
+    auto const text = decide({.verb = cluster_verb::upgrade, .plan = true}, r).text;
+    BOOST_TEST(text.find("would enable 1 new command type") != std::string::npos, text);
 }
 
 BOOST_AUTO_TEST_CASE(a_change_that_is_based_on_another_configuration_conflicts) {
@@ -94,7 +119,7 @@ BOOST_AUTO_TEST_CASE(a_change_after_which_those_who_answer_do_not_decide_is_a_ri
     auto const both =
         service::missed_by(r, std::get<0>(quorate::membership::make_plan<terms>(r, wanted))).text;
     BOOST_TEST(both.starts_with(
-                   "nodes 2, 3 do not answer: without them, majority of {1, 2, 3} cannot decide"),
+                   "nodes 2, 3 do not answer: without them, majority of {1, 2, 3} has no quorum"),
                both);
     r.leads = false;
     BOOST_TEST(risk({{1}, {3}}) == "");  // only a leader knows who answers

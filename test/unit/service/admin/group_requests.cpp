@@ -36,22 +36,21 @@ BOOST_AUTO_TEST_CASE(a_creation_lists_its_members) {
 BOOST_AUTO_TEST_CASE(a_bad_creation_names_its_field) {
     std::string const one = R"({"id": 1, "address": "a:1"})";
     std::pair<std::string, char const*> const cases[] = {
-        {"[]", "'members': must look like"},
-        {"{}", "'members': must look like"},
-        {"[[]]", "'members': must have objects"},
-        {"[1]", "'members': must have objects"},
-        {R"([{"id": 1}])", "'address': is missing"},
-        {R"([{"id": 0, "address": "a:1"}])", "'id': must be an integer"},
-        {R"([{"id": {}, "address": "a:1"}])", "'id': must be an integer"},
-        {R"([{"id": 1, "address": "<a>"}])", "'address': "},
-        {R"([{"id": 1, "address": "a:1", "priority": 256}])", "'priority': "},
-        {"[" + one + R"(, {"id": 2, "address": "a:1"}])", "'members': each host needs"},
-        {"[" + one + R"(], "pln": true)", "'pln': is unknown"},
-        {"[" + one + R"(], "system": "2 of")", "'system': "}};
+        {"[]", "members: list at least one"},
+        {"{}", "members: expected an array"},
+        {"[1]", "members[0]: expected an object"},
+        {R"([{"id": 1}])", "members[0].address: is missing"},
+        {R"([{"id": 0, "address": "a:1"}])", "members: expected an integer from 1"},
+        {R"([{"id": {}, "address": "a:1"}])", "members[0].id: expected an integer"},
+        {R"([{"id": 1, "address": "<a>"}])", "members: '<a>' is not a valid address"},
+        {R"([{"id": 1, "address": "a:1", "priority": 256}])", "members[0].priority: "},
+        {"[" + one + R"(, {"id": 2, "address": "a:1"}])", "members: each host needs"},
+        {"[" + one + R"(], "pln": true)", "the body: unknown field 'pln'"},
+        {"[" + one + R"(], "system": "2 of")", "system: "}};
     for (auto const& [members, error] : cases) {
         creation_request r;
         auto const text = read_creation_request(R"({"members": )" + members + "}", r).text;
-        BOOST_TEST(text.starts_with(std::string{"field "} + error), text);
+        BOOST_TEST(text.starts_with(error), text);
     }
 }
 

@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(the_verdict_names_the_worst_problem) {
     s.is_full = true;
     BOOST_TEST(shows(s, "<h2>This host is full"));
     s.is_disk_hung = true;
-    BOOST_TEST(shows(s, "<h2>The disk of this host hangs"));
+    BOOST_TEST(shows(s, "<h2>The disk of this host is not responding"));
     s.failure = {quorate::errc::store_io, "no disk"};
     BOOST_TEST(shows(s, "<h2>This host has stopped</h2><p>no disk"));
 }

@@ -130,18 +130,18 @@ BOOST_AUTO_TEST_CASE(of_another_system_the_operator_says_how_it_goes_on) {
     auto const now = report(threshold_tree::of("2 of (2 of (1,2,3), 1 of (4,5))"), 6);  // 6 learns
     auto const add = edit(now, {"ADD", "7", "h:7"});
     BOOST_TEST(add.error == "");
-    BOOST_TEST(is(add.note, "node 7 only learns"));
+    BOOST_TEST(is(add.note, "node 7 is a learner"));
     BOOST_TEST((add.wanted.quorum == now.configuration.current.quorum));
     for (auto const* verb : {"REMOVE", "DEMOTE"})
-        BOOST_TEST(is(edit(now, {verb, "5"}).error, "give that SYSTEM"));
-    BOOST_TEST(is(edit(now, {"PROMOTE", "6"}).error, "with the vote of node 6"));
+        BOOST_TEST(is(edit(now, {verb, "5"}).error, "use 'system' to set one"));
+    BOOST_TEST(is(edit(now, {"PROMOTE", "6"}).error, "one with node 6"));
     BOOST_TEST(edit(now, {"REMOVE", "6"}).error == "");
     auto const system = edit(now, {"SYSTEM", "2 of (2 of (1,2,3), 2 of (4,5,6))"});
     BOOST_TEST(system.error == "");
     BOOST_TEST((system.wanted.quorum == threshold_tree::of("2 of (2 of (1,2,3), 2 of (4,5,6))")));
     BOOST_TEST(system.wanted.members.size() == 6U);
-    BOOST_TEST(
-        is(edit(now, {"SYSTEM", "2 of (1,2,8)"}).error, "node 8 is no member: ADD it first"));
+    BOOST_TEST(is(edit(now, {"SYSTEM", "2 of (1,2,8)"}).error,
+                  "node 8 is not a member: add it as a learner"));
     BOOST_TEST(is(edit(now, {"SYSTEM", "1 of (1,2)"}).error, "breaks the law"));
 }
 
@@ -152,7 +152,7 @@ BOOST_AUTO_TEST_CASE(a_server_of_majorities_takes_no_other_system) {
     BOOST_TEST((edit(now, {"SYSTEM", "2 of (1,2,4)"}).wanted.quorum == majority::of(1, 2, 4)));
     BOOST_TEST(is(edit(now, {"SYSTEM", "2 of (1:2,2)"}).error, "`quorum` in its policies"));
     BOOST_TEST(edit(now, {"SYSTEM", "majority of (1,4)"}).note ==
-               "without a vote from then on: 2, 3");
+               "these nodes become learners: 2, 3");
 }
 
 BOOST_AUTO_TEST_CASE(a_server_of_several_kinds_goes_from_a_majority_to_whatever_a_text_says) {
@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_CASE(a_server_of_several_kinds_goes_from_a_majority_to_whatever_
         (regions.wanted.quorum == any{threshold_tree::of("2 of (2 of (1,2,3), 1 of (4,5))")}));
     now = report(regions.wanted.quorum, 6);
     BOOST_TEST(is(edit(now, {"REMOVE", "5"}).error, "2 of (2 of (1, 2, 3), 1 of (4, 5))"));
-    BOOST_TEST(is(edit(now, {"ADD", "7", "h:7"}).note, "node 7 only learns"));
+    BOOST_TEST(is(edit(now, {"ADD", "7", "h:7"}).note, "node 7 is a learner"));
     BOOST_TEST(
         (edit(now, {"SYSTEM", "majority of (1,2,3)"}).wanted.quorum == any{majority::of(1, 2, 3)}));
 }
@@ -175,7 +175,7 @@ BOOST_AUTO_TEST_CASE(another_store_takes_the_place_of_one_that_is_gone) {
     auto now = report(majority::of(1, 2, 3), 3);
     now.members[2].reachable = quorate::reachability::no;
     auto const unmet = edit(now, {"REPLACE", "3", "h:3"});
-    BOOST_TEST(is(unmet.error, "the leader has met no other store of node 3 at h:3"));
+    BOOST_TEST(is(unmet.error, "the leader has found no new server for node 3 at h:3"));
     BOOST_TEST(unmet.soon);
     now.members[2].other_store = {8, 8};
     auto const met = edit(now, {"REPLACE", "3", "h:3"});
@@ -183,7 +183,7 @@ BOOST_AUTO_TEST_CASE(another_store_takes_the_place_of_one_that_is_gone) {
     BOOST_TEST((met.find(3)->store == quorate::incarnation{8, 8}));
     BOOST_TEST(met.newcomer == "node 3 with store 00000000000000080000000000000008");
     BOOST_TEST(is(edit(now, {"REPLACE", "3", "h:3", "STORE", std::string(32, '7')}).error,
-                  "at h:3 store 00000000000000080000000000000008 answers, not this one"));
+                  "at h:3 has store 00000000000000080000000000000008, not the given"));
     BOOST_TEST((met.wanted.quorum == majority::of(1, 2, 3)));
     BOOST_TEST(edit(now, {"REPLACE", "3", "h:9"}).soon);  // whom it met is somewhere else
     auto const given = edit(now, {"REPLACE", "3", "h:9", "STORE", std::string(32, '7')});
@@ -192,14 +192,14 @@ BOOST_AUTO_TEST_CASE(another_store_takes_the_place_of_one_that_is_gone) {
         (given.find(3)->store == quorate::incarnation{0x7777777777777777, 0x7777777777777777}));
     // The steps are the same for any store.
     BOOST_TEST(edit(now, {"PLAN", "REPLACE", "3", "h:9"}).error == "");
-    BOOST_TEST(
-        is(edit(now, {"REPLACE", "3", "h:3", "STORE", "00000000000000090000000000000003"}).error,
-           "node 3 is there already, with store 00000000000000090000000000000003, but it does not "
-           "answer"));
+    BOOST_TEST(is(
+        edit(now, {"REPLACE", "3", "h:3", "STORE", "00000000000000090000000000000003"}).error,
+        "node 3 is a member already, with store 00000000000000090000000000000003, but it does not "
+        "answer"));
     // Its leader is new: the old store may be alive.
     now.members[2].reachable = quorate::reachability::unknown;
     auto const early = edit(now, {"REPLACE", "3", "h:9", "STORE", std::string(32, '7')});
-    BOOST_TEST(is(early.error, "may answer yet, so it keeps its seat"));
+    BOOST_TEST(is(early.error, "may answer yet, so it was not replaced"));
     BOOST_TEST(early.soon);
     auto const same =
         edit(now, {"REPLACE", "3", "h:3", "STORE", "00000000000000090000000000000003"});
@@ -207,29 +207,29 @@ BOOST_AUTO_TEST_CASE(another_store_takes_the_place_of_one_that_is_gone) {
     BOOST_TEST(same.soon);
     BOOST_TEST(
         is(edit(now, {"REPLACE", "3", "h:3", "STORE", "00000000000000090000000000000001"}).error,
-           "store 00000000000000090000000000000001 is that of node 1"));
+           "store 00000000000000090000000000000001 belongs to node 1"));
     BOOST_TEST(is(edit(now, {"REPLACE", "3", "h:2"}).error, "the address of node 2"));
-    BOOST_TEST(is(edit(now, {"REPLACE", "4", "h:4"}).error, "node 4 is no member"));
+    BOOST_TEST(is(edit(now, {"REPLACE", "4", "h:4"}).error, "node 4 is not a member"));
 }
 
 BOOST_AUTO_TEST_CASE(a_store_that_answers_keeps_its_seat) {
     auto const now = report(majority::of(1, 2, 3), 3);
     words const other{"REPLACE", "3", "h:3", "STORE", std::string(32, '7')};
     auto const refused = edit(now, other);
-    BOOST_TEST(is(refused.error, "so it keeps its seat: stop it first, or say FORCE"));
+    BOOST_TEST(is(refused.error, "so it was not replaced: stop it first, or use 'force'"));
     BOOST_TEST(refused.soon);  // it may have been stopped just now
     auto forced = other;
     forced.push_back("FORCE");
     BOOST_TEST(edit(now, forced).error == "");
     BOOST_TEST(is(edit(now, {"REPLACE", "3", "h:3", "FORCE"}).error,
-                  "so it keeps its seat: stop it first"));
+                  "so it was not replaced: stop it first"));
     auto planned = other;
     planned.insert(planned.begin(), "PLAN");
     BOOST_TEST(edit(now, planned).error == "");
     BOOST_TEST(edit(now, planned).note == "");
     words const early{"PLAN", "REPLACE", "3", "h:3", "STORE", "00000000000000090000000000000003"};
     BOOST_TEST(edit(now, early).error == "");
-    BOOST_TEST(is(edit(now, early).note, "so it keeps its seat"));
+    BOOST_TEST(is(edit(now, early).note, "so it was not replaced"));
     BOOST_TEST((edit(now, early).find(3)->store != quorate::incarnation{9, 3}));
     // Asked for twice: it is so already.
     auto const same =
@@ -239,7 +239,7 @@ BOOST_AUTO_TEST_CASE(a_store_that_answers_keeps_its_seat) {
     BOOST_TEST(is(same.note, "and it answers: nothing was done"));
     auto const moved =
         edit(now, {"REPLACE", "3", "h:9", "STORE", "00000000000000090000000000000003"});
-    BOOST_TEST(is(moved.error, "at h:3: ADDRESS"));
+    BOOST_TEST(is(moved.error, "at h:3: to change its address"));
 }
 
 BOOST_AUTO_TEST_CASE(a_seat_that_an_earlier_try_left_vacant_is_taken_or_given_up) {
@@ -251,7 +251,7 @@ BOOST_AUTO_TEST_CASE(a_seat_that_an_earlier_try_left_vacant_is_taken_or_given_up
     BOOST_TEST(added.error == "");
     BOOST_TEST((added.wanted.quorum == majority::of(1, 2, 3)));
     BOOST_TEST(is(edit(now, {"ADD", "3", "h:3", "LEARNER"}).error,
-                  "node 3 has a vacant seat, so it would vote"));
+                  "node 3 is still listed in the quorum system, so it would vote"));
     BOOST_TEST((edit(now, {"REMOVE", "3"}).wanted.quorum == majority::of(1, 2)));
 }
 
@@ -262,7 +262,7 @@ BOOST_AUTO_TEST_CASE(a_zone_of_a_plan_names_members_of_now_or_then) {
     BOOST_TEST(edit(now, {"PLAN", "ZONE", "a", "1,3", "ZONE", "b", "2", "REMOVE", "3"}).error ==
                "");
     BOOST_TEST(edit(now, {"PLAN", "ZONE", "a", "1", "ZONE", "b", "2,44", "REMOVE", "3"}).error ==
-               "zone 'b': node 44 is no member, neither now nor then");
+               "zone 'b': node 44 is not a member, before or after the change");
 }
 
 BOOST_AUTO_TEST_CASE(address_and_priority) {
@@ -271,9 +271,9 @@ BOOST_AUTO_TEST_CASE(address_and_priority) {
     BOOST_TEST(moved.find(2)->address == "h:9");
     BOOST_TEST((moved.find(2)->store == quorate::incarnation{9, 2}));
     BOOST_TEST(is(edit(now, {"ADDRESS", "2", "h:3"}).error, "the address of node 3"));
-    BOOST_TEST(is(edit(now, {"ADDRESS", "4", "h:9"}).error, "no member"));
+    BOOST_TEST(is(edit(now, {"ADDRESS", "4", "h:9"}).error, "not a member"));
     BOOST_TEST(int{edit(now, {"PRIORITY", "2", "9"}).find(2)->priority} == 9);
-    BOOST_TEST(is(edit(now, {"PRIORITY", "4", "9"}).error, "no member"));
+    BOOST_TEST(is(edit(now, {"PRIORITY", "4", "9"}).error, "not a member"));
 }
 
 BOOST_AUTO_TEST_CASE(what_cannot_be_is_refused) {
@@ -282,13 +282,13 @@ BOOST_AUTO_TEST_CASE(what_cannot_be_is_refused) {
     BOOST_TEST(is(edit(now, {"ADD", "3", "h:2"}).error, "the address of node 2"));
     BOOST_TEST(is(edit(now, {"REMOVE", "1"}).error, "the last voter"));
     BOOST_TEST(is(edit(now, {"DEMOTE", "1"}).error, "the last voter"));
-    BOOST_TEST(is(edit(now, {"DEMOTE", "2"}).error, "only learns already"));
-    BOOST_TEST(is(edit(now, {"PROMOTE", "1"}).error, "votes already"));
-    BOOST_TEST(is(edit(now, {"PROMOTE", "3"}).error, "no member"));
-    BOOST_TEST(is(edit(now, {"DEMOTE", "3"}).error, "no member"));
-    BOOST_TEST(is(edit(now, {"REMOVE", "3"}).error, "no member"));
+    BOOST_TEST(is(edit(now, {"DEMOTE", "2"}).error, "is a learner already"));
+    BOOST_TEST(is(edit(now, {"PROMOTE", "1"}).error, "is a voter already"));
+    BOOST_TEST(is(edit(now, {"PROMOTE", "3"}).error, "not a member"));
+    BOOST_TEST(is(edit(now, {"DEMOTE", "3"}).error, "not a member"));
+    BOOST_TEST(is(edit(now, {"REMOVE", "3"}).error, "not a member"));
     now.configuration.target = now.configuration.current;
-    BOOST_TEST(is(edit(now, {"REMOVE", "2"}).error, "another change is under way"));
+    BOOST_TEST(is(edit(now, {"REMOVE", "2"}).error, "another membership change is in progress"));
 }
 
 BOOST_AUTO_TEST_CASE(systems_are_shown_as_they_are_read) {
@@ -331,7 +331,7 @@ BOOST_AUTO_TEST_CASE(a_move_can_be_repeated_but_merges_no_members) {
     BOOST_TEST(moved(now, 9, 3).done);
     BOOST_TEST(is(moved(now, 1, 4).error, "node 4 is a member already"));
     BOOST_TEST(is(moved(now, 1, 1).error, "its own place"));
-    BOOST_TEST(is(moved(now, 8, 9).error, "node 8 is no member"));
+    BOOST_TEST(is(moved(now, 8, 9).error, "node 8 is not a member"));
     BOOST_TEST(is(moved(now, 1, 9, {}, "h:2").error, "the address of node 2"));
     BOOST_TEST(moved(now, 1, 9, {}, "h:1").error == "");
 }

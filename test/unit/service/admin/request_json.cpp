@@ -55,33 +55,40 @@ BOOST_AUTO_TEST_CASE(bodies_as_people_send_them_are_read) {
     is_refused(transfer, "id=1", "the body is not valid JSON");
     is_refused(transfer, R"({"id": 1} {})", "the body is not valid JSON: look at byte 11");
     is_refused(transfer, R"({"id": 1)", "the body is not valid JSON: it ends too early");
-    is_refused(transfer, "[1]", "the body must be a JSON object");
+    is_refused(transfer, "[1]", "the body: expected an object");
     is_refused(transfer, std::string(10'000, '['), "the body is nested deeper than 32");
 }
 
+BOOST_AUTO_TEST_CASE(the_forms_that_commands_accept_are_read) {
+    BOOST_TEST((parsed(add, R"({"id": 2.0, "address": {"base64": "aDox"}, "priority": 1e1,
+        "learner": null, "zones": null, "based_on": null})") ==
+                cluster_request{.verb = add, .id = {2}, .address = "h:1", .priority = 10}));
+    BOOST_TEST(!parsed(transfer, R"({"id": null})").id);
+    is_refused(cluster_verb::remove, R"({"id": null})", "id: is missing");
+    is_refused(cluster_verb::remove, R"({"id": 1, "learner": null})", "the body: unknown field");
+}
+
 BOOST_AUTO_TEST_CASE(a_wrong_field_is_named) {
-    is_refused(cluster_verb::remove, "{}", "field 'id': is missing");
+    is_refused(cluster_verb::remove, "{}", "id: is missing");
     is_refused(cluster_verb::remove, R"({"id":1,"dry_run":true})",
-               "field 'dry_run': is unknown; this route takes id, plan");
+               "the body: unknown field 'dry_run'; expected one of id, plan");
     is_refused(cluster_verb::remove, R"({"id":1,"plan":true,"plan":false})",
-               "field 'plan': is given twice");
-    is_refused(cluster_verb::remove, R"({"id":1,"plan":"true"})",
-               "field 'plan': must be true or false");
-    is_refused(transfer, R"({"plan":true})", "field 'plan': is unknown");
+               "plan: is given twice");
+    is_refused(cluster_verb::remove, R"({"id":1,"plan":"true"})", "plan: expected true or false");
+    is_refused(transfer, R"({"plan":true})", "the body: unknown field 'plan'");
     for (std::string const id :
-         {"0", "-1", "1.0", "1e0", "true", "null", "[1]", "{}", "18446744073709551616"})
-        is_refused(cluster_verb::remove, R"({"id":)" + id + "}",
-                   "field 'id': must be an integer from 1");
+         {"0", "-1", "1.5", "true", "9223372036854775808", "[1]", "{}", "18446744073709551616"})
+        is_refused(cluster_verb::remove, R"({"id":)" + id + "}", "id: expected an integer from");
     is_refused(priority, R"({"id":1,"priority":256})",
-               "field 'priority': must be an integer from 0 to 255");
-    is_refused(add, R"({"id":1,"address":"<b>:1"})", "field 'address': '<b>:1' is no address");
-    is_refused(replace, R"({"id":1,"address":"h:1","store":"9"})", "field 'store'");
-    is_refused(cluster_verb::system, R"({"system":"2 of ("})", "field 'system'");
-    is_refused(upgrade, R"({"based_on":"77"})", "field 'based_on'");
-    is_refused(upgrade, R"({"zones":{"a":[1]}})", "field 'zones': is only for a plan");
-    for (std::string const zones : {"[]", R"({"a":[]})", R"({"a":1})", R"({"a":[1,1]})",
+               "priority: expected an integer from 0 to 255");
+    is_refused(add, R"({"id":1,"address":"<b>:1"})", "address: '<b>:1' is not a valid address");
+    is_refused(replace, R"({"id":1,"address":"h:1","store":"9"})", "store");
+    is_refused(cluster_verb::system, R"({"system":"2 of ("})", "system");
+    is_refused(upgrade, R"({"based_on":"77"})", "based_on");
+    is_refused(upgrade, R"({"zones":{"a":[1]}})", "zones: is only for a dry run");
+    for (std::string const zones : {"[1]", R"({"a":[]})", R"({"a":1})", R"({"a":[1,1]})",
                                     R"({"a":[1],"a":[2]})", R"({"a":[[1]]})"})
-        is_refused(upgrade, R"({"plan":true,"zones":)" + zones + "}", "field 'zones'");
+        is_refused(upgrade, R"({"plan":true,"zones":)" + zones + "}", "zones");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

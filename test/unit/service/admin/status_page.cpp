@@ -84,8 +84,9 @@ BOOST_AUTO_TEST_CASE(the_leader_shows_the_state_of_each_member) {
     member(v, 6).votes = false;
     auto const body = page(v);
     for (auto const* const part :
-         {">Ready<", ">Leader<", ">Down<", "Another store", ">1234 entries<", ">Repairing its log<",
-          ">Refuses entries<", "snapshot: 42%", ">200<", "Waiting for its turn", ">Learner<"})
+         {">Ready<", ">Leader<", ">Down<", "quoratectl replace 2 10.0.0.2:7479", ">1234 entries<",
+          ">Repairing its log<", ">Refuses entries<", "snapshot: 42%", ">200<",
+          "Waiting for its turn", ">Learner<"})
         BOOST_TEST(has(body, part), "the page lacks " << part);
 }
 
@@ -120,8 +121,18 @@ BOOST_AUTO_TEST_CASE(changes_and_upgrades_appear_only_when_there_are_any) {
     v.level_known = 4;  // the command would be refused
     BOOST_TEST(!has(page(v), "upgrade"));
     v.level_known = 3;
-    for (auto const* const part : {"in progress", "support level 3", "Old system", "New system"})
+    for (auto const* const part :
+         {"in progress", "enables 1 new command type,", "Old system", "New system"})
         BOOST_TEST(has(page(v), part), "the page lacks " << part);
+}
+
+BOOST_AUTO_TEST_CASE(the_page_names_the_program_and_the_members_that_run_an_old_one) {
+    auto v = view(majority_text(3));
+    for (auto& m : v.members) m.program_version = m.id.value == 2 ? "<2>" : "1";
+    auto const body = service::status_page(sample_members::status(), v, {.program = "lockd"}).body;
+    for (auto const* const part : {">lockd<", "An upgrade is in progress", "Nodes 1, 3<",
+                                   ">Old program<", "version &#60;2&#62;"})
+        BOOST_TEST(has(body, part), "the page lacks " << part);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

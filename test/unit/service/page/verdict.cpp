@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(repairs_and_refusals_are_told_apart) {
 BOOST_AUTO_TEST_CASE(it_claims_nothing_that_the_node_does_not_know) {
     auto v = view(majority_text(3));
     member(v, 2).answers = member(v, 3).answers = quorate::reachability::unknown;
-    BOOST_TEST(headline(v) == "neutral: Waiting for answers");
+    BOOST_TEST(headline(v) == "neutral: Waiting for responses");
     v = as_follower(v);
     BOOST_TEST(headline(v) == "neutral: This node follows node 2");
     v.leader = {};

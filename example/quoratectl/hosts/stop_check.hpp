@@ -1,0 +1,114 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_STOP_CHECK_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_STOP_CHECK_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <quorate/quorums/threshold_tree.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+#include "survey.hpp"
+
+namespace quoratectl {
+
+/// Decides from successive surveys whether a server can be stopped. It counts only voters that
+/// have reported in this survey, because a leader takes two election timeouts to miss one. Pure.
+class stop_check {
+public:
+    /// `noun` is "node" or "host".
+    stop_check(node_id server, std::string noun) : server_{server}, noun_{std::move(noun)} {}
+
+    /// Why the group would have no caught-up quorum without the server; empty if it would.
+    std::string why_unsafe(group_id id, seen_group const& group, survey const& seen) {
+        auto const& leader = group.guide();
+        auto const* const own = group.on(server_);
+        if (own ? own->is_abandoned() || own->is_empty() : !leader.has_member(server_)) return "";
+        if (!leader.leads) return "no leader was found";
+        // Under load a follower always lags a little, so it need only reach the previous survey.
+        auto const goal =
+            std::exchange(commits_.try_emplace(id, leader.commit).first->second, leader.commit);
+        if (leader.is_changing) return "a membership change is in progress";
+        if (!leader.has_voter(server_)) return "";
+        auto const& system = parsed(leader.system);
+        if (!system) return "its custom quorum system cannot be evaluated: see the status page";
+        quorate::slot_set fit;
+        std::vector<std::string> reasons;
+        for (std::size_t slot = 0; slot < system->members().size(); ++slot) {
+            auto const voter = system->members()[slot];
+            if (voter == server_) continue;
+            auto const why = why_unfit(voter, group, seen, goal);
+            if (why.empty()) fit.insert(slot);
+            else reasons.push_back(noun_ + " " + std::to_string(voter.value) + " " + why);
+        }
+        if (system->commits(fit) && system->elects(fit)) return "";
+        return reasons.empty() ? "the other voters are too few for a quorum"
+                               : joined(reasons, "; ");
+    }
+
+private:
+    static std::string why_unfit(node_id voter, seen_group const& group, survey const& seen,
+                                 std::uint64_t goal) {
+        auto const& leader = group.guide();
+        auto const* const r = group.on(voter);
+        if (!r) return seen.hosts.contains(voter) ? "has no replica" : "cannot be reached";
+        if (auto const& why = seen.hosts.at(voter).why_not_ready; !why.empty())
+            return "is not ready: " + why;
+        if (!r->runs() || r->cluster != leader.cluster || r->leader != leader.host ||
+            !leader.has_voter(voter))
+            return "does not follow the leader";
+        if (r->trouble == "stalled") return "is stalled: " + r->text;
+        return r->applied < goal ? "has not caught up" : "";
+    }
+    /// Parsing checks the quorums, which is slow, and many groups have the same system.
+    std::optional<quorate::threshold_tree> const& parsed(std::string const& text) {
+        auto const [at, is_new] = systems_.try_emplace(text);
+        quorate::letter_names names;
+        if (is_new && quorate::threshold_tree::parse(text, names, at->second.emplace()))
+            at->second.reset();
+        return at->second;
+    }
+
+    node_id server_;
+    std::string noun_;
+    std::map<group_id, std::uint64_t> commits_;  ///< of the leaders, in the previous survey
+    std::map<std::string, std::optional<quorate::threshold_tree>> systems_;
+};
+
+/// A single cluster as a survey of one group.
+inline survey survey_of(sight const& found) {
+    survey seen{.refusal = found.conflict};
+    if (found.servers.empty() && !found.denied.empty()) seen.refusal = joined(found.missing, "; ");
+    for (auto const& why : found.missing) seen.missing.push_back({{}, why});
+    auto const* const leader = leader_of(found.servers);
+    for (auto const& s : found.servers) {
+        auto& host = seen.hosts[s.id] = {.id = s.id, .why_not_ready = s.why_unfit};
+        auto const* const known = leader && leader->members ? leader->members->find(s.id) : nullptr;
+        if (known && (known->refuses || known->answers == quorate::reachability::no))
+            host.why_not_ready = "the leader cannot replicate to it";
+        auto const view = s.members.value_or(service::cluster_view{});
+        seen_replica r{.host = s.id,
+                       .cluster = s.cluster,
+                       .state = s.state,
+                       .leads = s.leads(),
+                       .term = s.term,
+                       .leader = s.leader,
+                       .is_changing = !view.change.empty() || !view.committed,
+                       .commit = view.commit.value,
+                       .applied = s.applied,
+                       .system = view.system};
+        for (auto const& m : view.members) {
+            r.members.push_back(m.id);
+            if (!m.votes) r.learners.push_back(m.id);
+        }
+        seen.groups[{1}].replicas.push_back(std::move(r));
+    }
+    return seen;
+}
+
+}  // namespace quoratectl
+
+#endif

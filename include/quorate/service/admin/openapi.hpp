@@ -1,0 +1,151 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_ADMIN_OPENAPI_HPP
+#define QUORATE_SERVICE_ADMIN_OPENAPI_HPP
+
+#include <cstddef>
+#include <quorate/service/admin/group_requests.hpp>
+#include <quorate/service/admin/message_json.hpp>
+#include <quorate/service/admin/request_json.hpp>
+#include <quorate/service/admin/routes.hpp>
+#include <quorate/service/json/schema.hpp>
+#include <string>
+#include <string_view>
+
+namespace quorate::inline v1::service {
+
+/// Describes the operators' routes of a node or a host in OpenAPI 3.1. Pure.
+class admin_openapi {
+public:
+    /// `needs_token`: the port has an access file.
+    static std::string text(port_owner owner, bool needs_token) {
+        admin_openapi api;
+        auto& out = api.out_;
+        out.begin_object().field("openapi", "3.1.0").key("info").begin_object();
+        out.field("title", "quorate admin API").field("version", "1").end_object();
+        if (needs_token) out.key("security").literal(R"([{"bearer":[]}])");
+        out.key("paths").begin_object();
+        if (owner == port_owner::host) api.write_host_routes();
+        api.write_node_routes();
+        out.end_object().key("components").begin_object();
+        out.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
+        api.schemas_.write(out.key("schemas"));
+        return out.end_object().end_object().take();
+    }
+
+private:
+    /// Also sets the prefix of the routes of a group.
+    void write_host_routes() {
+        get("status", "host_status", "The host's status.", json_type_of<messages::host_status>);
+        get("groups", "groups", "Up to 1,000 replicas. `next` is the next page's `after`.",
+            json_type_of<messages::replica_page>);
+        prefix_ = "/v1/groups/{group}/";
+        post("create", "Creates the group.", creation_fields());
+        post("destroy", "Deletes all replicas; leader only.", removal_fields(false));
+        post("drop", "Deletes this host's replica.", removal_fields(true));
+        post_change(cluster_verb::move);
+    }
+    void write_node_routes() {
+        get("status", "status", "The node's status.", json_type_of<messages::status>);
+        get("members", "members", "The members.", json_type_of<messages::member_list>);
+        for (auto const verb : membership_verbs) post_change(verb);
+        post("leader", "Transfers leadership; leader only.", fields_of(cluster_verb::transfer));
+        post("snapshots", "Takes a snapshot.", {}, &json_type_of<messages::snapshot_result>);
+        post("backups", "Takes a backup.", backup_fields(), &json_type_of<messages::backup_result>);
+        begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
+        end("application/octet-stream", "{}");
+    }
+
+    void get(std::string const& path, char const* id, char const* summary, json_type const& type) {
+        begin(path, "get", id, summary);
+        end("application/json", describe(type));
+    }
+    void post_change(cluster_verb verb) {
+        post(std::string{"members/"} + to_string(verb),
+             "Changes the membership, as quoratectl does; leader only, unless `plan` is true.",
+             fields_of(verb), &json_type_of<messages::change_result>);
+    }
+    void post(std::string const& path, char const* summary, request_fields const& fields,
+              json_type const* result = nullptr) {
+        begin(path, "post", path.substr(path.find('/') + 1), summary);
+        out_.key("requestBody").begin_object().field("required", true);
+        write_content("application/json", request_schema(fields));
+        end("application/json", describe(json_type_of<messages::answer>, result));
+    }
+
+    void begin(std::string const& path, char const* method, std::string const& id,
+               char const* summary) {
+        out_.key(prefix_ + path).begin_object().key(method).begin_object();
+        out_.field("operationId", id).field("summary", summary).key("parameters").begin_array();
+        if (prefix_.ends_with("}/")) write_parameter("group", "path", "integer");
+        if (path.ends_with('}')) write_parameter("name", "path", "string");
+        if (path == "groups")
+            for (auto const* name : {"after", "limit"}) write_parameter(name, "query", "integer");
+        write_parameter(server_field, "header", "integer");
+        out_.end_array();
+    }
+    void end(char const* media, std::string const& schema) {
+        out_.key("responses").begin_object();
+        out_.key("200").begin_object().field("description", "Success, or a dry run's result.");
+        write_content(media, schema);
+        out_.key("default").begin_object();
+        out_.field("description", "Rejected, or the outcome is unknown: see `outcome` and `text`.");
+        write_content("application/json", describe(json_type_of<messages::answer>));
+        out_.end_object().end_object().end_object();
+    }
+    void write_parameter(char const* name, std::string_view in, char const* type) {
+        out_.begin_object().field("name", name).field("in", in).field("required", in == "path");
+        out_.key("schema").begin_object().field("type", type).end_object().end_object();
+    }
+    /// Also ends the object that has the content.
+    void write_content(char const* media, std::string const& schema) {
+        out_.key("content").begin_object().key(media).begin_object().key("schema").literal(schema);
+        out_.end_object().end_object().end_object();
+    }
+
+    std::string request_schema(request_fields const& fields) {
+        auto const& type = json_type_of<messages::request>;
+        json_writer out;
+        out.begin_object().field("type", "object").key("properties").begin_object();
+        for (std::size_t k = 0; k < fields.names.size(); ++k)
+            for (std::size_t i = 0; i < type.names.size(); ++i) {
+                if (type.names[i] != fields.names[k]) continue;
+                auto const& part = k < fields.required ? *type.parts[i]->parts[0] : *type.parts[i];
+                out.key(type.names[i]).literal(schemas_.schema(part, json_schema_for::input));
+            }
+        out.end_object().key("required").begin_array();
+        for (std::size_t k = 0; k < fields.required; ++k) out.value(fields.names[k]);
+        return out.end_array().field("additionalProperties", false).end_object().take_value();
+    }
+
+    /// The schema of a response. Unlike that of `to_json`, it allows absent optional fields, and
+    /// the further fields of later releases. `result` is the type of one more, optional field.
+    // NOLINTNEXTLINE(misc-no-recursion): the type bounds the depth
+    std::string describe(json_type const& type, json_type const* result = nullptr) {
+        if (type.form == json_form::text) return R"({"type":"string"})";
+        if (type.form == json_form::list)
+            return R"({"type":"array","items":)" + describe(*type.parts[0]) + "}";
+        if (type.form == json_form::optional)
+            return R"({"anyOf":[{"type":"null"},)" + describe(*type.parts[0]) + "]}";
+        if (type.form != json_form::object) return schemas_.schema(type, json_schema_for::output);
+        json_writer out;
+        out.begin_object().field("type", "object").key("properties").begin_object();
+        for (std::size_t i = 0; i < type.names.size(); ++i)
+            out.key(type.names[i]).literal(describe(*type.parts[i]));
+        if (result) out.key("result").literal(describe(*result));
+        out.end_object().key("required").begin_array();
+        for (std::size_t i = 0; i < type.names.size(); ++i)
+            if (type.parts[i]->form != json_form::optional) out.value(type.names[i]);
+        auto name = std::string{type.name};
+        if (result) name.append("_with_").append(result->name);
+        return schemas_.add(name, out.end_array().end_object().take_value());
+    }
+
+    std::string prefix_ = "/v1/";
+    json_writer out_;
+    json_components schemas_{"#/components/schemas/"};
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

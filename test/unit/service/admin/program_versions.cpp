@@ -1,0 +1,40 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/service/admin/program_versions.hpp>
+#include <string>
+#include <vector>
+
+BOOST_AUTO_TEST_SUITE(service_admin_program_versions)
+
+using namespace quorate::service;
+
+BOOST_AUTO_TEST_CASE(the_old_program_is_told_by_its_level_and_then_by_its_version) {
+    auto const is_older = [](member_view const& a, member_view const& b) {
+        std::vector const both{a, b};
+        return runs_old_program(a, both) && !runs_old_program(b, both);
+    };
+    auto const of = [](char const* version, std::uint32_t level = 2) {
+        return member_view{.id = {1}, .program_version = version, .level_known = level};
+    };
+    BOOST_TEST(is_older(of("v1.9"), of("v1.10")));
+    BOOST_TEST(is_older(of("9", 2), of("1", 3)));
+    BOOST_TEST(is_older(of("quorate 0.2.0"), of("0.1")));
+    BOOST_TEST(is_older(of(unreported_version), of("quorate 0.2.0")));
+    BOOST_TEST(!is_older(of(""), of("1.0")));
+    BOOST_TEST(!is_older(of("1.0"), of("1.0")));
+}
+
+BOOST_AUTO_TEST_CASE(a_version_must_fit_into_a_line_of_a_list) {
+    using quorate::announcements::validate_version;
+    BOOST_TEST(!validate_version(std::string(63, 'v')));
+    for (auto const& bad : {std::string(64, 'v'), std::string{"1,2"}, std::string{"1\n"}})
+        BOOST_TEST((validate_version(bad).code == quorate::errc::option_invalid));
+}
+
+BOOST_AUTO_TEST_CASE(an_upgrade_names_what_it_enables) {
+    BOOST_TEST(enabled_text(0x102, 0x304) == "2 new command types and pipelined sessions");
+    BOOST_TEST(enabled_text(0x002, 0x302) == "sessions");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
