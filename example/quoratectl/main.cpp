@@ -16,6 +16,7 @@
 #include "http_link.hpp"
 #include "machine_commands.hpp"
 #include "node_commands.hpp"
+#include "safe_to_stop.hpp"
 #include "settings.hpp"
 #include "token.hpp"
 
@@ -28,9 +29,11 @@ constexpr char const* usage =
 Usage: quoratectl [--at HOST:PORT[,HOST:PORT]...] [OPTION]... COMMAND
 
 Commands that change nothing:
-  members                     list the members with their roles and lag
+  members                     list the members with their roles, lag and versions
   status                      show the status of each server in --at, even if it is not a member
   top [--once]                show the members' activity every second; q quits
+  safe-to-stop ID             wait until every group keeps a caught-up quorum without this node or
+                              host; exits with 1 if that is not so after --wait seconds
   plan [zone NAME ID,...]... CHANGE
                               list the steps of a change, and the failures that each step tolerates
   advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]...
@@ -151,6 +154,7 @@ ending run_node_command(options const& o, credentials const& own, server_link co
 
 ending run(options& o, credentials& own) {
     if (o.is_command("token")) return new_token(o.words);
+    if (o.is_command("safe-to-stop")) return safe_to_stop(o, own);
     if (auto e = run_host_command(o, own)) return std::move(*e);
     if (auto const bad = own.group ? locate_group(o, own) : ""; !bad.empty()) {
         auto const e = fail(exit_code::refused, service::terminal_text(bad));
