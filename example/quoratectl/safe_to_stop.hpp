@@ -69,7 +69,8 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
         auto const name = is_host ? host_name(*id) : node_name(*id);
         if (why.empty()) return {.text = name + " can be stopped: a caught-up quorum remains"};
         if (nodes.deadline() <= steady::now())
-            return fail(exit_code::refused, "it is not safe to stop " + name + " yet: " + why);
+            return fail(exit_code::refused,
+                        ("it is not safe to stop " + name).append(" yet: ").append(why));
         // Surveys take at most half of the servers' time.
         auto const pause =
             std::max<steady::duration>(std::chrono::milliseconds{200}, steady::now() - began);

@@ -53,10 +53,10 @@ inline std::vector<program_users> programs_of(std::span<member_view const> membe
         auto text = "version " + (m.program_version.empty() ? "unknown" : m.program_version);
         if (m.level_known.value_or(0) != 0)
             text += ", supports " + announcements::level_text(m.level_known.value_or(0));
-        auto const id = std::to_string(m.id.value);
+        auto const id = " " + std::to_string(m.id.value);
         auto const same = std::ranges::find(all, text, &program_users::program);
-        if (same == all.end()) all.push_back({noun + " " + id, text, runs_old_program(m, members)});
-        else same->nodes = noun + "s" + same->nodes.substr(same->nodes.find(' ')) + ", " + id;
+        if (same == all.end()) all.push_back({noun + id, text, runs_old_program(m, members)});
+        else same->nodes = (noun + "s").append(same->nodes, same->nodes.find(' ')).append("," + id);
     }
     return all;
 }
