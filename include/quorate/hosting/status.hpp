@@ -32,6 +32,7 @@ struct link_status {
     /// have the form of `member_report::client_address`, and are empty if unknown.
     std::string client_address{};
     std::string admin_address{};
+    std::string program_version{};  ///< from the same handshake; empty if unknown
 };
 
 /// What is wrong with a replica, the worst first.
@@ -99,6 +100,7 @@ struct host_status {
     std::size_t lagging = 0;
     /// Its replicas have not all caught up since it was opened, or cut off from all other hosts.
     bool is_catching_up = false;
+    std::string program_version{};  ///< see `node_status`
 };
 
 }  // namespace quorate::inline v1

@@ -18,10 +18,14 @@
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/announced_address.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/change_decision.hpp>
 #include <quorate/service/admin/make_view.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/snapshot_stores/files_or_memory.hpp>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 
@@ -63,7 +67,8 @@ private:
         auto const status = engine_->status();
         if (status.state == run_state::waiting)
             return finish({answer_kind::try_again, errc::no_configuration,
-                           "this node belongs to no cluster yet: ask a member to add it"});
+                           "this node belongs to no cluster yet: send the request to a member, or "
+                           "add this node there"});
         if (ec) return finish({answer_kind::try_again, code_of(ec), message_of(ec)});
         view_ = service::view_of(now, status);
         if (request_.verb == cluster_verb::members) return finish({});
@@ -80,8 +85,11 @@ private:
             if (ec)
                 return self->finish(
                     change_error(ec, r, self->engine_->status(), self->hints_, newcomer));
-            self->finish({answer_kind::done, errc::ok, note.empty() ? r.text : r.text + "; " + note,
-                          r.index});
+            auto const verb = self->request_.verb;
+            bool const keeps_voters =
+                verb == cluster_verb::upgrade || verb == cluster_verb::priority;
+            auto const text = keeps_voters ? note : r.text + (note.empty() ? "" : "; ") + note;
+            self->finish({answer_kind::done, errc::ok, text, r.index});
         };
         ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended),
                                                      std::move(c.wanted));
@@ -146,12 +154,19 @@ std::function<void(callback<>)> blocking_runner(boost::asio::any_io_executor exe
     };
 }
 
+/// Errors: option_invalid.
+inline failure check_announcement(std::string announced_addresses::*which, std::string_view text) {
+    if (which == &announced_addresses::version) return announcements::validate_version(text);
+    bool const is_admin = which == &announced_addresses::admin;
+    return announcements::validate(is_admin ? "admin_address" : "client_address", text);
+}
+
 template <class Policies>
 node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                         admin_hints const& hints) {
     static_assert(
         std::constructible_from<boost::asio::any_io_executor, typename Policies::executor>,
-        "admin_server: the node's executor must be one on which Asio's sockets can run");
+        "admin_server: the node's executor must be convertible to asio::any_io_executor");
     node_handle h;
     h.executor = engine->executor();
     h.group = engine->group();
@@ -179,6 +194,11 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
         return [engine, id] { engine->cancel_request({id, false}); };
     };
     h.run_blocking = service::blocking_runner(h.executor, engine->disk());
+    h.announce = [engine](std::string announced_addresses::*which, std::string text) {
+        auto bad = check_announcement(which, text);
+        if (!bad) engine->ask(driver::requests::announce{which, std::move(text)});
+        return bad;
+    };
     return h;
 }
 

@@ -46,6 +46,10 @@ struct admin_options {
     service::admin_hints hints{};
     /// The HTTP status for an unknown outcome: 520, or 424, 500, 502 or 504 (doc/http.md).
     unsigned unknown_status = 520;
+    /// The program's version, such as "1.4.2", which operators see for each member: at most 63
+    /// printable ASCII characters, without a comma. Its numbers tell which of two programs is the
+    /// older one. By default, quorate's own version.
+    std::string version{};
 };
 
 }  // namespace quorate::inline v1

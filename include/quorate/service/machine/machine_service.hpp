@@ -314,19 +314,19 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
     o.more_metrics = [metrics, more = std::move(o.more_metrics)] {
         return metrics->text() + (more ? more() : "");
     };
-    admin_options options{std::move(o.listen),
-                          std::move(o.advertise),
-                          std::move(o.access),
-                          std::move(o.tls),
-                          o.trust_network,
-                          std::move(o.hosts),
-                          o.metrics,
-                          std::move(o.more_metrics),
-                          std::move(o.log),
-                          o.outlive_node,
-                          http,
-                          std::move(o.hints),
-                          o.unknown_status};
+    admin_options options{.listen = std::move(o.listen),
+                          .advertise = std::move(o.advertise),
+                          .access = std::move(o.access),
+                          .tls = std::move(o.tls),
+                          .trust_network = o.trust_network,
+                          .hosts = std::move(o.hosts),
+                          .metrics = o.metrics,
+                          .more_metrics = std::move(o.more_metrics),
+                          .log = std::move(o.log),
+                          .outlive_node = o.outlive_node,
+                          .limits = http,
+                          .hints = std::move(o.hints),
+                          .unknown_status = o.unknown_status};
     auto const admin = std::visit(
         [&](auto const& handle) {
             return std::make_shared<admin_service>(handle, std::move(options));

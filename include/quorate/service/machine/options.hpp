@@ -37,6 +37,7 @@ struct server_options {
     /// queries and sessions. Without an access file, they may do all that those routes allow.
     std::vector<std::string> origins{};
     unsigned unknown_status = 520;
+    std::string version{};
 };
 
 }  // namespace quorate::inline v1
