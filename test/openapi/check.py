@@ -93,6 +93,12 @@ def compare(run: Run, folder: pathlib.Path, count: int, seed: int) -> bool:
     server = run.server
     description = server.ask("openapi.json", method="GET")[1]
     openapi_spec_validator.validate(description, cls=openapi_spec_validator.OpenAPIV31SpecValidator)
+    # A random limit would starve the other requests of sessions, and no value of Prefer is sure to
+    # be refused. test/stock/run covers both.
+    description["paths"].pop("/v1/sessions/limit", None)
+    for path in description["paths"].values():
+        if fields := path.get("post", {}).get("parameters"):
+            fields[:] = [field for field in fields if field["name"] != "Prefer"]
     (folder / "openapi.json").write_text(json.dumps(closed(description)))
     words = ["run", "openapi.json", "--url", f"http://{server.at}", "--checks", CHECKS, "--phases",
              "coverage,fuzzing", "--max-examples", str(count), "--seed", str(seed),

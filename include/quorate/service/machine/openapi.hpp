@@ -182,6 +182,11 @@ private:
         out_.end_array();
         write_empty_body();
         write_applied(std::string{null_schema}, {writes});
+        begin_post("sessions/limit", "sessions", "limit_sessions",
+                   "Sets the maximum number of sessions. Needs the right `admin`.");
+        write_body(R"({"type":"object","required":["limit"],"additionalProperties":false,)"
+                   R"("properties":{"limit":{"type":"integer","minimum":1,"maximum":1048576}}})");
+        write_applied(std::string{null_schema}, {writes});
     }
 
     void write_ready() {

@@ -58,14 +58,14 @@ BOOST_AUTO_TEST_CASE(each_route_has_an_identifier_of_its_own) {
     auto const all = described({"shop", commands, queries, true}, true);
     BOOST_TEST(keys(all.at("paths")) ==
                "/v1/commands/a-b /v1/commands/a.b /v1/commands/a_b_2 /v1/queries/a-b /v1/sessions "
-               "/v1/sessions/close /ready ");
+               "/v1/sessions/close /v1/sessions/limit /ready ");
     std::string ids;
     for (auto const& path : all.at("paths").as_object())
         for (auto const& method : path.value().as_object())
             ids += std::string{method.value().at("operationId").as_string()} + " ";
     BOOST_TEST(ids ==
                "command_a_b command_a_b_2 command_a_b_2_2 query_a_b open_session close_session "
-               "ready ");
+               "limit_sessions ready ");
 }
 
 BOOST_AUTO_TEST_CASE(the_routes_of_a_host_name_their_group) {
@@ -73,7 +73,7 @@ BOOST_AUTO_TEST_CASE(the_routes_of_a_host_name_their_group) {
         quorate::service::openapi_text({"shop", {}, queries, true}, false, true));
     BOOST_TEST(keys(all.at("paths")) ==
                "/v1/groups/{group}/queries/a-b /v1/groups/{group}/sessions "
-               "/v1/groups/{group}/sessions/close /ready ");
+               "/v1/groups/{group}/sessions/close /v1/groups/{group}/sessions/limit /ready ");
     BOOST_TEST(parameters(at(all, {"paths", "/v1/groups/{group}/sessions"})) == "group! ");
     BOOST_TEST(keys(at(all, {"paths", "/v1/groups/{group}/sessions", "post", "responses"}))
                    .ends_with("503 507 520 "));
