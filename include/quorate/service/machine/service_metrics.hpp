@@ -55,8 +55,10 @@ public:
         if (route.is == close_session) return close;
         if (route.is == set_session_limit) return admin;
         if (!route.operation) return other;
-        if (route.is == command) return first_command + index_in(machine_.commands, route);
-        return (is_watch ? first_watch() : first_query()) + index_in(machine_.queries, route);
+        auto const all = route.is == command ? machine_.commands : machine_.queries;
+        auto const index = static_cast<std::size_t>(route.operation - all.data());
+        if (route.is == command) return first_command + index;
+        return (is_watch ? first_watch() : first_query()) + index;
     }
     /// The route of a request on the stream.
     std::size_t route_of(write_message const& m) const {
@@ -143,9 +145,6 @@ private:
     std::size_t first_query() const { return first_command + machine_.commands.size(); }
     std::size_t first_watch() const { return first_query() + machine_.queries.size(); }
     bool is_watch(std::size_t route) const { return first_watch() <= route; }
-    static std::size_t index_in(operations all, machine_route const& route) {
-        return static_cast<std::size_t>(route.operation - all.data());
-    }
     /// An encoded variant has the number of its alternative after the codec's version.
     static std::size_t route_in(operations all, std::size_t first, bytes_view encoded) {
         if (encoded.empty() || all.empty()) return other;

@@ -62,11 +62,10 @@ public:
         if (!at) at = std::make_shared<watched_node>(std::move(node));
         at->watches.insert(id);
         if (calls_->machine().query_keys) set_keys(*at, id, m.query);
-        bool const has_deadline = deadline != clock::time_point::max();
-        if (has_deadline) deadlines_.emplace(deadline, id);
+        if (deadline != clock::time_point::max()) deadlines_.emplace(deadline, id);
         watches_.try_emplace(
             id, watch{std::move(to), label, at.get(), m.unlike, std::string{chars_of(m.query)},
-                      deadline, has_deadline && deadline <= clock::now()});
+                      deadline, deadline <= clock::now()});
         ask(id, {}, request_kind::read);
         return {};
     }
