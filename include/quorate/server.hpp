@@ -126,6 +126,7 @@ public:
     /// Catches SIGINT and SIGTERM, and then stops as `serve` does (doc/proxies.md): fails /ready,
     /// keeps serving for `options.delay`, rejects new requests, waits up to `options.timeout` for
     /// the accepted ones, and calls `owner.async_stop`. A second signal ends both waits.
+    /// Once the port is closed, the signals are ignored until this server is destroyed.
     ///
     /// `owner` is this server's node or host, and must live while the execution context runs. Set
     /// `drain_before_transfer` in its options, so that writes at other servers complete too.

@@ -6,7 +6,6 @@ import contextlib
 import http.client
 import json
 import pathlib
-import random
 import socket
 import struct
 import subprocess
@@ -22,7 +21,7 @@ IDS = (1, 2, 3)
 ADD = ("/v1/commands/add", {"article": "nail", "count": 1})
 LEFT = ("/v1/queries/left", {"article": "nail"})
 Answer = tuple[int, Any]
-candidate_ports = iter(random.sample(range(14_000, 16_000), 2_000))
+reservations: list[socket.socket] = []
 
 
 def is_listening(port: int) -> bool:
@@ -31,8 +30,12 @@ def is_listening(port: int) -> bool:
 
 
 def free_port() -> int:
-    """It is below the ports that the system gives to outgoing connections."""
-    return next(port for port in candidate_ports if not is_listening(port))
+    """The port stays bound, so no other test gets it. A server can still listen on it."""
+    reservation = socket.socket()
+    reservation.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    reservation.bind(("127.0.0.1", 0))
+    reservations.append(reservation)
+    return int(reservation.getsockname()[1])
 
 
 class Client:

@@ -123,8 +123,8 @@ struct node_options {
     /// 0: the disk is not measured, and the node stops when it is full.
     std::uint64_t disk_reserve_bytes = 256U << 20U;
     /// Before this node transfers its leadership, as in `async_stop`, it lets the writes in flight
-    /// at all members complete, for up to half an election timeout. New writes at followers wait
-    /// for the next leader. Otherwise a transfer ends writes with outcome_unknown.
+    /// at all members complete, for up to half an election timeout. Otherwise a transfer ends
+    /// writes with outcome_unknown.
     bool drain_before_transfer = false;
 };
 

@@ -30,7 +30,7 @@ class transfer_drain {
 public:
     bool empty(instant now) const { return !held_ && !is_paused(now); }
     instant deadline() const { return held_ ? give_up_ : instant::max(); }
-    /// Whether this follower keeps new writes for the next leader.
+    /// Whether this follower forwards no writes.
     bool is_paused(instant now) const { return now < paused_until_; }
     void resume() {
         paused_until_ = instant::min();

@@ -206,8 +206,10 @@ public:
                 refuse(own, w, to ? errc::queue_full : errc::no_leader);
                 continue;
             }
+            // The leader would answer the same. If a write waited here although its caller has not
+            // asked for that, later writes could overtake it.
             if (drain_.is_paused(queue_.now())) {
-                await_successor(own, w, succeeded);
+                refuse(own, w, errc::transfer_in_progress);
                 continue;
             }
             auto const command = shared_bytes::copy_of(command_of(own, w));

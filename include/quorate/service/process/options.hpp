@@ -29,7 +29,7 @@ struct certificate_files {
     std::string authorities;
 };
 
-/// The waits of a planned stop (doc/proxies.md). Each is from 0 to a day.
+/// The waits of a planned stop (doc/proxies.md). Each is from 0 to 2^32 - 1 ms.
 struct stop_options {
     /// How long the server keeps serving after /ready has begun to fail.
     std::chrono::milliseconds delay{0};
