@@ -413,7 +413,7 @@ BOOST_AUTO_TEST_CASE(pending_writes_of_all_nodes_count_until_they_close) {
 }
 
 // (rule: full-hosts-stop-writes)
-BOOST_FIXTURE_TEST_CASE(a_host_at_a_limit_on_its_data_counts_as_a_full_disk, linked) {
+BOOST_FIXTURE_TEST_CASE(a_full_host_counts_for_its_groups_while_its_link_is_up, linked) {
     auto const pulse = [&](hosting::reached_limits reached) {
         parcel p = message_of(2, 0);
         p.message.body = hosting::to_pulse(reached);
