@@ -29,6 +29,7 @@ struct later_numbers : numbers {
 
 struct signed_numbers : numbers {
     using command = std::int64_t;
+    static bool frees_space(command n) { return n == 0; }
     result apply(command n) { return numbers::apply(static_cast<std::uint64_t>(n)); }
 };
 /// Changes its state before it throws.
