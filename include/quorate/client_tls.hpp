@@ -3,6 +3,7 @@
 #ifndef QUORATE_CLIENT_TLS_HPP
 #define QUORATE_CLIENT_TLS_HPP
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <quorate/errc.hpp>
@@ -76,6 +77,8 @@ private:
         if (auto bad = detail::begin_context(own)) return bad;
         auto& context = *own.context;
         if (auto bad = detail::set_rules(files, context)) return bad;
+        // The server chooses the group, and a proxy may insist on one that our servers refuse.
+        detail::allow_only(std::array{"X25519", "P-256", "P-384", "P-521", "X448"}, context);
         own.text = "missing";
         if (!files.certificate.empty()) {
             if (auto bad = how == mode::interactive ? read_interactively(files, context)
