@@ -141,11 +141,10 @@ struct notice {
     severity level = severity::warning;
 };
 /// A node, a host's replica or a host stops because of an error. It is not reported if the caller
-/// of the start gets that error. An observer without a function for this event receives it as a
-/// `notice`.
-struct failed : notice {
-    failed(node_id self, std::string_view why) : notice{why, severity::error}, id{self} {}
+/// of the start gets that error. The same text also comes as a `notice` with the severity `error`.
+struct failed {
     node_id id;  ///< this node or host
+    std::string_view text;
 };
 /// The node starts with a state machine that was passed to it, but that would be replaced by a
 /// default-constructed one when a snapshot is loaded (snapshottable_machine). Reported once. An
@@ -179,6 +178,7 @@ void notify(O& o, Event const& e) noexcept {
     static_assert(heard_by<O, Event> || !would_change_it,
                   "observer: on must take its event as const&; otherwise it would never be called");
     if constexpr (heard_by<O, Event>) o.on(e);
+    if constexpr (std::is_same_v<Event, failed>) notify(o, notice{e.text, severity::error});
 }
 
 }  // namespace quorate::inline v1::events

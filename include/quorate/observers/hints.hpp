@@ -40,7 +40,7 @@ struct hints {
     void on(events::waiting const& e) const { put(e.id, {e.text}); }
     void on(events::machine_warning const& e) const { put(e.id, e); }
     void on(events::states_differ const& e) const { put({}, {e.text}); }
-    void on(events::failed const& e) const { put(e.id, e); }
+    void on(events::failed const& e) const { put(e.id, {e.text, events::severity::error}); }
 
 private:
     void put(node_id id, events::notice const& e) const {

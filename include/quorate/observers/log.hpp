@@ -59,8 +59,9 @@ public:
         is_refusal_ = e.has_notice && e.why.code != errc::node_not_found;
     }
     /// A stranger who is refused tries again and again. The first such line is written, and the
-    /// others are counted.
+    /// others are counted. No limit applies to errors.
     void on(events::notice const& e) {
+        if (e.level == severity::error) return write(e.text, e.level);
         if (shared_) {
             if (std::exchange(is_refusal_, false)) write_counted(without_ports(e.text), e.text);
             else if (std::exchange(previous_, std::string{e.text}) != e.text)
@@ -70,11 +71,6 @@ public:
         auto const now = std::chrono::steady_clock::now();
         notices_.tell_due(now, [this](std::string_view line) { write(line, severity::warning); });
         if (notices_.is_new(without_ports(e.text), e.text, now)) write(e.text, e.level);
-    }
-    /// No limit applies to this line.
-    void on(events::failed const& e) {
-        id_ = e.id;
-        write(e.text, e.level);
     }
     void on(events::snapshot_made const& e) {
         write(codecs::concat({"saved the state at index ", e.report.at.index.value, ": ",

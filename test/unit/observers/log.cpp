@@ -62,8 +62,22 @@ BOOST_AUTO_TEST_CASE(a_failure_is_written_whatever_limit_applies) {
     }};
     for (std::size_t i = 0; i <= observers::repeated_lines::kinds_max; ++i)
         log.on(events::notice{std::to_string(i)});
-    for (int i = 0; i < 2; ++i) log.on(events::failed{{1}, "full"});
+    failure const none;
+    log.on(events::state_changed{run_state::starting, none, {1}});
+    for (int i = 0; i < 2; ++i) events::notify(log, events::failed{{1}, "full"});
     BOOST_TEST(errors == "node 1: full\nnode 1: full\n");
+}
+
+struct only_notices {
+    void on(events::notice const& e) { heard += e.text; }
+    void on(auto const&) const {}
+    std::string heard;
+};
+
+BOOST_AUTO_TEST_CASE(an_observer_that_ignores_unknown_events_gets_a_failure_as_a_notice) {
+    only_notices observer;
+    events::notify(observer, events::failed{{1}, "full"});
+    BOOST_TEST(observer.heard == "full");
 }
 
 BOOST_AUTO_TEST_CASE(a_server_counts_only_refusals_and_a_slow_disk) {

@@ -95,7 +95,7 @@ BOOST_AUTO_TEST_CASE(the_suite_is_content) {
     observers::metrics::numbers numbers;
     BOOST_TEST(testing::observer_suite(observers::metrics{numbers}).empty());
     BOOST_TEST(testing::observer_suite(observers::metrics{}).empty());
-    BOOST_TEST(numbers.notices.value() == 3U);
+    BOOST_TEST(numbers.notices.value() == 2U);
 }
 
 BOOST_AUTO_TEST_CASE(a_histogram_counts_upwards) {
