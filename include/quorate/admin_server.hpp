@@ -95,7 +95,9 @@ private:
         auto const handle = service::handle_of(owner, options.hints);
         if (auto bad = service::open_admin_port(handle, std::move(options), port_)) return bad;
         if (announced.empty()) announced = port_.address;
-        auto bad = handle.announce(&announced_addresses::version, version);
+        failure bad;
+        // Without a version, this keeps the one that another server of the program has set.
+        if (!version.empty()) bad = handle.announce(&announced_addresses::version, version);
         if (!bad) bad = handle.announce(&announced_addresses::admin, announced);
         if (bad) close();
         return bad;

@@ -27,7 +27,8 @@ public:
         auto const& leader = group.guide();
         auto const* const own = group.on(server_);
         if (own ? own->is_abandoned() || own->is_empty() : !leader.has_member(server_)) return "";
-        if (!leader.leads) return "no leader was found";
+        // A leader that is stopping no longer reports who votes.
+        if (!leader.leads || leader.voters().empty()) return "no leader was found";
         // Under load a follower always lags a little, so it need only reach the previous survey.
         auto const goal =
             std::exchange(commits_.try_emplace(id, leader.commit).first->second, leader.commit);
@@ -50,13 +51,18 @@ public:
     }
 
 private:
-    static std::string why_unfit(node_id voter, seen_group const& group, survey const& seen,
-                                 std::uint64_t goal) {
+    std::string why_unfit(node_id voter, seen_group const& group, survey const& seen,
+                          std::uint64_t goal) const {
         auto const& leader = group.guide();
         auto const* const r = group.on(voter);
         if (!r) return seen.hosts.contains(voter) ? "has no replica" : "cannot be reached";
-        if (auto const& why = seen.hosts.at(voter).why_not_ready; !why.empty())
-            return "is not ready: " + why;
+        auto const& host = seen.hosts.at(voter);
+        if (!host.why_not_ready.empty()) return "is not ready: " + host.why_not_ready;
+        if (host.is_full) return "is full, so it takes no writes";
+        // Followers need no link to each other until they have to elect a leader.
+        for (auto const& l : host.links)
+            if (!l.is_up && l.id != server_ && leader.has_voter(l.id) && seen.hosts.contains(l.id))
+                return "has no link to host " + std::to_string(l.id.value);
         if (!r->runs() || r->cluster != leader.cluster || r->leader != leader.host ||
             !leader.has_voter(voter))
             return "does not follow the leader";

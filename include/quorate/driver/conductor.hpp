@@ -123,7 +123,7 @@ public:
             if (auto bad = plan.template check<typename Policies::terms>(options_.id))
                 return calls_.end_start(bad.code, {start_kind::opened, std::move(bad.text)});
         identity_.begin(r.call, std::move(plan), machine_.traits().commands.level);
-        says_.board().show_program(identity_.announced().version, machine_.traits().commands.level);
+        says_.board().show_program(identity_.program_version(), machine_.traits().commands.level);
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         if (machine_.hosted().loses_settings())
@@ -142,7 +142,7 @@ public:
     }
     void on(requests::announce& r) {
         announce(r.which, std::move(r.address));
-        says_.board().show_program(identity_.announced().version, machine_.traits().commands.level);
+        says_.board().show_program(identity_.program_version(), machine_.traits().commands.level);
         if (is_open() && network_.is_open()) introduce();
     }
     void on(requests::abandon&) {

@@ -119,7 +119,8 @@ public:
     }
 
     /// The addresses for clients and tools that it announces in handshakes.
-    announced_addresses& announced() { return announced_; }
+    announced_addresses& announced() { return announced_.get_or_make(); }
+    std::string program_version() const { return announced_ ? announced_->version : ""; }
 
     /// What it says in handshakes.
     template <class Raft>
@@ -138,7 +139,7 @@ public:
                 .level = c ? c->era.level : 0,
                 .commands = machine.commands,
                 .results = machine.results,
-                .announced = announced_};
+                .announced = announced_ ? *announced_ : announced_addresses{}};
     }
     /// It listens here, as others see it. That is its address, unless the list of first members has
     /// another one. A port that differs from that list is an error: nobody would reach this node,
@@ -212,7 +213,7 @@ private:
     start_number start_;
     cluster_id cluster_;
     std::string address_;
-    announced_addresses announced_;
+    core::on_demand<announced_addresses> announced_;  ///< none in the replicas of a host
     bool told_misdirected_ = false;
     bool sought_elsewhere_ = false;
 };

@@ -81,10 +81,10 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     BOOST_TEST(
         must(ask({"advise", "clients", "3,14"}, "commit 2 of (1,2,3,14) elect 3 of (1,2,3,14)"))
             .ends_with("No change is needed.\n"));
-    BOOST_TEST(fails(ask({"advise", "zone", "x", "9"}), fault::bad_input, "node 9 is no voter"));
+    BOOST_TEST(fails(ask({"advise", "zone", "x", "9"}), fault::bad_input, "9 is not a voter"));
     BOOST_TEST(
         fails(ask({"advise", "zone", "x", "1", "zone", "y", "1"}), fault::bad_input, "twice"));
-    BOOST_TEST(fails(ask({"advise", "zone", "x"}), fault::bad_input, "from 'zone' on"));
+    BOOST_TEST(fails(ask({"advise", "zone", "x"}), fault::bad_input, "arguments at 'zone'"));
     BOOST_TEST(fails(ask({"advise", "survive", "1", "zones"}), fault::bad_input, "name them"));
     members[2].round_trips_us = {{14, 0}};
     BOOST_TEST(fails(ask({"advise"}), fault::unreachable, "between the nodes 3 and 14"));

@@ -147,4 +147,29 @@ BOOST_FIXTURE_TEST_CASE(a_stop_is_safe_only_if_the_others_are_a_caught_up_quorum
     BOOST_TEST(why() == "a membership change is in progress");
 }
 
+BOOST_AUTO_TEST_CASE(a_host_counts_only_if_it_could_take_over_and_accept_writes) {
+    quoratectl::survey seen;
+    auto& replicas = seen.groups[{1}].replicas;
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        seen.hosts[{id}].id = {id};
+        replicas.push_back({.host = {id},
+                            .state = "running",
+                            .leads = id == 1,
+                            .leader = {1},
+                            .members = {{1}, {2}, {3}},
+                            .system = "majority of (1,2,3)"});
+    }
+    quoratectl::stop_check check{{1}, "host"};
+    auto const why = [&] { return check.why_unsafe({1}, seen.groups.at({1}), seen); };
+    auto& second = seen.hosts.at({2});
+    second.links = {{.id = {3}, .is_up = false}};
+    BOOST_TEST(why() == "host 2 has no link to host 3");
+    second.links.front().is_up = true;
+    BOOST_TEST(why() == "");
+    second.is_full = true;
+    BOOST_TEST(why() == "host 2 is full, so it takes no writes");
+    replicas.front().learners = replicas.front().members;
+    BOOST_TEST(why() == "no leader was found");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -51,7 +51,7 @@ failure open_and_announce(port_opener<Handle> open_port, Handle handle, served_n
         return bad;
     if (address.empty()) address = out.address;
     if (auto bad = announcements::validate("client_address", address)) return out.close(), bad;
-    announce(&announced_addresses::version, version);
+    if (!version.empty()) announce(&announced_addresses::version, version);
     for (auto const which : {&announced_addresses::client, &announced_addresses::admin})
         announce(which, address);
     return {};
