@@ -101,8 +101,7 @@ BOOST_AUTO_TEST_CASE(a_replica_whose_group_has_an_old_address_of_its_host_is_deg
     BOOST_TEST_REQUIRE(is_degraded("10.0.0.1:7", "10.0.0.2:7"));
     auto const text = hosting::trouble_of({{1}, s}, {}).value().text;
     BOOST_TEST(
-        text.find(
-            "10.0.0.1:7 for this host, which is now at 10.0.0.2:7; run 'quoratectl address 1'") !=
+        text.find("this host at 10.0.0.1:7, not at 10.0.0.2:7; run 'quoratectl address 1'") !=
         text.npos);
 }
 
