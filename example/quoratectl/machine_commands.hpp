@@ -105,7 +105,9 @@ private:
         auto const why = client.connection().why();
         auto error = client.reason(a);
         bool const is_unknown = is_write && outcome != rejected && outcome != try_again;
-        bool const is_final = outcome == rejected || (!is_write && a.status / 100 == 4) ||
+        // A server may send 424 for an unknown outcome.
+        bool const is_bad_request = !is_write && a.status / 100 == 4 && a.status != 424;
+        bool const is_final = outcome == rejected || is_bad_request ||
                               (is_unknown && how == repetition::never) ||
                               (is_unknown && service_fields(a.tokens).session) ||
                               (a.status == 0 && why == trouble::too_large);

@@ -143,9 +143,9 @@ private:
         boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad] {
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
-            self->hooks_->log(
-                bad ? "admin: reloading failed, so the old credentials stay in use: " + bad.text
-                    : "admin: the credentials were reloaded");
+            self->hooks_->log(bad ? "reloading failed, so the old credentials stay in use: " +
+                                        bad.text
+                                  : "admin: the credentials were reloaded");
         });
         return bad;
     }

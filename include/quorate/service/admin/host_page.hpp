@@ -34,7 +34,7 @@ inline page_verdict verdict_of(host_status const& s) {
         return {severity::neutral, "This host is starting",
                 "It is reading its log and starting its replicas."};
     if (run_state::running < s.state)
-        return {severity::neutral, "This host is shutting down", "It serves no requests."};
+        return {severity::neutral, "This host is shutting down", "Use another host."};
     if (s.is_disk_hung)
         return {severity::bad, "The disk of this host is not responding",
                 "Its links are down until the log is synced. Check the disk, or replace the host."};

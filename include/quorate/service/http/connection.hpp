@@ -48,6 +48,13 @@ class http_connection;
 /// A request that may keep its connection for as long as the client likes.
 enum class long_request : std::uint8_t { watch, stream };
 
+/// Watches leave an eighth of a port's connections. Streams may use half of that, because they also
+/// carry the writes for which watches wait.
+inline std::size_t long_requests_max(long_request kind, std::size_t connections) {
+    std::size_t const share = kind == long_request::watch ? 8 : 16;
+    return connections - (connections + share - 2) / share;
+}
+
 /// What the connections of a port report to it, so that it need not visit them all.
 struct port_usage {
     std::uint64_t accepted = 0;
@@ -220,12 +227,9 @@ private:
         check_client_at_ = now + service_.limits.idle_time / 5;
         if (stream_.other_end() == client_end::broken) close_now();
     }
-    /// Watches leave an eighth of the connections. Streams may use half of that, because they also
-    /// carry the writes for which watches wait.
     failure begin(long_request kind) {
         auto const all = service_.limits.connections_max;
-        std::size_t const share = kind == long_request::watch ? 8 : 16;
-        if (usage_->long_requests >= all - (all + share - 2) / share)
+        if (usage_->long_requests >= long_requests_max(kind, all))
             return {errc::queue_full,
                     "watches and streams use " + std::to_string(usage_->long_requests) +
                         " of this server's " + std::to_string(all) +
@@ -280,7 +284,8 @@ private:
         is_.known = is_.known || verdict.may != right::none;
         // Otherwise refused requests could keep a connection open. Closing it later, without
         // notice, could cross a request that a proxy sends for another client.
-        verdict.closes = !is_.known && verdict.answer && verdict.answer->status >= 400;
+        bool const refuses_stranger = !is_.known && verdict.answer && verdict.answer->status >= 400;
+        verdict.closes = refuses_stranger || (service_.is_stopping && verdict.answer);
         body_bytes_ = 0;
         return verdict;
     }

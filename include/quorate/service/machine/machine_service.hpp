@@ -88,6 +88,7 @@ private:
     }
 
     std::size_t counted_route_of(http_head const& head) const {
+        if (head.method == "OPTIONS") return service_metrics::other;  // a browser's preflight
         if (auto const route = route_of(head))
             return desks_.metrics->route_of(*route, head.query.starts_with("unlike="));
         switch (service::route_of(head, host() ? port_owner::host : port_owner::node).is) {
@@ -123,7 +124,8 @@ private:
                                       http_policy policy) const {
         auto const route = route_of(head);
         if (!route) return std::nullopt;
-        policy.origins = origins_;  // they do not apply to the operator's routes
+        // Web pages never administer (rule: browsers-only-read).
+        if (route->needs() != right::admin) policy.origins = origins_;
         auto verdict = judge_machine_request(head, *route, machine(), client, policy);
         if (route->operation) verdict.body_bytes_max = desks_.limits.body_bytes_max;
         return verdict;
@@ -309,7 +311,8 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
     bool const needs_credentials = !o.access.empty();
     auto const metrics = std::make_shared<service_metrics>(machine.operations);
     metrics->connections_limit = http.connections_max;
-    metrics->watches_limit = o.limits.watches_max;
+    metrics->watches_limit = std::min<std::size_t>(
+        o.limits.watches_max, long_requests_max(long_request::watch, http.connections_max));
     metrics->certificate = o.tls.certificate;
     o.more_metrics = [metrics, more = std::move(o.more_metrics)] {
         return metrics->text() + (more ? more() : "");
