@@ -52,7 +52,7 @@ std::string missing(std::string file, std::string const& scrape) {
         std::istringstream labels{file.substr(end + 1, file.find('}', end) - end - 1)};
         for (std::string label; std::getline(labels >> std::ws, label, ',');) {
             if (label.starts_with("job=")) continue;  // Prometheus adds it
-            if (auto const is_not = std::min(label.find("!="), label.find("=~"));
+            if (auto const is_not = std::min(label.find('!'), label.find("=~"));
                 is_not != label.npos)
                 label = label.substr(0, is_not) + "=\"";
             if (!has_sample(scrape, name, label)) out += name + " " + label + "\n";
