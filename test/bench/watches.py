@@ -8,6 +8,7 @@ side by side, and get ten writes a second in turns. The time includes all that a
 meanwhile. Fails unless a write beside keyed watches takes less than 1 ms. Needs Linux."""
 import argparse
 import contextlib
+import functools
 import http.client
 import pathlib
 import resource
@@ -69,7 +70,7 @@ def main() -> None:
                 stack.callback(watch.close)
                 if i == count - 1:
                     last_watches.append((server, watch))
-            until("all watches wait", lambda: has_watches(server, count))
+            until("all watches wait", functools.partial(has_watches, server, count))
         rounds = [[milliseconds_per_write(s) for s in servers] for _ in range(o.rounds)]
         for server, watch in last_watches:  # they must still notice their own keys
             server.ask("commands/add", {"article": str(o.watches - 1), "count": 7})
