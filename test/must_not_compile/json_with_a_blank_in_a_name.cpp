@@ -1,4 +1,4 @@
-// error: quorate json: a json_name consists of
+// error: quorate json: a json_name must not be empty
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/json.hpp>
