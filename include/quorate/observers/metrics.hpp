@@ -81,7 +81,9 @@ public:
     void on(events::peer_lost const&) {
         if (numbers_) numbers_->peers_lost.add();
     }
-    void on(events::peer_refused const&) {
+    /// A peer that is down, or whose host name does not resolve, has refused nothing.
+    void on(events::peer_refused const& e) {
+        if (e.why.code == errc::node_not_found || e.why.code == errc::address_invalid) return;
         if (numbers_) numbers_->peers_refused.add();
     }
     void on(events::disk_used const& e) {

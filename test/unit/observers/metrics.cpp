@@ -157,6 +157,15 @@ quorate_leader_losses_total{reason="removed"} 0
 )");
 }
 
+BOOST_AUTO_TEST_CASE(a_peer_that_is_down_counts_as_no_refusal) {
+    auto const text = counted([](observers::metrics& o) {
+        for (errc const e : {errc::node_not_found, errc::address_invalid, errc::wrong_cluster,
+                             errc::certificate_invalid})
+            o.on(events::peer_refused{{2}, failure{e, "why"}});
+    });
+    BOOST_TEST(samples(text, "quorate_peers_refused_total") == "quorate_peers_refused_total 2\n");
+}
+
 BOOST_AUTO_TEST_CASE(it_counts_the_work_of_the_node) {
     auto const text = counted([](observers::metrics& o) {
         o.on(events::disk_used{"sync", 2ms});
