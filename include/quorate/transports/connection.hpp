@@ -128,20 +128,16 @@ public:
         found_peer_down_ = code == errc::not_running;
         if (found_peer_down_) return fail({});
         if (!reply)
-            return fail({code == errc::ok ? errc::frame_corrupt : code,
-                         codecs::concat({name(), ": invalid handshake; is that a peer port?"})});
+            return fail(named({code == errc::ok ? errc::frame_corrupt : code,
+                               "invalid handshake; is that a peer port?"}));
         if (auto bad = judge_reply(self, group, expected_, *reply))
-            return fail(bad.code == errc::certificate_invalid ? named(std::move(bad)) : bad);
+            return fail(bad.code == errc::certificate_invalid ? named(bad) : bad);
         peer_ = to_peer(reply->identity.sender, place_);
         version_ = common_version(reply->identity.versions);
         return on(event::welcome);
     }
     /// The other side has nothing to say once it has answered.
-    action spoken_to() {
-        return fail(
-            {errc::frame_corrupt,
-             codecs::concat({name(), ": the peer sent unexpected data; check its program"})});
-    }
+    action spoken_to() { return fail(violation("sent data after its handshake")); }
 
     // ---- accepted
 
@@ -149,17 +145,13 @@ public:
     /// The bytes that came, likewise, and the hello in them. `why` is then what to refuse it with:
     /// first of all that the sender is not who it says (`forged`).
     action greeted(errc code, std::optional<hello> const& h, local_identity const& self,
-                   std::uint64_t group, failure forged = {}) {
+                   std::uint64_t group, failure const& forged = {}) {
         if (code == errc::not_running) return fail({});  // no byte came: a port check
         if (code != errc::ok)
             return fail({code, place_ + ": invalid handshake; is a client using the peer port?"});
-        if (!h)
-            return fail(
-                {errc::frame_corrupt,
-                 place_ +
-                     ": received a malformed handshake; check which program connects from there"});
+        if (!h) return fail(violation("sent a malformed handshake"));
         peer_ = to_peer(h->sender);
-        why_ = forged ? named(std::move(forged)) : judge(self, group, *h);
+        why_ = forged ? named(forged) : judge(self, group, *h);
         only_asked_ = h->only_asks;
         carries_ = h->carries;
         return on(event::understood);
@@ -168,26 +160,13 @@ public:
     /// Whether a message may come over it. Each replica of a host is a store of its own.
     failure check(message const& m, bool of_host = false) const {
         if (of_host ? m.from.id != peer_.who.id : m.from != peer_.who)
-            return {
-                errc::frame_corrupt,
-                codecs::concat(
-                    {name(),
-                     ": a message's sender differs from the handshake; check the peer's program"})};
-        if (lane_of(m) != carries_)
-            return {
-                errc::frame_corrupt,
-                codecs::concat(
-                    {name(),
-                     ": received a message on the wrong connection; check the peer's program"})};
+            return violation("sent a message under another identity than in its handshake");
+        if (lane_of(m) != carries_) return violation("sent a message on the wrong connection");
         return {};
     }
     /// The peer was bound to a cluster since; `own` is this node's.
     failure bind_peer(std::optional<cluster_id> c, cluster_id own) {
-        if (!c || peer_.cluster)
-            return {errc::frame_corrupt,
-                    codecs::concat(
-                        {name(),
-                         ": the peer sent an invalid or second cluster ID; check its program"})};
+        if (!c || peer_.cluster) return violation("sent an invalid or second cluster ID");
         peer_.cluster = *c;
         if (!own || own == *c) return {};
         return {errc::wrong_cluster,
@@ -200,16 +179,16 @@ public:
 
     /// The stream has ended. `why` says what was wrong with the other side, if anything was, but
     /// does not name it. It is node_not_found if the other side closed the stream without a byte.
-    action lost(failure why) {
+    action lost(failure const& why) {
         found_peer_down_ = !was_established_ && why.code == errc::node_not_found;
-        return fail(why ? named(std::move(why)) : failure{});
+        return fail(why ? named(why) : failure{});
     }
     /// Whom `stream` trusts has changed. A handshake that is under way can begin again: the other
     /// side may have been judged by what counted before.
     template <class Stream>
     action recheck(Stream const& stream) {
-        auto why = is_established() ? stream.recheck() : failure{};
-        return why || !is_established() ? lost(std::move(why)) : action::nothing;
+        auto const why = is_established() ? stream.recheck() : failure{};
+        return why || !is_established() ? lost(why) : action::nothing;
     }
     action fail(failure why) {
         if (why) why_ = std::move(why);
@@ -219,8 +198,7 @@ public:
     /// stranger that sends a byte now and then would keep its place for ever.
     action late() {
         if (at_ == stage::greeting || at_ == stage::replying)
-            why_ = {errc::frame_corrupt,
-                    codecs::concat({name(), ": the handshake timed out; check the network"})};
+            why_ = named({errc::frame_corrupt, "the handshake timed out; check the network"});
         if (at_ == stage::connecting)
             why_ = {errc::node_not_found,
                     codecs::concat({name(), " does not answer: the connection attempt timed out"})};
@@ -233,11 +211,18 @@ public:
         auto const id = expected_ ? expected_ : peer_.who.id;
         return id ? codecs::concat({"node ", id.value, " at ", place_}) : place_;
     }
-
-private:
-    failure named(failure why) const {
+    /// Puts the name of the other side before the text.
+    failure named(failure const& why) const {
         return {why.code, codecs::concat({name(), ": ", why.text})};
     }
+    /// The other side has done something that the protocol forbids.
+    failure violation(char const* what, errc code = errc::frame_corrupt) const {
+        return {code, codecs::concat({name(), " ", what,
+                                      ", against the peer protocol; check which program runs "
+                                      "there, and report a bug if it uses quorate"})};
+    }
+
+private:
     action on(event e) {
         auto const all = transitions();
         auto const* const t = std::ranges::find_if(

@@ -12,7 +12,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/transports/connection.hpp>
 #include <quorate/transports/frame.hpp>
@@ -105,7 +104,7 @@ private:
         auto why = stream_.why();
         if (code == errc::frame_corrupt && in_.front() == tls_begins)
             why = {code, "the peer uses TLS, but this node does not; configure both alike"};
-        if (why) return obey(state_.lost(std::move(why)));
+        if (why) return obey(state_.lost(why));
         auto const h = code == errc::ok ? decode_hello(in_) : std::nullopt;
         obey(state_.greeted(code, h, owner_->self(), owner_->options().group,
                             h ? stream_.vouch(claim_of(h->sender, owner_->self())) : failure{}));
@@ -155,16 +154,15 @@ private:
     }
 
     failure broken(errc code) const {
-        if (code == errc::frame_too_large)
-            return {code, state_.name() + (state_.has_met_peer()
-                                               ? ": received a frame above frame_bytes_max; use "
-                                                 "the same limit on all nodes"
-                                               : ": a node without a cluster sent an oversized "
-                                                 "frame; check its program")};
-        return {code, state_.name() +
-                          (code == errc::wrong_group
-                               ? ": received a frame for another group; check the addresses"
-                               : ": received an invalid frame; check the network and the peer")};
+        if (code == errc::wrong_group)
+            return state_.named({code, "received a frame for another group; check the addresses"});
+        if (code != errc::frame_too_large)
+            return state_.named(
+                {code, "received an invalid frame; check the network and the peer"});
+        if (!state_.has_met_peer())
+            return state_.violation("sent an oversized frame before it named its cluster", code);
+        return state_.named(
+            {code, "received a frame above frame_bytes_max; use the same limit on all nodes"});
     }
 
     failure take(frame&& f) {
@@ -175,11 +173,7 @@ private:
             return bad;
         }
         auto p = to_parcel(std::move(f));
-        if (!p)
-            return {errc::frame_corrupt,
-                    codecs::concat(
-                        {state_.name(),
-                         ": received a malformed message or entry; check the peer's program"})};
+        if (!p) return state_.violation("sent a malformed message or entry");
         if (auto bad = state_.check(p->message, owner_->options().group == any_group)) return bad;
         auto const owner = owner_;
         owner->receive(std::move(*p), peer().cluster);

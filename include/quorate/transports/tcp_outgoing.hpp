@@ -146,8 +146,8 @@ private:
     void connect() {
         stream_.async_reach(endpoint_, {expected_, owner_->self().cluster},
                             on_time{share(), [](tcp_outgoing& self, socket_error const& ec) {
-                                        if (auto why = self.stream_.why())
-                                            return self.obey(self.state_.lost(std::move(why)));
+                                        if (auto const why = self.stream_.why())
+                                            return self.obey(self.state_.lost(why));
                                         self.on_connected(ec);
                                     }});
     }
@@ -175,7 +175,7 @@ private:
         auto bad = stream_.why();
         if (!bad && reply && !reply->refusal)
             bad = stream_.vouch({expected_, reply->identity.sender.cluster});
-        if (bad) return obey(state_.lost(std::move(bad)));
+        if (bad) return obey(state_.lost(bad));
         obey(state_.answered(code, reply, owner_->self(), owner_->options().group));
     }
 
