@@ -193,7 +193,6 @@ public:
     };
 
     explicit frame_reader(bounds const& b) : bounds_{b} {}
-    bounds const& bounded_by() const { return bounds_; }
     /// From now on these bounds hold.
     void set_bounds(bounds const& b) { bounds_ = b; }
     /// Whether all that was received is in frames.

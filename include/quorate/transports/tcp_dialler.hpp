@@ -205,8 +205,7 @@ private:
 
     void dial_after(node_id id, link& l, duration wait) {
         l.arming = ++armings_;
-        l.timer.expires_after(
-            std::chrono::duration_cast<std::chrono::steady_clock::duration>(wait));
+        l.timer.expires_after(wait);
         l.timer.async_wait(
             [this, owner = share(), id, arming = l.arming](boost::system::error_code const& ec) {
                 if (!ec) dial(id, arming);

@@ -9,7 +9,6 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/system/error_code.hpp>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/failure.hpp>
@@ -50,8 +49,7 @@ public:
     void start() {
         auto const& options = owner_->options();
         tune(stream_.socket(), options.stall_timeout);
-        timer_.expires_after(std::chrono::duration_cast<std::chrono::steady_clock::duration>(
-            options.handshake_timeout));
+        timer_.expires_after(options.handshake_timeout);
         timer_.async_wait(on_time{share(), [](tcp_incoming& self, socket_error const& ec) {
                                       if (!ec) self.obey(self.state_.late());
                                   }});
@@ -70,7 +68,6 @@ public:
         owner_.reset();
     }
 
-    bool is_closed() const { return !owner_; }
     connection const& state() const { return state_; }
     bool is_established() const { return state_.is_established(); }
     peer_identity const& peer() const { return state_.peer(); }

@@ -12,7 +12,6 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/system/error_code.hpp>
-#include <chrono>
 #include <cstddef>
 #include <optional>
 #include <quorate/failure.hpp>
@@ -65,8 +64,7 @@ public:
           state_{expected, std::move(address), carries} {}
 
     void start() {
-        timer_.expires_after(std::chrono::duration_cast<std::chrono::steady_clock::duration>(
-            owner_->options().handshake_timeout));
+        timer_.expires_after(owner_->options().handshake_timeout);
         timer_.async_wait(on_time{share(), [](tcp_outgoing& self, socket_error const& ec) {
                                       if (!ec) self.obey(self.state_.late());
                                   }});
@@ -146,32 +144,30 @@ private:
     void connect() {
         stream_.async_reach(endpoint_, {expected_, owner_->self().cluster},
                             on_time{share(), [](tcp_outgoing& self, socket_error const& ec) {
-                                        if (auto const why = self.stream_.why())
-                                            return self.obey(self.state_.lost(why));
                                         self.on_connected(ec);
                                     }});
     }
     void on_connected(socket_error const& ec) {
+        if (auto const why = stream_.why()) return obey(state_.lost(why));
         obey(ec ? state_.not_connected(ec.message(), is_refused_by_host(ec)) : state_.connected());
     }
 
     void greet() {
         auto const& options = owner_->options();
         tune(stream_.socket(), options.stall_timeout);
-        approach_.out =
-            encode(hello{{}, options.group, expected_, owner_->self(), only_asks_, carries()});
-        approach_.told = owner_->self().cluster;
+        out_ = encode(hello{{}, options.group, expected_, owner_->self(), only_asks_, carries()});
+        told_ = owner_->self().cluster;
         // If this fails, so does the read, which may still get the reason.
         boost::asio::async_write(
-            stream_, boost::asio::buffer(approach_.out),
+            stream_, boost::asio::buffer(out_),
             on_bytes{share(), [](tcp_outgoing&, socket_error const&, std::size_t) {}});
-        async_read_handshake(
-            stream_, approach_.in,
-            on_handshake{share(), [](tcp_outgoing& self, errc code) { self.on_reply(code); }});
+        async_read_handshake(stream_, in_, on_handshake{share(), [](tcp_outgoing& self, errc code) {
+                                                            self.on_reply(code);
+                                                        }});
     }
     void on_reply(errc code) {
         if (!owner_) return;
-        auto const reply = code == errc::ok ? decode_hello_reply(approach_.in) : std::nullopt;
+        auto const reply = code == errc::ok ? decode_hello_reply(in_) : std::nullopt;
         auto bad = stream_.why();
         if (!bad && reply && !reply->refusal)
             bad = stream_.vouch({expected_, reply->identity.sender.cluster});
@@ -189,7 +185,7 @@ private:
                          self.obey(ec ? self.state_.lost(self.stream_.why())
                                       : self.state_.spoken_to());
                      }});
-        if (approach_.told != owner_->self().cluster) bind_cluster(owner_->self().cluster);
+        if (told_ != owner_->self().cluster) bind_cluster(owner_->self().cluster);
         if (carries() == lane::snapshots) return flush();
         auto const owner = owner_;
         owner->outgoing_established(*this);
@@ -199,8 +195,7 @@ private:
     /// one dialled.
     void end_if_idle() {
         if (carries() != lane::snapshots) return;
-        timer_.expires_after(std::chrono::duration_cast<std::chrono::steady_clock::duration>(
-            owner_->options().stall_timeout));
+        timer_.expires_after(owner_->options().stall_timeout);
         timer_.async_wait(on_time{share(), [](tcp_outgoing& self, socket_error const& ec) {
                                       if (!ec) self.obey(self.state_.fail({}));
                                   }});
@@ -236,17 +231,12 @@ private:
 
     static constexpr std::size_t gather_max = 64;  ///< the most that Asio hands to one system call
 
-    /// What is needed only until the connection is established.
-    struct approach {
-        std::vector<std::byte> in;  ///< of the handshake
-        std::vector<std::byte> out;
-        cluster_id told;  ///< what our hello said about our cluster
-    };
-
     boost::intrusive_ptr<Owner> owner_;  ///< none once closed
     typename Owner::stream_type stream_;
     typename Owner::timer_type timer_;
-    approach approach_;
+    std::vector<std::byte> in_;   ///< of the handshake
+    std::vector<std::byte> out_;  ///< of the handshake
+    cluster_id told_;             ///< what our hello said about our cluster
     outbox outbox_;
     node_id expected_;
     tcp_protocol::endpoint endpoint_;

@@ -279,7 +279,7 @@ BOOST_AUTO_TEST_CASE(memory_is_taken_as_the_bytes_arrive) {
     while (arrived < whole.size()) {
         auto const room = reader.prepare();
         BOOST_REQUIRE(!room.empty());
-        BOOST_REQUIRE(room.size() <= std::max(arrived, reader.bounded_by().read_bytes));
+        BOOST_REQUIRE(room.size() <= std::max(arrived, frame_reader::bounds{}.read_bytes));
         auto const size = std::min({room.size(), std::size_t{1500}, whole.size() - arrived});
         std::memcpy(room.data(), whole.data() + arrived, size);
         reader.commit(size);
