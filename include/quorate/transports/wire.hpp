@@ -35,6 +35,20 @@ inline constexpr std::uint16_t oldest_version = 2;
 inline constexpr std::uint16_t newest_version = 5;
 inline constexpr errc newest_error = errc::position_unknown;
 
+template <class Io, class... Fields>
+void each(Io& io, Fields&... fields) {
+    (io(fields), ...);
+}
+
+/// The parts of an id, which is const when it is written.
+template <class Io, class Id>
+void id_fields(Io& io, Id& v) {
+    if constexpr (std::is_same_v<Id const, log_id const>) each(io, v.term, v.index);
+    else if constexpr (std::is_same_v<Id const, member_id const>)
+        each(io, v.id, v.store.high, v.store.low);
+    else each(io, v.at, v.digest.bytes, v.digest.chunks, v.digest.checksum);
+}
+
 /// Writes fields one after the other. Precondition: there is room behind `at`; message_size_max
 /// bytes suffice for any message.
 struct put {
@@ -61,21 +75,9 @@ struct put {
     void operator()(strong_number<Tag> v) {
         (*this)(v.value);
     }
-    void operator()(log_id const& v) {
-        (*this)(v.term);
-        (*this)(v.index);
-    }
-    void operator()(member_id const& v) {
-        (*this)(v.id);
-        (*this)(v.store.high);
-        (*this)(v.store.low);
-    }
-    void operator()(snapshot_id const& v) {
-        (*this)(v.at);
-        (*this)(v.digest.bytes);
-        (*this)(v.digest.chunks);
-        (*this)(v.digest.checksum);
-    }
+    void operator()(log_id const& v) { id_fields(*this, v); }
+    void operator()(member_id const& v) { id_fields(*this, v); }
+    void operator()(snapshot_id const& v) { id_fields(*this, v); }
 };
 
 /// Reads what `put` wrote. A value that no writer makes, such as a bool of 2, makes the reader
@@ -103,27 +105,10 @@ struct get {
     void operator()(strong_number<Tag>& v) {
         v.value = in.u64();
     }
-    void operator()(log_id& v) {
-        (*this)(v.term);
-        (*this)(v.index);
-    }
-    void operator()(member_id& v) {
-        (*this)(v.id);
-        (*this)(v.store.high);
-        (*this)(v.store.low);
-    }
-    void operator()(snapshot_id& v) {
-        (*this)(v.at);
-        (*this)(v.digest.bytes);
-        (*this)(v.digest.chunks);
-        (*this)(v.digest.checksum);
-    }
+    void operator()(log_id& v) { id_fields(*this, v); }
+    void operator()(member_id& v) { id_fields(*this, v); }
+    void operator()(snapshot_id& v) { id_fields(*this, v); }
 };
-
-template <class Io, class... Fields>
-void each(Io& io, Fields&... fields) {
-    (io(fields), ...);
-}
 
 template <class Io>
 void fields(Io& io, messages::pre_vote& m) {
