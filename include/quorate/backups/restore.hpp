@@ -94,7 +94,9 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
     auto const before = from.base.configurations.back().payload.view();
     auto const number = membership::next_number_in(before);
     if (!number || member_number_max < number.value)
-        return refuse("the backup's membership is unreadable, or has used all member numbers");
+        return refuse(
+            "the backup's membership is unreadable, or has used all member numbers; use another "
+            "backup");
     membership::configuration<Quorum> const first{{alone, {{self, address, number, {}}}},
                                                   std::nullopt,
                                                   {number.value + 1},

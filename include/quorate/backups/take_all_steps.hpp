@@ -99,7 +99,7 @@ private:
     /// False if the backup has failed.
     bool check_host() {
         if (host_->board().state() != run_state::running)
-            fail({errc::not_running, "the host is not open, or has stopped"});
+            fail({errc::not_running, "cannot take a backup: the host is not open, or has stopped"});
         return !failed_;
     }
 

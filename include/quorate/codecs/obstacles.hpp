@@ -127,7 +127,8 @@ struct report {
                   "functions (doc/commands.md)");
     static_assert(not_because<Field, obstacle::constant>,
                   "quorate codec: the field shown as field<struct, position from 0, type> cannot "
-                  "be encoded: it is const, or has const or reference members");
+                  "be encoded: it is const, or has const or reference members; remove const, and "
+                  "store values");
     static_assert(not_because<Field, obstacle::recursive>,
                   "quorate codec: the field shown as field<struct, position from 0, type> cannot "
                   "be encoded: it contains itself, so its depth has no limit; give the type its "

@@ -177,8 +177,10 @@ failure tcp_state<Transport, Executor, Receiver>::open_acceptor(
             errc::address_in_use,
             codecs::concat({"cannot listen on ", to_text(at),
                             ": another process uses this port; stop it, or choose another port"})};
-    return {errc::address_invalid,
-            codecs::concat({"cannot listen on ", to_text(at), ": ", ec.message()})};
+    return {
+        errc::address_invalid,
+        codecs::concat({"cannot listen on ", to_text(at), ": ", ec.message(),
+                        "; choose an address of this host, and a port that this user may open"})};
 }
 
 template <class Transport, class Executor, class Receiver>

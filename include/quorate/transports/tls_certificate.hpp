@@ -17,6 +17,7 @@
 #include <memory>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/transports/handshake.hpp>
 #include <string>
 #include <string_view>
@@ -45,6 +46,12 @@ inline std::string openssl_error() {
     if (ERR_SYSTEM_ERROR(code)) return std::strerror(ERR_GET_REASON(code));
     auto const* const reason = ERR_reason_error_string(code);
     return reason ? reason : "unknown OpenSSL error";
+}
+
+/// The same as a failure, for a call that does not depend on the user's files.
+inline failure openssl_failure() {
+    return {errc::certificate_invalid,
+            "cannot set up TLS: " + openssl_error() + "; check the installation of OpenSSL"};
 }
 
 /// The bytes of a string in a certificate.

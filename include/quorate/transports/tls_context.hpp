@@ -175,7 +175,7 @@ inline bool allow_only(std::span<char const* const> groups, SSL_CTX& context) {
 inline failure set_rules(tls_files const& f, SSL_CTX& context) {
     static constexpr long certificates_bytes_max = 32L << 10U;
     if (SSL_CTX_set_min_proto_version(&context, f.mutual ? TLS1_3_VERSION : TLS1_2_VERSION) != 1)
-        return {errc::certificate_invalid, "TLS: " + openssl_error()};
+        return openssl_failure();
     if (!allow_only(cheap_groups, context))
         return {errc::certificate_invalid,
                 "TLS: this OpenSSL supports neither X25519 nor P-256 for key exchange; check its "

@@ -76,7 +76,7 @@ inline tls_files with_absolute_paths(tls_files f) {
 inline failure begin_context(tls_identity& own) {
     ERR_clear_error();
     own.context.reset(SSL_CTX_new(TLS_method()));
-    return own.context ? failure{} : failure{errc::certificate_invalid, "TLS: " + openssl_error()};
+    return own.context ? failure{} : openssl_failure();
 }
 
 inline failure read_identity(tls_files const& f, tls_identity& into) {
@@ -95,7 +95,7 @@ inline failure keep_certificate(tls_files const& f, tls_identity const& old,
     SSL_CTX_set1_cert_store(into.context.get(), SSL_CTX_get_cert_store(fresh.context.get()));
     if (SSL_CTX_use_cert_and_key(into.context.get(), SSL_CTX_get0_certificate(old.context.get()),
                                  SSL_CTX_get0_privatekey(old.context.get()), behind, 1) != 1)
-        return {errc::certificate_invalid, "TLS: " + openssl_error()};
+        return openssl_failure();
     return complete(f, into);
 }
 
@@ -137,7 +137,10 @@ public:
     /// what they need, and go on when they get it. judge_expiry() says so, and so does whoever
     /// checks the certificate.
     failure load() {
-        if (!shared_) return {errc::certificate_invalid, "TLS: no files were given"};
+        if (!shared_)
+            return {
+                errc::certificate_invalid,
+                "TLS: no files were given; construct tls_credentials with a certificate and a key"};
         auto& s = *shared_;
         // Otherwise a load that read the old files could end after one that read the new ones.
         std::lock_guard const one_at_a_time{s.loading};

@@ -35,7 +35,9 @@ struct tls_options : tcp_options {
 /// unless they are loaded.
 inline failure validate(tls_options const& o) {
     if (auto bad = validate(static_cast<tcp_options const&>(o))) return bad;
-    if (!o.names) return {errc::option_invalid, "names: must not be null"};
+    if (!o.names)
+        return {errc::option_invalid,
+                "names: must not be null; keep the default of this TLS option"};
     if (o.mode == tls_mode::plain || o.credentials.version() != 0) return {};
     return tls_credentials{o.credentials}.load();
 }

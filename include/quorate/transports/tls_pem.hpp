@@ -79,7 +79,7 @@ inline std::string copy_text(std::string const& file, BIO& into) {
     }
     OPENSSL_cleanse(part.data(), part.size());  // it may have been a key
     if (size < 0) return openssl_error();
-    return all < bytes_max ? "" : "the file is too large";
+    return all < bytes_max ? "" : "the file is too large for a PEM file; check its path";
 }
 
 /// Calls `take(block)` for each block, until that gives a reason against the file. Gives the
@@ -110,8 +110,8 @@ inline failure read_certificates(std::string_view what, std::string const& file,
         auto const* at = b.bytes;
         into.emplace_back(d2i_X509_AUX(nullptr, &at, b.size));
         return into.back() ? ""
-                           : "certificate " + std::to_string(into.size()) +
-                                 " in the file: " + openssl_error();
+                           : codecs::concat({"certificate ", into.size(),
+                                             " in the file is damaged: ", openssl_error()});
     });
     if (why.empty() && into.empty())
         why = "the file contains no PEM certificate (-----BEGIN CERTIFICATE-----)";
@@ -127,7 +127,7 @@ inline failure read_keys(std::string const& file, std::vector<key_ptr>& into) {
                    "openssl pkey -in FILE -out NEW";
         auto const* at = b.bytes;
         into.emplace_back(d2i_AutoPrivateKey(nullptr, &at, b.size));
-        return into.back() ? "" : openssl_error();
+        return into.back() ? "" : "the key is damaged: " + openssl_error();
     });
     if (why.empty() && into.empty())
         why = "the file contains no PEM private key (-----BEGIN PRIVATE KEY-----)";

@@ -194,8 +194,10 @@ private:
 
     static failure refuses(X509 const* theirs, int error) {
         return {errc::certificate_invalid,
-                codecs::concat({"its certificate ", theirs ? describe(*theirs) : "",
-                                " was rejected: ", X509_verify_cert_error_string(error)})};
+                codecs::concat(
+                    {"its certificate ", theirs ? describe(*theirs) : "",
+                     " was rejected: ", X509_verify_cert_error_string(error),
+                     "; replace it, or correct the address or the trusted authorities here"})};
     }
 
     static failure misnames(X509 const* theirs, peer_claim const& claim) {
@@ -216,11 +218,12 @@ private:
         auto const alert = ERR_GET_REASON(ERR_peek_error()) - SSL_AD_REASON_OFFSET;
         auto const text = openssl_error();
         if (error != SSL_ERROR_SSL || why_) return result;
-        why_ = {errc::certificate_invalid,
-                alert >= 0
-                    ? codecs::concat({"the peer rejected this ", side_, ", whose certificate is ",
-                                      own_, ": ", SSL_alert_desc_string_long(alert)})
-                    : codecs::concat({"TLS failed: ", text})};
+        why_ = {
+            errc::certificate_invalid,
+            alert >= 0
+                ? codecs::concat({"the peer rejected this ", side_, ", whose certificate is ", own_,
+                                  ": ", SSL_alert_desc_string_long(alert), "; see the peer's log"})
+                : codecs::concat({"TLS failed: ", text, "; check the TLS settings of both sides"})};
         return result;
     }
 

@@ -145,7 +145,8 @@ public:
     void take_oversized(std::uint64_t number, instant now) {
         auto const& r = requests_.at(number);
         auto const e = r.use == request_use::write ? errc::outcome_unknown : errc::frame_too_large;
-        end_call(r.call, driver::as_error_code(e, "the reply exceeds answer_bytes_max"));
+        end_call(r.call, driver::as_error_code(
+                             e, "the reply exceeds answer_bytes_max; raise that client option"));
         take_reply(number, {}, now);
     }
     /// Stops waiting for the requests in flight. `link` is their connection, unless it ended.
@@ -192,7 +193,8 @@ private:
     static call_errors errors_of(failure const& why) {
         return {driver::as_error_code(why.code, why.text),
                 driver::as_error_code(errc::outcome_unknown,
-                                      "the write may or may not be executed: " + why.text)};
+                                      "the write may or may not be executed: " + why.text +
+                                          "; check its effect before you repeat it")};
     }
     static error_code error_of(reply_message const& reply) {
         if (reply.error != errc::outcome_unknown && is_temporary(reply.error)) return reply.error;

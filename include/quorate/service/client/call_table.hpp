@@ -89,8 +89,9 @@ public:
     /// Why this call cannot be added now, or success.
     error_code refusal(call_account const& a, client_call const& c) const {
         if (bytes_max_ < c.payload.size())
-            return driver::as_error_code(errc::command_too_large,
-                                         "the encoded command or query exceeds queued_bytes_max");
+            return driver::as_error_code(
+                errc::command_too_large,
+                "the encoded command or query exceeds queued_bytes_max; raise that client option");
         if (a.calls.size < calls_max_ && c.payload.size() <= bytes_max_ - a.bytes) return {};
         return driver::as_error_code(
             errc::queue_full, "the client has reached calls_max or queued_bytes_max; slow down");

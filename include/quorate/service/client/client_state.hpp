@@ -219,7 +219,8 @@ private:
     /// The request was not executed.
     void take_wrong_group(std::uint64_t number, instant now) {
         constexpr auto* advice =
-            "the server has no group 0: if it is a host, call for_group and use that client";
+            "this client names no group, but the server seems to be a host of many groups: call "
+            "for_group and use that client";
         if (!group_) return calls_.take_reply(number, error_reply(errc::wrong_group, advice), now);
         router_.withdraw(used_, now);
         // This error has the shortest pause, and the next attempt goes to another host.

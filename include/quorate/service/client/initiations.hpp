@@ -48,7 +48,7 @@ struct reply_map {
                 Value value{};
                 if (why || decode_value(bytes, value))
                     return driver::with_code(why, std::move(value));
-                text = "the reply does not decode; the server may have newer types";
+                text = "the reply does not decode; build the client with the server's types";
             }
             BOOST_CATCH(...) { text = "decoding the reply threw: " + driver::what_was_thrown(); }
             BOOST_CATCH_END

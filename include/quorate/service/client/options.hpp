@@ -87,7 +87,8 @@ inline failure check_client_options(client_options const& o) {
         if (auto bad = refuse_address("servers", text); !bad.empty())
             return {errc::address_invalid, std::move(bad)};
         if (parse_strict_address(text)->port == 0)
-            return {errc::address_invalid, "servers: " + in_quotes(text) + " has port 0"};
+            return {errc::address_invalid,
+                    "servers: " + in_quotes(text) + " has port 0; give the server's client port"};
     }
     // The token becomes part of an HTTP request, and no message may show it.
     for (char const c : o.token)

@@ -131,10 +131,12 @@ public:
         });
         if (o == offers_.end()) return {};
         return pool.find(o->link)->address().text +
-               (!o->cluster    ? ": the server is not a member of a cluster yet"
+               (!o->cluster
+                    ? ": the server is not a member of a cluster yet; add it, or use another"
                 : !o->leader   ? ": the server knows no leader; check that a quorum is running"
                 : !o->is_ready ? ": the server is not ready; its /ready route has the reason"
-                               : ": the server is ready, but gave no result");
+                               : ": the server is ready, but gave no result; check its load, or "
+                                 "allow more time");
     }
 
 private:

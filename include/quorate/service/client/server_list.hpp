@@ -84,7 +84,8 @@ public:
         if (check == server_check::other_node)
             return {errc::wrong_identity,
                     codecs::concat({"the server at this address is node ", view.node.value,
-                                    ", not ", at.node.value})};
+                                    ", not ", at.node.value,
+                                    "; correct the addresses that the members announce"})};
         if (auto* const e = find(at)) {
             e->answered = view.node;
             e->why = {};
@@ -164,9 +165,9 @@ public:
         for (auto const& e : entries_)
             if (is_wanted(e) && count++ < 5) out += (out.empty() ? "" : "; ") + line_of(e);
         if (has_untrusted_)
-            out +=
-                codecs::concat({out.empty() ? "" : "; ",
-                                "the token goes to other members only with TLS or trust_network"});
+            out += codecs::concat({out.empty() ? "" : "; ",
+                                   "other members were not tried: the client sends them its token "
+                                   "only with the option tls or trust_network"});
         return out;
     }
 
