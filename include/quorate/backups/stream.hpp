@@ -15,6 +15,7 @@
 #include <quorate/log_stores/system_pipe.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/file_format.hpp>
+#include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/snapshot_stores/read_all.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
@@ -35,21 +36,12 @@ public:
 
     /// Reads the head. `store_corrupt` if no backup begins here.
     failure open() {
-        if (auto f = fill(snapshot_stores::prefix_size)) return f;
-        auto const prefix = snapshot_stores::decode_prefix(buffer_);
-        if (!prefix) return damaged("not a backup, or its header is damaged");
-        if (auto f = fill(prefix->size)) return f;
-        auto head = snapshot_stores::decode_head(*prefix, buffer_);
-        if (!head && prefix->format != snapshot_stores::snapshot_format)
-            return {errc::store_version,
-                    codecs::concat({from_.name(), ": format version ", prefix->format,
-                                    " is not supported (this program reads version ",
-                                    snapshot_stores::snapshot_format,
-                                    "); use the program that wrote it"})};
-        if (!head || prefix->format != snapshot_stores::snapshot_format)
-            return damaged("the header is damaged");
-        head_ = std::move(*head);
-        return {};
+        auto const read_next = [this](std::size_t size, std::vector<std::byte>& bytes) {
+            bytes.clear();
+            return append(size, bytes);
+        };
+        snapshot_stores::file_layout unused;
+        return snapshot_stores::read_head(read_next, from_.name(), head_, unused);
     }
     snapshot_head const& head() const { return head_; }
     /// Precondition: read_all has succeeded.
@@ -61,21 +53,22 @@ public:
     failure read_all(work_progress& progress, Take take = {}) {
         snapshot_stores::digest_builder given;
         for (;;) {
-            if (auto f = fill(snapshot_stores::chunk_head_size)) return f;
+            buffer_.clear();
+            if (auto f = append(snapshot_stores::chunk_head_size, buffer_)) return f;
             reader in{buffer_};
             auto const size = in.u32();
             if (size == 0) break;
             auto const number = given.digest().chunks;
             if (head_.chunk_bytes < size)
                 return damaged(codecs::concat({"chunk ", number, " is damaged"}));
-            if (auto f = append(size)) return f;
+            if (auto f = append(size, buffer_)) return f;
             auto const chunk = snapshot_stores::decode_chunk(number, buffer_);
             if (!chunk) return damaged(codecs::concat({"chunk ", number, " is damaged"}));
             if (auto f = take(*chunk)) return f;
             if (auto f = progress.pass(size)) return f;
             given.add(*chunk);
         }
-        if (auto f = append(snapshot_stores::foot_size - snapshot_stores::chunk_head_size))
+        if (auto f = append(snapshot_stores::foot_size - snapshot_stores::chunk_head_size, buffer_))
             return f;
         if (snapshot_stores::decode_foot(buffer_) != given.digest())
             return damaged("the footer is damaged");
@@ -84,15 +77,11 @@ public:
     }
 
 private:
-    failure fill(std::size_t size) {
-        buffer_.clear();
-        return append(size);
-    }
-    failure append(std::size_t size) {
-        auto const have = buffer_.size();
-        buffer_.resize(have + size);
+    failure append(std::size_t size, std::vector<std::byte>& to) {
+        auto const have = to.size();
+        to.resize(have + size);
         std::size_t got = 0;
-        if (auto f = from_.read(std::span{buffer_}.subspan(have), got)) return f;
+        if (auto f = from_.read(std::span{to}.subspan(have), got)) return f;
         return got == size ? failure{} : damaged("the file is truncated");
     }
     /// What follows would be no part of the backup, and a file with such an end is refused, too.

@@ -125,12 +125,8 @@ inline constexpr std::string_view part_suffix = ".part";
 inline constexpr std::string_view unfinished_suffix = ".snp.tmp";
 
 inline std::string to_file_name(snapshot_id const& id) {
-    auto name = std::to_string(id.at.term.value);
-    for (std::uint64_t const n :
-         {id.at.index.value, id.digest.bytes, std::uint64_t{id.digest.chunks},
-          std::uint64_t{id.digest.checksum}})
-        name += codecs::concat({"-", n});
-    return name + std::string{file_suffix};
+    return codecs::concat({id.at.term.value, "-", id.at.index.value, "-", id.digest.bytes, "-",
+                           id.digest.chunks, "-", id.digest.checksum, file_suffix});
 }
 /// Nothing unless to_file_name() would give exactly this name.
 inline std::optional<snapshot_id> parse_file_name(std::string_view name) {

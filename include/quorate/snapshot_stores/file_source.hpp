@@ -35,18 +35,19 @@ failure read_part(Files& files, typename Files::file const& file, std::uint64_t 
     return f;
 }
 
-/// Reads what stands in front of the chunks. `path` is for the text of a failure.
-template <class Files>
-failure read_head(Files& files, typename Files::file const& file, std::string const& path,
-                  snapshot_head& out, file_layout& layout) {
+/// Reads what stands in front of the chunks, from the first byte on. `read_next(size, bytes)`
+/// replaces `bytes` by the next ones. `path` is for the text of a failure.
+template <class ReadNext>
+failure read_head(ReadNext read_next, std::string const& path, snapshot_head& out,
+                  file_layout& layout) {
     auto const damaged = [&](char const* why) {
         return failure{errc::store_corrupt, codecs::concat({path, ": ", why})};
     };
     std::vector<std::byte> bytes;
-    if (auto f = read_part(files, file, 0, prefix_size, bytes)) return f;
+    if (auto f = read_next(prefix_size, bytes)) return f;
     auto const prefix = decode_prefix(bytes);
     if (!prefix) return damaged("not a snapshot or backup, or its header is damaged");
-    if (auto f = read_part(files, file, prefix_size, prefix->size, bytes)) return f;
+    if (auto f = read_next(prefix->size, bytes)) return f;
     auto head = decode_head(*prefix, bytes);
     bool const is_known = prefix->format == snapshot_format;
     // The checksum of a later version begins with another number. So if all else is of this
@@ -60,6 +61,17 @@ failure read_head(Files& files, typename Files::file const& file, std::string co
     out = std::move(*head);
     layout = {prefix_size + prefix->size, out.chunk_bytes};
     return {};
+}
+
+/// The same from a file.
+template <class Files>
+failure read_head(Files& files, typename Files::file const& file, std::string const& path,
+                  snapshot_head& out, file_layout& layout) {
+    std::uint64_t offset = 0;
+    auto const read_next = [&](std::size_t size, std::vector<std::byte>& bytes) {
+        return read_part(files, file, std::exchange(offset, offset + size), size, bytes);
+    };
+    return snapshot_stores::read_head(read_next, path, out, layout);
 }
 
 /// What all sources of one file share. The store sees by its count whether there are any.
