@@ -42,6 +42,26 @@ private:
     std::variant<file_source<Files>, memory::source> of_;
 };
 
+/// A snapshot that is being written to `files_or_memory` or `shared`.
+template <class Files>
+class file_or_memory_draft {
+public:
+    file_or_memory_draft() = default;
+    snapshot_head const& head() const {
+        return codecs::match(of_, [](auto const& d) -> snapshot_head const& { return d.head(); });
+    }
+    std::uint32_t chunks() const {
+        return codecs::match(of_, [](auto const& d) { return d.chunks(); });
+    }
+    failure write(snapshot_chunk const& c) {
+        return codecs::match(of_, [&](auto& d) { return d.write(c); });
+    }
+
+protected:
+    friend files_or_memory<Files>;
+    std::variant<file_draft<Files>, memory::draft> of_;
+};
+
 /// Snapshots in files or, if the options name no directory, in memory. A log on a disk has a
 /// directory, and its snapshots are beside it. A log in memory has none, and its snapshots live as
 /// long as it does.
@@ -56,25 +76,7 @@ public:
         if (!o.directory.empty()) store_.template emplace<in_files>(std::move(o));
     }
 
-    class draft {
-    public:
-        draft() = default;
-        snapshot_head const& head() const {
-            return codecs::match(of_,
-                                 [](auto const& d) -> snapshot_head const& { return d.head(); });
-        }
-        std::uint32_t chunks() const {
-            return codecs::match(of_, [](auto const& d) { return d.chunks(); });
-        }
-        failure write(snapshot_chunk const& c) {
-            return codecs::match(of_, [&](auto& d) { return d.write(c); });
-        }
-
-    private:
-        friend files_or_memory;
-        std::variant<typename in_files::draft, memory::draft> of_;
-    };
-
+    using draft = file_or_memory_draft<Files>;
     using source = file_or_memory_source<Files>;
 
     std::pair<found_snapshots, failure> open() {

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstdint>
 #include <mutex>
-#include <quorate/codecs/match.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
@@ -47,19 +46,12 @@ public:
           small_{std::move(o.in_memory)},
           small_bytes_max_{o.small_bytes_max} {}
 
-    class draft {
+    class draft : public file_or_memory_draft<Files> {
     public:
         draft() = default;
-        snapshot_head const& head() const {
-            return codecs::match(of_,
-                                 [](auto const& d) -> snapshot_head const& { return d.head(); });
-        }
-        std::uint32_t chunks() const {
-            return codecs::match(of_, [](auto const& d) { return d.chunks(); });
-        }
         failure write(snapshot_chunk const& c) {
             if (auto f = make_room(c.bytes.size())) return f;
-            return codecs::match(of_, [&](auto& d) { return d.write(c); });
+            return file_or_memory_draft<Files>::write(c);
         }
 
     private:
@@ -77,7 +69,7 @@ public:
             return {};
         }
 
-        std::variant<large_draft, memory::draft> of_;
+        using file_or_memory_draft<Files>::of_;
         shared* may_outgrow_ = nullptr;  ///< its store, while it is in memory and of unknown size
     };
 
