@@ -9,7 +9,6 @@
 #include <quorate/service/client/server_link.hpp>
 #include <quorate/service/client/slot_table.hpp>
 #include <quorate/service/client/stream_share.hpp>
-#include <utility>
 
 namespace quorate::inline v1::service {
 
@@ -26,16 +25,17 @@ struct sent_request {
 /// The requests in flight of all clients that share their connections, by request number. A request
 /// stays until it is answered or its connection ends, even if its client has gone to another
 /// server, since it counts against the stream's limit until then. Pure; not thread-safe.
-class request_table {
+class request_table : slot_table<sent_request> {
 public:
-    /// Null if there is none. Valid until the next `add`.
-    sent_request const* find(std::uint64_t number) { return all_.find(number); }
-    sent_request const& at(std::uint64_t number) { return all_.at(number); }
+    using slot_table::at;
+    using slot_table::find;
+    using slot_table::for_each;
+    using slot_table::remove;
 
     /// Returns its number. The receiver of its answer removes it from the link's share.
     std::uint64_t add(slot_list& own, server_link& link, sent_request const& r) {
-        auto const number = all_.add(own);
-        all_.at(number) = r;
+        auto const number = slot_table::add(own);
+        at(number) = r;
         link.share().add(r.use, r.is_doubtful);
         return number;
     }
@@ -43,29 +43,22 @@ public:
         return add(loose_, link,
                    {.client = client, .link = link.id(), .use = use, .is_loose = true});
     }
-    void remove(slot_list& own, std::uint64_t number) { all_.remove(own, number); }
-    void remove_loose(std::uint64_t number) { all_.remove(loose_, number); }
+    void remove_loose(std::uint64_t number) { remove(loose_, number); }
     /// Its client no longer waits for it.
     void abandon(slot_list& own, std::uint64_t number, bool is_link_open) {
         if (!is_link_open) return remove(own, number);
-        all_.at(number).is_loose = true;
-        all_.move(own, number, loose_);
+        at(number).is_loose = true;
+        move(own, number, loose_);
     }
     /// Removes the loose requests for which `has_ended(link)` holds.
     template <class HasEnded>
     void sweep(HasEnded has_ended) {
-        all_.for_each(loose_, [&](std::uint64_t number, sent_request const& r) {
+        for_each(loose_, [&](std::uint64_t number, sent_request const& r) {
             if (has_ended(r.link)) remove_loose(number);
         });
     }
-    /// Calls `f(number, request)`, which may remove or abandon that request.
-    template <class F>
-    void for_each(slot_list const& own, F f) {
-        all_.for_each(own, std::move(f));
-    }
 
 private:
-    slot_table<sent_request> all_;
     slot_list loose_;
 };
 
