@@ -7,6 +7,7 @@
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstddef>
+#include <optional>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
@@ -47,8 +48,6 @@ public:
     basic_client_engine& operator=(basic_client_engine const&) = delete;
 
     QUORATE_OF_CLIENT executor_type const& executor() const;
-    /// The deadline of a call that begins now.
-    QUORATE_OF_CLIENT instant deadline_after(duration timeout) const;
     QUORATE_OF_CLIENT duration default_timeout() const;
     QUORATE_OF_CLIENT log_position seen(client_handle client) const;
     /// Makes a client of a group, which exists until `release`.
@@ -58,8 +57,9 @@ public:
 
     /// Copies the payload, and completes `op` exactly once, unless the execution context is
     /// destroyed first. Stores the id of the call in `*id`, unless that is null, before the call
-    /// can complete.
-    QUORATE_OF_CLIENT void begin(client_call const& call, call_operation op, call_id* id);
+    /// can complete. A `timeout` sets the call's deadline, counted from now.
+    QUORATE_OF_CLIENT void begin(client_call call, std::optional<duration> timeout,
+                                 call_operation op, call_id* id);
     /// Does nothing if the call has completed.
     QUORATE_OF_CLIENT void cancel(call_id id, bool only_if_unsent);
     /// Completes `op`, which may be null, when the client is closed.

@@ -84,12 +84,11 @@ struct initiate_client_call : driver::initiation<client_engine> {
         encode_value(buffer.out, payload);
         auto whole = call;
         whole.payload = buffer.out.view();
-        if (timeout) whole.deadline = engine->deadline_after(*timeout);
         auto slot = boost::asio::get_associated_cancellation_slot(handler);
         auto op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
         auto* const id =
             slot.is_connected() ? &slot.assign(call_canceller{engine.share()}).id : nullptr;
-        engine->begin(whole, std::move(op), id);
+        engine->begin(whole, timeout, std::move(op), id);
     }
 };
 

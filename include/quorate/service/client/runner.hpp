@@ -11,6 +11,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <quorate/clocks/steady.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/calls/due_handlers.hpp>
@@ -55,7 +56,6 @@ public:
     }
 
     executor_type const& executor() const { return link_.executor(); }
-    instant deadline_after(duration timeout) const { return clock_.now() + timeout; }
     duration default_timeout() const { return timeout_; }
     log_position seen(client_handle client) const {
         std::lock_guard const lock{guard_};
@@ -71,7 +71,8 @@ public:
         if (protocol_.release(client, clock_.now())) post_step(lock);
     }
 
-    void begin(client_call const& call, call_operation op, call_id* id) {
+    void begin(client_call call, std::optional<duration> timeout, call_operation op, call_id* id) {
+        if (timeout) call.deadline = clock_.now() + *timeout;
         std::unique_lock lock{guard_};
         if (is_context_gone_) return lock.unlock();
         if (auto const why = invalid_ ? invalid_ : protocol_.refusal(call)) {
@@ -251,10 +252,6 @@ QUORATE_OF_CLIENT auto basic_client_engine<Unused>::executor() const -> executor
     return static_cast<client_runner const*>(this)->executor();
 }
 template <class Unused>
-QUORATE_OF_CLIENT instant basic_client_engine<Unused>::deadline_after(duration timeout) const {
-    return static_cast<client_runner const*>(this)->deadline_after(timeout);
-}
-template <class Unused>
 QUORATE_OF_CLIENT duration basic_client_engine<Unused>::default_timeout() const {
     return static_cast<client_runner const*>(this)->default_timeout();
 }
@@ -271,9 +268,10 @@ QUORATE_OF_CLIENT void basic_client_engine<Unused>::release(client_handle client
     static_cast<client_runner*>(this)->release(client);
 }
 template <class Unused>
-QUORATE_OF_CLIENT void basic_client_engine<Unused>::begin(client_call const& call,
+QUORATE_OF_CLIENT void basic_client_engine<Unused>::begin(client_call call,
+                                                          std::optional<duration> timeout,
                                                           call_operation op, call_id* id) {
-    static_cast<client_runner*>(this)->begin(call, std::move(op), id);
+    static_cast<client_runner*>(this)->begin(call, timeout, std::move(op), id);
 }
 template <class Unused>
 QUORATE_OF_CLIENT void basic_client_engine<Unused>::cancel(call_id id, bool only_if_unsent) {
