@@ -424,6 +424,8 @@ BOOST_FIXTURE_TEST_CASE(a_full_host_counts_for_its_groups_while_its_link_is_up, 
     BOOST_TEST((node.end.disk_level_of({3}) == disk_level::ample));
     pulse({.groups = true});
     BOOST_TEST((node.end.disk_level_of({2}) == disk_level::ample));
+    host.pass(10ms);
+    BOOST_TEST(node.heard() == lines{"disk recovered"}, each);
     pulse({.disk = true});
     BOOST_TEST((node.end.disk_level_of({2}) == disk_level::full));
     pulse({.live_bytes = true, .disk = true, .exhausted = true});

@@ -15,6 +15,7 @@ BOOST_AUTO_TEST_CASE(only_later_generations_of_the_same_cluster_are_successors) 
     auto const first = successor_of(old, {0x2'0005, 8});
     auto const again = successor_of(old, {0x3'0005, 9});
     auto const second = successor_of(first, {0x4'0005, 10});
+    BOOST_TEST((first == cluster_id{0x2'0000, 7} && second == cluster_id{0x4'0001, 7}));
     BOOST_TEST((is_successor(first, old) && is_successor(second, old)));
     BOOST_TEST((!is_successor(old, first) && !is_successor(old, old)));
     BOOST_TEST((first != again && !is_successor(again, first)));

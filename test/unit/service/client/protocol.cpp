@@ -588,6 +588,23 @@ BOOST_AUTO_TEST_CASE(it_avoids_a_restored_copy_beside_its_cluster_or_at_a_learne
     r.settle();
     BOOST_TEST((r.end_of(r.write("late", 5s), 5s) == errc::timed_out));
     BOOST_TEST((r.a.seen == lines{"q"} && r.b.seen == lines{"w"} && r.c.seen.empty()));
+    r.b.is = mode::answers;
+    BOOST_TEST(!r.end_of(r.write("back"), 10s));
+    BOOST_TEST(r.b.seen == (lines{"w", "back"}));
+}
+
+BOOST_AUTO_TEST_CASE(it_follows_a_restored_copy_only_when_every_address_has_failed) {
+    rig r{{.servers = {"a:1", "b:1"}}};
+    r.end_of(r.read());
+    r.a.cluster = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
+    r.b.is = mode::hung;
+    r.c.is = mode::dead;
+    r.cut();
+    auto const write = r.write("w");
+    r.pass(4s);  // less than connect_timeout
+    BOOST_TEST((r.is_pending(write) && r.a.seen == lines{"q"}));
+    BOOST_TEST(!r.end_of(write, 5s));
+    BOOST_TEST(r.a.seen == (lines{"q", "w"}));
 }
 
 BOOST_AUTO_TEST_CASE(the_response_may_arrive_byte_by_byte) {
