@@ -73,7 +73,8 @@ BOOST_AUTO_TEST_CASE(the_dialler_judges_the_answer) {
     BOOST_TEST((c.spoken_to() == action::end));
     BOOST_TEST(c.has_lost_peer());
     BOOST_TEST(c.why().text ==
-               "node 2 at there:1: the peer sent unexpected data; check its program");
+               "node 2 at there:1 sent data after its handshake, against the peer protocol; check "
+               "which program runs there, and report a bug if it uses quorate");
 
     auto other = greeting_node_2();
     BOOST_TEST((other.answered(errc::ok, answer_of(identity(3)), identity(1), 0) == action::end));
