@@ -151,6 +151,8 @@ ending run_node_command(options const& o, credentials const& own, server_link co
     if (o.is_command("limit-sessions")) return limit_sessions(o, own, link);
     auto e = run_command(o, link);
     if (o.is_command("plan")) return with_outcome(e, "planned");
+    if (own.group && o.is_command("remove") && e.code == exit_code::done)
+        e.text += await_deletion(o, own, service::parse_id(o.words[1]).value_or(node_id{}));
     return is_change(o) ? with_outcome(e, "applied") : e;
 }
 

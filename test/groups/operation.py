@@ -412,6 +412,7 @@ class Trial:
         """Host 6 has only group 1, so the commands must find the hosts of group 2."""
         self.start(6)
         self.ctl("move 1 3 6", [3, 6], 0, "moved 1 group")
+        expect(self.servers[3].status()["groups"] == self.groups - 1, "host 3 has kept group 1")
         self.ctl("move 1 3 6", [3], 0, "moved 0 groups; 1 needed no change")
         self.ctl('--group 2 propose put {"key":"k","value":"v"}', [6])
         self.ctl('--group 2 query get {"key":"k"}', [6], 0, '"v"')
@@ -423,7 +424,7 @@ class Trial:
         members = self.servers[4].status("/v1/groups/2/members")["members"]
         expect(members[1]["priority"] == 7, "'add' has changed a group's own priorities")
         self.ctl("--group 2 remove 6", [4])
-        wait_until(lambda: self.servers[6].status()["groups"] == 1, "host 6 to delete group 2")
+        expect(self.servers[6].status()["groups"] == 1, "host 6 has kept group 2")
         self.ctl("--group 2 top --once", [3], 0, "applied/s")
         self.ctl("--group 2 backup one.backup", [6], 0, "bytes of state")
         self.ctl("verify one.backup", [6], 0, "intact")

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <system_error>
+#include <utility>
 #include <variant>
 #include <vector>
 #include "../admin_client.hpp"
@@ -69,6 +70,18 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
         return s.kind == step_kind::backup ? answer{answer::kind::done} : sender.send(s, r.plan);
     };
     return report_of(r, rounds{o, own, r, parallel_of(o)}.run(send));
+}
+
+/// After `--group G remove ID`: waits until that host, if it answers, has deleted its replica.
+/// Returns a warning that begins with a line end, or an empty string.
+inline std::string await_deletion(options const& o, credentials own, node_id host) {
+    auto const group = std::exchange(own.group, {});
+    host_request const r{
+        .verb = host_verb::drop, .groups = group_set::of({group.value, group.value}), .from = host};
+    auto const send = [](step_sender& sender, step const& s) { return sender.send(s, false); };
+    if (rounds{o, own, r, 1}.run(send).is_complete()) return "";
+    return "\nwarning: " + host_name(host) + " may still have its replica; check with 'groups " +
+           r.groups.text() + "', without --group";
 }
 
 /// For --group: if no host of --at has the group, replaces them by hosts that do. Returns why there

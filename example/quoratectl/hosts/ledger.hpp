@@ -25,6 +25,7 @@ public:
         std::string why{};          ///< it is not done
         step last{};                ///< has no hosts to ask if there never was a step
         bool may_have_run = false;  ///< a step has had an unknown outcome
+        bool is_prepared = false;   ///< a preparing step has succeeded
         bool has_succeeded = false;
         bool is_unchanged = false;  ///< it is done, but not by a step of this command
         std::string answer{};       ///< to a dry run
@@ -70,6 +71,10 @@ public:
     /// Precondition: `begin_round` has returned a step for this group.
     void record(group_id group, answer a, bool is_dry_run) {
         auto& e = entries_.at(group);
+        if (a.what == answer::kind::done && e.last.is_preparation) {
+            if (!std::exchange(e.is_prepared, true)) ++advances_;
+            return;
+        }
         if (a.what == answer::kind::done) {
             e.at = stage::done;
             if (is_dry_run) e.answer = std::move(a.text);

@@ -36,7 +36,8 @@ struct step {
     std::string hint{};                             ///< is appended to the reason if the step fails
     /// For `drop`: the hosts whose replicas are outdated, with their commit indexes.
     std::map<node_id, std::uint64_t> outdated{};
-    std::string enables{};  ///< for `upgrade`, in words
+    std::string enables{};        ///< for `upgrade`, in words
+    bool is_preparation = false;  ///< the group needs another step after this one
     friend bool operator==(step const&, step const&) = default;
 };
 
@@ -301,9 +302,9 @@ private:
     }
 
     void change(group_id g, seen_group const& group) {
-        if (is(host_verb::drop)) return drop(g, group);
-        auto const& guide = group.guide();
         bool const moves = static_cast<bool>(request_.from);
+        if (is(host_verb::drop) && !moves) return drop(g, group);
+        auto const& guide = group.guide();
         if (moves && !group.on(request_.from) && !guide.has_member(request_.from)) {
             if (guide.members.empty() && !is(host_verb::drain))
                 return wait(g, "its members are unknown, because " + why_leaderless(group));
@@ -327,6 +328,16 @@ private:
         if (is(host_verb::upgrade)) return upgrade(g, group);
         if (is(host_verb::backup)) return back_up(g, group);
         if (is(host_verb::address)) return update_address(g, guide);
+        destroy(g, group);
+    }
+
+    /// Former members delete their replicas first. Afterwards, nobody could tell them to.
+    void destroy(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        for (auto const& r : group.replicas)
+            if (!request_.plan && !guide.members.empty() && !guide.has_member(r.host) &&
+                r.cluster == guide.cluster)
+                return await_removal(g, group, r);
         plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
     }
 
@@ -438,7 +449,8 @@ private:
     }
     void move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
-        if (!guide.has_member(request_.from)) return await_removal(g, group);
+        if (!guide.has_member(request_.from)) return finish_move(g, group);
+        if (is(host_verb::drop)) return wait(g, host_name(request_.from) + " is still a member");
         if (guide.is_changing && guide.leads) return wait(g, "a membership change is unfinished");
         step s{step_kind::move, g, {guide.host}, request_.from, {}, request_.force};
         if (repeat(s)) return;
@@ -450,27 +462,39 @@ private:
                            ? "every host has a replica of it: add a new host to --at"
                            : "it has a replica on " + hosts_name(request_.hosts) + " already");
     }
-    /// The old host is no member, and still has its replica. It deletes that by itself, unless the
-    /// replica has stopped or cannot learn of its removal.
-    void await_removal(group_id g, seen_group const& group) {
+    /// The old host is no member, and still has a replica of this number.
+    void finish_move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
         auto const& old = *group.on(request_.from);
-        if (!is(host_verb::drain)) return check_moved(g, guide);
+        bool const is_foreign = old.cluster && old.cluster != guide.cluster;
+        bool const is_elsewhere =
+            request_.hosts.size() == 1 && !guide.has_member(request_.hosts.front());
+        if (!is(host_verb::drain) && (is_foreign || is_elsewhere)) return check_moved(g, guide);
+        if (is_foreign && guide.leads && !guide.is_changing)
+            return refuse(g, host_name(old.host) +
+                                 " has a leftover replica of an earlier group with this number; if "
+                                 "that data is not needed, run 'quoratectl drop " +
+                                 std::to_string(g.value) + " on " + ids_text({old.host}) +
+                                 " force', which keeps the other hosts' replicas");
+        await_removal(g, group, old);
+    }
+    /// A former member deletes its replica by itself, unless the replica has stopped or cannot
+    /// learn of its removal.
+    void await_removal(group_id g, seen_group const& group, seen_replica const& old) {
+        auto const& guide = group.guide();
         if (!guide.leads) return wait(g, why_leaderless(group));
-        if (!guide.is_changing && old.cluster != guide.cluster && old.cluster)
-            return refuse(g, host_name(old.host) + " has another group of this number: drop it");
-        if (group.is_outdated(old))
-            return plan_.steps.push_back({.kind = step_kind::drop,
-                                          .group = g,
-                                          .at = {old.host},
-                                          .outdated = {{old.host, old.commit}}});
+        step s{.kind = step_kind::drop,
+               .group = g,
+               .at = {old.host},
+               .is_preparation = is(host_verb::destroy)};
+        if (group.is_outdated(old)) s.outdated[old.host] = old.commit;
         // If its former partners have left too, its host takes it for the last copy.
-        if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
-            return plan_.steps.push_back({.kind = step_kind::drop,
-                                          .group = g,
-                                          .at = {old.host},
-                                          .force = !old.runs() && is_stranded(old, group)});
-        wait(g, host_name(old.host) + " has not yet deleted its replica");
+        else if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
+            s.force = !old.runs() && is_stranded(old, group);
+        else
+            return wait(g, host_name(old.host) +
+                               " is no longer a member, but has not yet deleted its replica");
+        plan_.steps.push_back(std::move(s));
     }
 
     void upgrade(group_id g, seen_group const& group) {

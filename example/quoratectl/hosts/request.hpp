@@ -41,8 +41,9 @@ struct host_request {
     bool force = false;
     bool only_trouble = false;  ///< for `groups`
     group_set groups = group_set::all();
-    group_set except{};            ///< for `backup`
-    node_id from{};                ///< the host that loses its replicas
+    group_set except{};  ///< for `backup`
+    /// The host that loses its replicas. With `drop`, it was removed from the groups already.
+    node_id from{};
     std::vector<node_id> hosts{};  ///< those that get or drop replicas, or have moved; ascending
     std::string directory{};       ///< for `backup`
 };

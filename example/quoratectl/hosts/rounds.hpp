@@ -37,7 +37,7 @@ public:
           parallel_{parallel},
           hosts_{o, own},
           progress_{request_, o.json},
-          result_{ledger{request_.plan || request_.verb != host_verb::drain}} {}
+          result_{ledger{request_.plan || !request_.from}} {}
 
     run_result run(step_runner const& runner) && {
         using namespace std::chrono_literals;
@@ -72,11 +72,9 @@ private:
     static constexpr std::chrono::seconds search_time{10};
 
     /// Whether only a survey can show that the command has ended: a group may have been created or
-    /// moved while the hosts were listed.
+    /// moved while the hosts were listed, and a former member deletes its replica a little later.
     bool must_confirm() const {
-        using enum host_verb;
-        auto const verb = request_.verb;
-        return !request_.plan && (verb == drain || verb == replace || verb == backup);
+        return !request_.plan && (request_.from || request_.verb == host_verb::backup);
     }
     /// A backup must end although groups are created all the time.
     void admit_no_more() {

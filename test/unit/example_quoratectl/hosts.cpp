@@ -237,6 +237,34 @@ BOOST_FIXTURE_TEST_CASE(a_drain_lasts_until_the_replicas_are_gone, four_hosts) {
     BOOST_TEST(plan("drain 1") == "2 waits");
 }
 
+BOOST_FIXTURE_TEST_CASE(no_command_leaves_the_replica_of_a_former_member, four_hosts) {
+    add(1, {2, 3});
+    auto& old = add_replica(1, 1, "running");
+    old.cluster = replica(1, 0).cluster;
+    old.leader = {2};
+    auto removed = request("drop 1");  // what follows `--group 1 remove 1`
+    removed.from = {1};
+    for (auto const* const line : {"move 1 1 3", "replace 1 3 force", "destroy 1"})
+        BOOST_TEST(plan(line) == "1 waits", line);
+    BOOST_TEST(ctl::plan_of(removed, seen).obstacles.size() == 1U);
+    BOOST_TEST(plan("plan destroy 1") == "1 destroy");
+    old.leader = {};  // nobody has told it
+    for (auto const* const line : {"move 1 1 3", "replace 1 3 force", "destroy 1"})
+        BOOST_TEST(plan(line) == "1 drop from host 1", line);
+    BOOST_TEST(plan("move 1 1 4") == "1 fails");
+
+    ctl::run_result run{ctl::ledger{true}};
+    begin(run.groups, "destroy 1");
+    run.groups.record({1}, {kind::done}, false);
+    BOOST_TEST(!run.is_complete());
+    lose(1);  // a host that does not answer is not waited for
+    BOOST_TEST(begin(run.groups, "destroy 1") == 1U);
+    BOOST_TEST(plan("destroy 1") == "1 destroy");
+    BOOST_TEST(plan("move 1 1 3") == "1 unchanged");
+    removed.from = {3};  // it was added again
+    BOOST_TEST(ctl::plan_of(removed, seen).steps.empty());
+}
+
 BOOST_FIXTURE_TEST_CASE(only_a_lost_host_is_replaced, four_hosts) {
     add(1, {1, 2, 3});
     BOOST_TEST(has(plan("replace 3 4"), "use 'drain'"));
