@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 #include <thread>
+#include <utility>
 #include "hosts/commands.hpp"
 #include "hosts/stop_check.hpp"
 
@@ -38,7 +39,7 @@ inline std::string why_unsafe(stop_check& check, survey const& seen, node_id id,
     // Only the host itself knows all its groups.
     if (!seen.hosts.contains(id) &&
         (is_host || !seen.groups.begin()->second.guide().has_member(id)))
-        return "no server with this ID was found: check it, and --at" + missing;
+        return "no server with this ID answers: check the ID, and --at" + missing;
     groups_by_text unsafe;
     for (auto const& [number, group] : seen.groups) {
         auto const why = check.why_unsafe(number, group, seen);
@@ -50,6 +51,7 @@ inline std::string why_unsafe(stop_check& check, survey const& seen, node_id id,
 
 /// Waits for at most --wait, and the end of the survey that has begun by then.
 inline ending safe_to_stop(options const& o, credentials const& own) {
+    using namespace std::chrono_literals;
     auto const id = o.words.size() == 2 ? service::parse_id(o.words[1]) : std::nullopt;
     if (!id || own.group)
         return fail(exit_code::wrong_arguments, "usage: safe-to-stop ID, without --group");
@@ -57,10 +59,13 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
     servers nodes{link, o.at, o.wait};
     surveyor hosts{o, own};
     std::optional<stop_check> check;
-    for (bool is_host = false;;) {
+    steady::duration pause = 200ms;
+    std::string shown;
+    for (bool is_host = false;; pause = std::min<steady::duration>(2 * pause, 2s)) {
         auto const began = steady::now();
         is_host = check ? is_host : is_at_a_host(o, own);
         auto seen = is_host ? hosts.look(group_set::all()) : survey_of(nodes.look(reach::all));
+        if (seen.refusal.empty()) seen.refusal = why_unknown(*id, seen, is_host);
         if (!seen.refusal.empty()) return fail(exit_code::refused, seen.refusal);
         if (is_host) add_systems(seen, own);
         stop_check fresh{*id, is_host ? "host" : "node"};
@@ -68,13 +73,13 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
         auto const why = why_unsafe(check ? *check : fresh, seen, *id, is_host);
         auto const name = is_host ? host_name(*id) : node_name(*id);
         if (why.empty()) return {.text = name + " can be stopped: a caught-up quorum remains"};
-        if (nodes.deadline() <= steady::now())
-            return fail(exit_code::refused,
-                        ("it is not safe to stop " + name).append(" yet: ").append(why));
+        auto const text = ("it is not safe to stop " + name).append(" yet: ").append(why);
+        if (nodes.deadline() <= steady::now()) return fail(exit_code::refused, text);
+        if (!o.json && std::exchange(shown, text) != text)
+            print("quoratectl", {.error = "waiting, because " + text}, false);
         // Surveys take at most half of the servers' time.
-        auto const pause =
-            std::max<steady::duration>(std::chrono::milliseconds{200}, steady::now() - began);
-        std::this_thread::sleep_until(std::min(steady::now() + pause, nodes.deadline()));
+        auto const next = steady::now() + std::max(pause, steady::now() - began);
+        std::this_thread::sleep_until(std::min(next, nodes.deadline()));
     }
 }
 

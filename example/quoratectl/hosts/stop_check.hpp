@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -83,6 +84,23 @@ private:
     std::map<group_id, std::uint64_t> commits_;  ///< of the leaders, in the previous survey
     std::map<std::string, std::optional<quorate::threshold_tree>> systems_;
 };
+
+/// Says that no server has this ID, and which IDs exist. Empty if one has it, or may have it: a
+/// cluster has no leader, or an address of --at does not tell which host it is.
+inline std::string why_unknown(node_id id, survey const& seen, bool is_host) {
+    std::set<node_id> known;
+    for (auto const& each : seen.hosts) known.insert(each.first);
+    for (auto const& [number, group] : seen.groups) {
+        if (!is_host && (!group.guide().leads || group.guide().members.empty())) return "";
+        known.insert(group.guide().members.begin(), group.guide().members.end());
+    }
+    if (is_host)
+        for (auto const& m : seen.missing) known.insert(m.id);
+    if (seen.hosts.empty() || known.contains(id) || known.contains({})) return "";
+    return "there is no " + (is_host ? host_name(id) : node_name(id)) + ": the " +
+           (is_host ? "hosts" : "members") + " are " + ids_text({known.begin(), known.end()}) +
+           "; check the ID, and --at";
+}
 
 /// A single cluster as a survey of one group.
 inline survey survey_of(sight const& found) {
