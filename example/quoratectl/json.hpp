@@ -112,7 +112,8 @@ inline std::optional<seen_server> read_status(json_tokens body) {
         .note = m->failure.value_or(m->note.value_or("")),
         .program_version = m->program_version.value_or(service::unreported_version),
         .why_unfit = m->repairs ? "it is repairing its log" : m->why_not_ready.value_or(""),
-        .applied = m->applied};
+        .applied = m->applied,
+        .disk = m->disk.value_or("")};
     for (auto const& text : {m->snapshot.error, m->certificate_warning})
         if (text) s.warnings.push_back(*text);
     return s;

@@ -33,14 +33,16 @@ ending wrong_usage(std::string error, server_link const& link) {
 
 /// Shows the members as the leader sees them. Without a leader any server is asked, because an
 /// operator then wants to see which members are missing.
-ending show_members(servers& all) {
+ending show_members(options const& o, servers& all) {
     std::string why_no_leader;
     auto a = all.read([](auto const&) { return service::cluster_request{}; }, why_no_leader);
     if (!a.members) return {refused, "", std::move(a.text), std::move(a.fields)};
+    // Only each server itself knows its disk. The JSON is the answer of one server.
+    auto const seen = all.link().list && !o.json ? all.look(reach::all) : sight{};
     auto const* const asked = a.members->find(a.members->asked);
-    if (all.link().list && asked && asked->program_version.empty())
-        add_programs(*a.members, all.look(reach::all).servers);
+    if (asked && asked->program_version.empty()) add_programs(*a.members, seen.servers);
     ending e{done, members_table(*a.members, all.link().texts.program), "", a.fields, true};
+    for (auto const& server : seen.servers) e.text += disk_note(server);
     if (why_no_leader.empty()) return e;
     e.code = refused;
     e.error = "no leader was reached, so the members' health and lag are unknown: " + why_no_leader;
@@ -110,7 +112,7 @@ ending run_command(options const& o, server_link const& link) {
         return e;
     }
     auto const& request = std::get<service::cluster_request>(parsed);
-    if (request.verb == service::cluster_verb::members) return show_members(all);
+    if (request.verb == service::cluster_verb::members) return show_members(o, all);
     if (request.verb == service::cluster_verb::upgrade && !request.force)
         if (auto why = check_programs_for_old_leader(all); !why.empty())
             return fail(refused, std::move(why));

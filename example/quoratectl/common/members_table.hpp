@@ -55,6 +55,13 @@ inline std::string programs_text(service::cluster_view const& v) {
     return out;
 }
 
+/// A line of warning if the server's disk is low or worse; otherwise empty.
+inline std::string disk_note(seen_server const& s) {
+    if (s.disk != "low" && s.disk != "full" && s.disk != "exhausted") return "";
+    return node_name(s.id) + ": its disk is " + (s.disk == "low" ? "almost full" : "FULL") +
+           "; free some space there, or enlarge the disk\n";
+}
+
 /// `program` is the name of the tool, for the commands that the table suggests.
 inline std::string members_table(service::cluster_view const& v, std::string const& program) {
     std::vector<table_row> rows{{"id", "address", "role", "lag", "priority", "state"}};

@@ -42,6 +42,7 @@ struct seen_server {
     std::string program_version{};
     std::string why_unfit{};  ///< why its vote and its log must not be counted on; usually empty
     std::uint64_t applied = 0;
+    std::string disk{};  ///< the name of a `quorate::disk_level`; empty if it is not reported
 
     bool leads() const { return role == "leader"; }
     bool runs() const { return state == "running"; }

@@ -80,6 +80,7 @@ inline std::string top_notes(moment const& now) {
                                        : "its " + s.stalled + " is stalled");
         if (s.behind) add("it is far behind in applying the log");
         for (auto const& text : s.warnings) add(text);
+        out += disk_note(s);
         if (now.numbers.at(s.id.value).value("quorate_repairs") != 0)
             add("it is repairing its log, and cannot vote until that is complete");
         if (!s.runs()) add(s.note);
