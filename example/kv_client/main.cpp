@@ -296,7 +296,7 @@ int main(int argc, char** argv) {
     if (words.size() != 1 || (words[0] != "write" && words[0] != "verify"))
         return fail("give one command: write, verify or ports; see --help");
     if (o.nodes.empty() || o.log.empty()) return fail("give --nodes and --log; see --help");
-    error = kv_client::refuse_files(redis_connection::how);
+    error = redis_connection::how.tls().problem.text;
     if (!error.empty()) return fail(error);
     std::signal(SIGTERM, [](int) { stop_requested = 1; });
     std::signal(SIGINT, [](int) { stop_requested = 1; });

@@ -18,17 +18,41 @@
 #include <memory>
 #include <optional>
 #include <quorate/service/text/odd_characters.hpp>
+#include <quoratectl/common/tls_files.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "access.hpp"
 #include "tcp_socket.hpp"
 
 /// A blocking client of a Redis server, with a bound on every wait. It contains nothing of quorate
-/// but how certificates are read. So what the demo and the process tests see is what any other
+/// but its TLS client. So what the demo and the process tests see is what any other
 /// client sees on its socket.
 namespace kv_client {
+
+/// How a program comes to its servers, all of them: as which user, and whether through TLS.
+struct access {
+    std::string user = "default";
+    /// Empty: it does not log in. From the environment, as for redis-cli: everybody on a machine
+    /// sees the words of a command.
+    std::string password = from_environment("REDISCLI_AUTH");
+    /// A file with the authorities that sign the servers' certificates; empty: no TLS.
+    std::string authorities;
+    std::string certificate;  ///< for servers that ask for one; a file, like its key
+    std::string key;
+
+    /// Reads the files. A key without a certificate is ignored.
+    quorate::service::any_client_tls tls() const {
+        return quoratectl::read_tls_files(authorities, certificate, certificate.empty() ? "" : key);
+    }
+
+private:
+    static std::string from_environment(char const* name) {
+        auto const* const value = std::getenv(name);
+        return value ? value : "";
+    }
+};
 
 /// One reply: its type byte as on the wire, its text, and the parts of an array or a map. Of
 /// version 3 of the protocol this knows the null ('_') and maps ('%'), whose keys and values
@@ -115,17 +139,9 @@ public:
     trouble why() const { return trouble_; }
 
     bool send_raw(std::string_view bytes) {
-        while (!bytes.empty()) {
-            auto const sent = tls_ ? tls_->send(bytes.data(), bytes.size())
-                                   : ::send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
-            if (sent < 0 && errno == EINTR) continue;
-            if (sent <= 0) {
-                note_trouble(sent == 0);
-                return false;
-            }
-            bytes.remove_prefix(static_cast<std::size_t>(sent));
-        }
-        return true;
+        if (!tls_ || bytes.empty()) return write(std::as_bytes(std::span{bytes}));
+        tls_->seal(std::as_bytes(std::span{bytes}));
+        return flush_tls();
     }
     bool send(std::vector<std::string> const& words) { return send_raw(encode(words)); }
 
@@ -171,13 +187,11 @@ public:
 
     /// True once the other side has closed. What it still sent goes to `rest`, or is dropped.
     bool wait_closed(std::string* rest = nullptr) {
-        char bytes[4096];
-        for (;;) {
-            auto const got = take_some(bytes, sizeof(bytes));
-            if (got == 0) return true;
-            if (got < 0) return errno == ECONNRESET || errno == EPIPE;
-            if (rest) rest->append(bytes, static_cast<std::size_t>(got));
-        }
+        auto const unread = buffer_.size() - at_;
+        while (fill()) continue;
+        if (rest) rest->append(buffer_, at_ + unread);
+        buffer_.resize(at_ + unread);
+        return is_open() && trouble_ == trouble::closed;
     }
 
 private:
@@ -200,7 +214,7 @@ private:
 
     /// TLS and the login, if there are any.
     bool introduce(std::string const& host) {
-        if (!how.authorities.empty() && !(tls_ = tls_client::begin(fd_, how, host))) {
+        if (!how.authorities.empty() && !shake_hands(host)) {
             close();
             trouble_ = trouble::no_trust;
             return false;
@@ -217,9 +231,30 @@ private:
         return false;
     }
 
-    ssize_t take_some(char* room, std::size_t size) {
-        return tls_ ? tls_->receive(room, size) : ::recv(fd_, room, size, 0);
+    bool shake_hands(std::string const& host) {
+        auto const client = how.tls();
+        if (client.problem) return false;
+        tls_ = client.begin_session(host);
+        bool is_well = flush_tls();
+        while (is_well && !tls_->is_open()) is_well = fill();
+        return is_well;
     }
+
+    bool write(std::span<std::byte const> bytes) {
+        while (!bytes.empty()) {
+            auto const sent = ::send(fd_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+            if (sent < 0 && errno == EINTR) continue;
+            if (sent <= 0) {
+                note_trouble(sent == 0);
+                return false;
+            }
+            bytes = bytes.subspan(static_cast<std::size_t>(sent));
+        }
+        return true;
+    }
+    bool flush_tls() { return write(std::exchange(tls_->output(), {})); }
+
+    /// Waits for more bytes, and appends their plain text, if any, to the buffer.
     bool fill() {
         if (at_ > 0 && at_ == buffer_.size()) {
             buffer_.clear();
@@ -227,15 +262,24 @@ private:
         }
         char bytes[16384];
         ssize_t got = -1;
-        do got = fd_ < 0 ? -1 : take_some(bytes, sizeof(bytes));
+        do got = tls_ && tls_->is_over() ? 0 : ::recv(fd_, bytes, sizeof(bytes), 0);
         // A signal to stop interrupts the call, but the replies under way are still wanted.
-        while (fd_ >= 0 && got < 0 && errno == EINTR);
+        while (got < 0 && errno == EINTR);
         if (got <= 0) {
             note_trouble(got == 0);
             return false;
         }
-        buffer_.append(bytes, static_cast<std::size_t>(got));
+        std::span const received{bytes, static_cast<std::size_t>(got)};
+        if (tls_) decrypt(std::as_bytes(received));
+        else buffer_.append(received.data(), received.size());
         return true;
+    }
+    void decrypt(std::span<std::byte const> received) {
+        tls_->receive(received);
+        char plain[16384];
+        while (auto const size = tls_->read(std::as_writable_bytes(std::span{plain})))
+            buffer_.append(plain, size);
+        flush_tls();  // the next call notices a failure
     }
     void note_trouble(bool is_closed) {
         bool const in_time = is_closed || (errno != EAGAIN && errno != EWOULDBLOCK);
@@ -261,7 +305,8 @@ private:
     }
 
     int fd_ = -1;
-    std::unique_ptr<tls_client> tls_;  // null: the connection is plain
+    std::unique_ptr<quorate::service::any_client_tls_session>
+        tls_;  // null: the connection is plain
     std::string buffer_;
     std::size_t at_ = 0;  // the buffer before this position was taken
     trouble trouble_ = trouble::none;

@@ -94,7 +94,9 @@ std::string parse(std::vector<std::string> const& words, options& o) {
     how.authorities = o.value("--cacert");
     how.certificate = o.value("--cert");
     how.key = o.value("--key");
-    return kv_client::refuse_files(how);
+    if (!how.authorities.empty() && !how.certificate.empty() && how.key.empty())
+        return "--key is needed with --cert";
+    return how.tls().problem.text;
 }
 
 ending run(options const& o) {

@@ -4,7 +4,6 @@
 #define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 
 #include <cstddef>
-#include <quorate/client_tls.hpp>
 #include <quorate/service/client/trust.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
@@ -12,6 +11,7 @@
 #include <utility>
 #include <vector>
 #include "common/arguments.hpp"
+#include "common/tls_files.hpp"
 #include "hosts/group_set.hpp"
 #include "token.hpp"
 
@@ -54,16 +54,9 @@ inline std::string read_tls(options const& o, tls_settings& tls) {
          {std::pair{"--key", "--cert"}, {"--cert", "--cacert"}, {"--cert", "--key"}})
         if (o.own.contains(given) && !o.own.contains(needed))
             return std::string{needed} + " is needed with " + given;
-    if (!o.own.contains("--cacert")) return "";
     tls.certificate = o.value("--cert");
-    tls.client = quorate::client_tls{o.value("--cacert"), tls.certificate, o.value("--key"),
-                                     quorate::client_tls::mode::interactive};
-    // The library begins an error with the role of the file, but the user knows its flag.
-    auto const& text = tls.client.problem.text;
-    for (auto const& [role, flag] :
-         {std::pair{"authorities ", "--cacert"}, {"certificate ", "--cert"}, {"key ", "--key"}})
-        if (text.starts_with(role)) return flag + text.substr(text.find(' '));
-    return text;
+    tls.client = read_tls_files(o.value("--cacert"), tls.certificate, o.value("--key"));
+    return tls.client.problem.text;
 }
 
 /// How many groups are changed at a time; 0 if --parallel is invalid. Each takes a connection, and

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <fstream>
-#include <kv_client/access.hpp>
+#include <kv_client/redis_connection.hpp>
 #include <string>
 #include <support/authority.hpp>
 
@@ -15,7 +15,7 @@ BOOST_AUTO_TEST_CASE(certificates_are_taken_as_windows_saves_them) {
     how.authorities = files.authorities;
     how.certificate = files.certificate;
     how.key = files.key;
-    BOOST_TEST(kv_client::refuse_files(how) == "");
+    BOOST_TEST(how.tls().problem.text == "");
     for (auto const& file : {files.authorities, files.certificate}) {
         std::ifstream in{file};
         std::string text{"\uFEFF"};
@@ -23,11 +23,11 @@ BOOST_AUTO_TEST_CASE(certificates_are_taken_as_windows_saves_them) {
         in.close();
         std::ofstream{file} << text;
     }
-    BOOST_TEST(kv_client::refuse_files(how) == "");
+    BOOST_TEST(how.tls().problem.text == "");
     how.key = ca.make("other", "DNS:other").key;
-    BOOST_TEST(kv_client::refuse_files(how).starts_with("--key " + how.key + " is not the key of"));
+    BOOST_TEST(how.tls().problem.text.starts_with("--key " + how.key + ": key values mismatch"));
     how.authorities = ca.path("none");
-    BOOST_TEST(kv_client::refuse_files(how).starts_with("--cacert " + how.authorities + ": "));
+    BOOST_TEST(how.tls().problem.text.starts_with("--cacert " + how.authorities + ": "));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
