@@ -13,8 +13,8 @@
 #include <string>
 #include <utility>
 #include "admin_client.hpp"
-#include "change_progress.hpp"
 #include "common/link.hpp"
+#include "common/members_table.hpp"
 #include "http_backup.hpp"
 #include "json.hpp"
 

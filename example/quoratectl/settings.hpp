@@ -12,7 +12,6 @@
 #include <vector>
 #include "common/arguments.hpp"
 #include "common/tls_files.hpp"
-#include "hosts/group_set.hpp"
 #include "token.hpp"
 
 namespace quoratectl {

@@ -3,8 +3,11 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_HPP
 
+#include <fcntl.h>
+#include <unistd.h>
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 #include <cstdint>
 #include <filesystem>
 #include <optional>
@@ -22,7 +25,6 @@
 #include <thread>
 #include <utility>
 #include <variant>
-#include "backup_target.hpp"
 #include "backup_text.hpp"
 #include "link.hpp"
 #include "servers.hpp"
@@ -31,6 +33,49 @@
 namespace quoratectl {
 
 using backup_result = std::pair<std::string, quorate::failure>;
+
+/// Takes the standard output away from the rest of the program: what is printed from now on goes to
+/// the standard error, and only the backup to the pipe.
+class output_pipe {
+public:
+    output_pipe() : descriptor_{::fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3)} {
+        ::dup2(STDERR_FILENO, STDOUT_FILENO);
+        std::signal(SIGPIPE, SIG_IGN);  // a reader that ends is an error with a sentence
+    }
+    output_pipe(output_pipe const&) = delete;
+    output_pipe& operator=(output_pipe const&) = delete;
+    ~output_pipe() { ::close(descriptor_); }
+    int descriptor() const { return descriptor_; }
+
+private:
+    int descriptor_;
+};
+
+inline bool is_standard_output(std::string const& path) {
+    return path == "-" || path == "/dev/stdout" || path == "/dev/fd/1";
+}
+
+/// Why no backup can go to this file; empty if one can. To a file that is there already, the last
+/// step would fail, after hours.
+inline std::string refuse_file(std::string const& path) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;
+    auto const there = fs::status(path, ignored);
+    if (path.empty()) return "name the file of the backup";
+    if (is_standard_output(path))
+        return ::isatty(STDOUT_FILENO) == 0
+                   ? ""
+                   : "the backup would go to your terminal: name a file, or pipe it to a program";
+    auto const above = fs::path{path}.parent_path();
+    if (fs::is_directory(there) || path.ends_with('/'))
+        return path + " is a directory: name a file in it";
+    if (fs::is_regular_file(there)) return path + ": exists already; name a new file";
+    if (fs::exists(there))
+        return path + " is not a regular file: name a new one, or - for the standard output";
+    if (!above.empty() && !fs::is_directory(above, ignored))
+        return above.string() + " is not a directory: create it first";
+    return "";
+}
 
 /// The key by which a server resumes the backup that was begun in this file; "0" if none was.
 inline std::string resume_key_of(std::string const& path) {

@@ -10,6 +10,7 @@
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/client/address_book.hpp>
+#include <quorate/service/text/group_set.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
@@ -20,6 +21,8 @@ namespace quoratectl {
 
 namespace service = quorate::service;
 using steady = std::chrono::steady_clock;
+using quorate::group_id, quorate::node_id;
+using service::group_number_max, service::group_set, service::parse_group;
 
 /// What a server reports of itself. Its texts are not escaped.
 struct seen_server {
@@ -58,6 +61,11 @@ struct sight {
 };
 
 inline std::string node_name(quorate::node_id id) { return "node " + std::to_string(id.value); }
+
+/// "1 group" or "2 groups".
+inline std::string count_text(std::uint64_t groups) {
+    return std::to_string(groups) + (groups == 1 ? " group" : " groups");
+}
 
 inline std::string joined(std::vector<std::string> const& parts, std::string_view separator) {
     std::string out;

@@ -15,7 +15,6 @@
 #include <variant>
 #include <vector>
 #include "../common/seen_server.hpp"
-#include "group_set.hpp"
 
 /// The commands for hosts of many groups, and their arguments. Pure.
 namespace quoratectl {

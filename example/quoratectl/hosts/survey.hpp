@@ -15,7 +15,6 @@
 #include <utility>
 #include <vector>
 #include "../common/seen_server.hpp"
-#include "group_set.hpp"
 
 /// What hosts report about themselves and their replicas. Their texts are not escaped.
 namespace quoratectl {

@@ -1,7 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quoratectl/change_progress.hpp>
 #include <quoratectl/common/ending.hpp>
 #include <quoratectl/common/top_table.hpp>
 #include <string>
