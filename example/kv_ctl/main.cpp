@@ -11,7 +11,6 @@
 #include <quoratectl/common/commands.hpp>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 #include "new_user.hpp"
 #include "resp_link.hpp"
@@ -20,7 +19,6 @@ namespace kv_ctl {
 namespace {
 
 using quoratectl::ending;
-using quoratectl::exit_code;
 using quoratectl::options;
 
 constexpr char const* usage_head = R"(kv_ctl: operates a running cluster of kv servers
@@ -100,10 +98,7 @@ std::string parse(std::vector<std::string> const& words, options& o) {
 }
 
 ending run(options const& o) {
-    if (!o.is_command("user")) return quoratectl::run_command(o, resp_link());
-    auto [text, bad] = new_user(o.words);
-    if (!bad.empty()) return quoratectl::fail(exit_code::wrong_arguments, std::move(bad));
-    return {.text = std::move(text)};
+    return o.is_command("user") ? new_user(o.words) : quoratectl::run_command(o, resp_link());
 }
 
 }  // namespace
@@ -113,12 +108,9 @@ int main(int argc, char** argv) {
     quorate::service::keep_standard_streams();
     quoratectl::options o;
     auto const bad = kv_ctl::parse(quorate::service::words_as_typed(argc, argv), o);
-    if (o.help) return quoratectl::print("kv_ctl", {.text = kv_ctl::usage()}, false);
-    if (o.version)
-        return quoratectl::print("kv_ctl", {.text = "kv_ctl " QUORATE_VERSION_STRING}, false);
-    return quoratectl::print("kv_ctl",
-                             bad.empty()
-                                 ? kv_ctl::run(o)
-                                 : quoratectl::fail(quoratectl::exit_code::wrong_arguments, bad),
-                             o.json);
+    auto const e = o.help        ? quoratectl::ending{.text = kv_ctl::usage()}
+                   : o.version   ? quoratectl::ending{.text = "kv_ctl " QUORATE_VERSION_STRING}
+                   : bad.empty() ? kv_ctl::run(o)
+                                 : fail(quoratectl::exit_code::wrong_arguments, bad);
+    return print("kv_ctl", e, o.json && !o.help && !o.version);
 }

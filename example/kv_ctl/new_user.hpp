@@ -13,8 +13,8 @@
 #include <kv/users/users_file.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
+#include <quoratectl/common/ending.hpp>
 #include <string>
-#include <utility>
 #include <vector>
 
 /// `kv_ctl user`: makes a line for the file of `kv --users`.
@@ -51,21 +51,22 @@ inline std::string read_secret(std::string const& prompt) {
     return quorate::service::make_plain(line).empty() ? line.substr(0, line.find('\n')) : "";
 }
 
-/// The words of the command are `user NAME RIGHT`. Gives the line, or what is wrong.
-inline std::pair<std::string, std::string> new_user(std::vector<std::string> const& words) {
+/// The words of the command are `user NAME RIGHT`. The result is the line.
+inline quoratectl::ending new_user(std::vector<std::string> const& words) {
+    constexpr auto wrong = quoratectl::exit_code::wrong_arguments;
     if (words.size() != 3 || !quorate::service::is_user_name(words[1]) ||
         !quorate::service::parse_right(words[2]))
-        return {"", "usage: user NAME RIGHT, where RIGHT is read, write or admin"};
+        return fail(wrong, "usage: user NAME RIGHT, where RIGHT is read, write or admin");
     auto const password = read_secret("Password of " + words[1] + ": ");
     if (::isatty(STDIN_FILENO) == 1 && read_secret("Repeat the password: ") != password)
-        return {"", "the passwords do not match"};
+        return fail(wrong, "the passwords do not match");
     auto const hash = password.empty() ? "" : kv::hash_password(password);
-    if (hash.empty()) return {"", "a password must have 1 to 511 bytes, and no zero byte"};
+    if (hash.empty()) return fail(wrong, "a password must have 1 to 511 bytes, and no zero byte");
     if (auto const odd = quorate::service::name_odd_character(password); !odd.empty())
         std::fprintf(stderr,
                      "kv_ctl: this password has %s in it, which must also be sent to log in\n",
                      odd.c_str());
-    return {words[1] + " " + words[2] + " " + hash, ""};
+    return {.text = words[1] + " " + words[2] + " " + hash};
 }
 
 }  // namespace kv_ctl

@@ -125,11 +125,7 @@ inline quoratectl::backup_offer open_backup(seen_server const& server, std::stri
     auto const from = std::make_shared<remote_backup>(std::move(c));
     if (auto bad = from->open(key))
         return quoratectl::refused_backup{std::move(bad), from->is_temporary()};
-    return quoratectl::offered_backup{from->id(), from->head(),
-                                      [from](std::uint32_t number, quorate::snapshot_chunk& out) {
-                                          return from->read(number, out);
-                                      },
-                                      [from] { return from->is_cut_off(); }};
+    return quoratectl::offer_of(from);
 }
 
 /// The columns of `top` that only kv has.

@@ -129,16 +129,6 @@ private:
     bool is_cut_off_ = false;
 };
 
-/// Precondition: the backup is open. `from` is any pointer to it, and is copied.
-template <class Pointer>
-offered_backup offer_of(Pointer const& from) {
-    return {from->id(), from->head(),
-            [from](std::uint32_t number, quorate::snapshot_chunk& out) {
-                return from->read(number, out);
-            },
-            [from] { return from->is_cut_off(); }};
-}
-
 }  // namespace quoratectl
 
 #endif

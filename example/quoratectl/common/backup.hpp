@@ -26,13 +26,12 @@
 #include <utility>
 #include <variant>
 #include "backup_text.hpp"
+#include "ending.hpp"
 #include "link.hpp"
 #include "servers.hpp"
 
-/// The commands `backup` and `verify`. Each returns a line for people, or a failure.
+/// The commands `backup` and `verify`.
 namespace quoratectl {
-
-using backup_result = std::pair<std::string, quorate::failure>;
 
 /// Takes the standard output away from the rest of the program: what is printed from now on goes to
 /// the standard error, and only the backup to the pipe.
@@ -145,7 +144,10 @@ public:
         auto const now = steady::now();
         return (last_.is_temporary && now < deadline) || (times_cut_ < 8 && now < retry_until_);
     }
-    backup_result result() const { return {text_, last_.why}; }
+    /// Has neither a text nor an error if no server was reached.
+    ending result() const {
+        return last_.why ? fail(exit_code::refused, last_.why.text) : ending{.text = text_};
+    }
 
 private:
     quorate::failure write(paced_backup& from) const {
@@ -166,21 +168,19 @@ private:
 };
 
 /// Asks one server after the other, and the leader last. During an election it tries again.
-inline backup_result take_backup(servers& all, std::string const& path,
-                                 std::uint64_t bytes_per_second) {
-    if (auto why = refuse_file(path); !why.empty())
-        return {"", {quorate::errc::option_invalid, std::move(why)}};
+inline ending take_backup(servers& all, std::string const& path, std::uint64_t bytes_per_second) {
+    if (auto why = refuse_file(path); !why.empty()) return fail(exit_code::refused, why);
     backup_taker taker{all.link(), path, bytes_per_second};
     for (;;) {
         auto const seen = all.look(reach::all);
-        if (!seen.conflict.empty()) return {"", {quorate::errc::wrong_cluster, seen.conflict}};
+        if (!seen.conflict.empty()) return fail(exit_code::refused, seen.conflict);
         for (bool const leads : {false, true})
             for (auto const& server : seen.servers)
                 if (server.leads() == leads && taker.take_from(server)) return taker.result();
         if (!taker.may_try_again(all.deadline())) {
-            if (auto last = taker.result(); last.second) return last;
+            if (auto last = taker.result(); last.code != exit_code::done) return last;
             auto const why = joined(seen.missing, "; ");
-            return {"", {quorate::errc::not_running, why.empty() ? "no server answers" : why}};
+            return fail(exit_code::refused, why.empty() ? "no server answers: check --at" : why);
         }
         std::this_thread::sleep_for(std::chrono::milliseconds{200});
     }
@@ -188,14 +188,15 @@ inline backup_result take_backup(servers& all, std::string const& path,
 
 /// Reads and checks all of a backup.
 template <class Source>
-backup_result verify(std::string const& name, Source& from) {
-    if (auto f = from.open()) return {"", std::move(f)};
+ending verify(std::string const& name, Source& from) {
+    if (auto f = from.open()) return fail(exit_code::refused, f.text);
     quorate::work_progress progress;
     service::progress_line const line{progress};
-    if (auto f = quorate::backups::read_all(from, progress)) return {"", f};
-    return {name + ": the backup is intact: " + backup_text(from.head(), from.id()), {}};
+    if (auto f = quorate::backups::read_all(from, progress))
+        return fail(exit_code::refused, f.text);
+    return {.text = name + ": the backup is intact: " + backup_text(from.head(), from.id())};
 }
-inline backup_result verify_backup(std::string const& path) {
+inline ending verify_backup(std::string const& path) {
     if (auto pipe = service::piped_backup(path)) return verify(path, *pipe);
     std::error_code ignored;
     quorate::backups::file file{{}, std::filesystem::weakly_canonical(path, ignored).string()};

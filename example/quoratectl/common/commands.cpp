@@ -124,10 +124,8 @@ std::string check_programs_for_old_leader(servers& all) {
 ending run_file_command(options const& o, servers& all) {
     if (o.words.size() != 2)
         return fail(wrong_arguments, o.words[0] + " takes one argument: the backup's file");
-    auto [text, bad] = o.is_command("verify") ? verify_backup(o.words[1])
-                                              : take_backup(all, o.words[1], o.rate << 20U);
-    if (bad) return fail(refused, std::move(bad.text));
-    return {.text = std::move(text)};
+    if (o.is_command("verify")) return verify_backup(o.words[1]);
+    return take_backup(all, o.words[1], o.rate << 20U);
 }
 
 }  // namespace

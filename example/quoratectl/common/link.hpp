@@ -15,7 +15,6 @@
 #include <string>
 #include <variant>
 #include <vector>
-#include "samples.hpp"
 #include "seen_server.hpp"
 
 /// How a tool talks to one server. It is a table of functions, so that the commands are compiled
@@ -57,6 +56,15 @@ struct offered_backup {
     /// Whether the last read failed because of the connection. The server may still hold it.
     std::function<bool()> is_cut_off{};
 };
+/// Precondition: the backup is open. `from` is any pointer to it, and is copied.
+template <class Pointer>
+offered_backup offer_of(Pointer const& from) {
+    return {from->id(), from->head(),
+            [from](std::uint32_t number, quorate::snapshot_chunk& out) {
+                return from->read(number, out);
+            },
+            [from] { return from->is_cut_off(); }};
+}
 struct refused_backup {
     quorate::failure why{};  ///< empty if the server was not reached
     bool is_temporary = false;
