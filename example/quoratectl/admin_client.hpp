@@ -84,7 +84,7 @@ public:
             return at_.text + " does not lead to the server with ID " +
                    std::to_string(at_.pinned.value) + " now: check that it runs and is ready";
         if (a.status == 0) return at_.text + trouble_text(connection_->why());
-        if (a.status == 401 && own_.token.empty() && own_.tls.certificate.empty())
+        if (a.status == 401 && own_.token.empty() && !own_.has_certificate)
             return at_.text + " needs a token: set QUORATE_TOKEN, or give --token-file";
         if (a.status == 401 && !service::may_send_credentials(at_, own_.trust))
             return at_.text +
@@ -189,7 +189,7 @@ private:
         std::string const what = why == trouble::not_http
                                      ? " does not answer in HTTP: it is not an admin port"
                                      : " closed the connection: it has ended, is not an admin port";
-        if (why != trouble::not_http && !own_.tls.certificate.empty())
+        if (why != trouble::not_http && own_.has_certificate)
             return what + ", or does not trust the authority of --cert";
         return what + (own_.trust.verifies_tls ? ", or needs a client certificate (--cert, --key)"
                                                : ", or needs TLS (--cacert)");

@@ -18,6 +18,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/service/client/options.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <span>
 #include <string>
@@ -25,7 +26,6 @@
 #include <utility>
 #include <vector>
 #include "common/seen_server.hpp"
-#include "settings.hpp"
 
 namespace quoratectl {
 
@@ -52,8 +52,8 @@ public:
     /// The reason for the last failure.
     trouble why() const { return why_; }
 
-    /// Uses TLS if `tls` has a client, and then verifies the host of the address.
-    bool connect(std::string const& address, tls_settings const& tls) {
+    /// Uses TLS unless `tls` is empty, and then verifies the host of the address.
+    bool connect(std::string const& address, service::any_client_tls const& tls) {
         auto const parts = service::parse_strict_address(address);
         if (!parts) return fail(trouble::unknown_name);
         error_code ec;
@@ -65,8 +65,8 @@ public:
         auto const& socket = stream_.socket();
         for (auto const& each : all)
             if (!socket.is_open()) dial(each.endpoint(), (deadline_ - steady::now()) / turns--);
-        if (!socket.is_open() || !tls.client) return socket.is_open();
-        tls_ = tls.client.begin_session(parts->host);
+        if (!socket.is_open() || !tls) return socket.is_open();
+        tls_ = tls.begin_session(parts->host);
         auto bad = send({});
         while (!bad && !tls_->is_open()) bad = fill_input();
         return !bad || fail_with(bad, trouble::untrusted);

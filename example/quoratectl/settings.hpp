@@ -16,15 +16,11 @@
 
 namespace quoratectl {
 
-struct tls_settings {
-    std::string certificate{};         ///< the file of --cert; empty if there is none
-    service::any_client_tls client{};  ///< empty without --cacert
-};
-
 /// How quoratectl proves who it is, whom it trusts, and which group it addresses.
 struct credentials {
-    std::string token{};  ///< empty if there is none
-    tls_settings tls{};
+    std::string token{};            ///< empty if there is none
+    service::any_client_tls tls{};  ///< empty without --cacert
+    bool has_certificate = false;
     service::client_trust trust{};
     /// Addresses that are used as if they were in --at, although a host has named them.
     std::vector<service::server_address> learned{};
@@ -48,14 +44,14 @@ inline std::string read_token(options const& o, environment const& env, std::str
 }
 
 /// Reads the files once for all connections. Asks for the password of an encrypted key.
-inline std::string read_tls(options const& o, tls_settings& tls) {
+inline std::string read_tls(options const& o, credentials& c) {
     for (auto const& [given, needed] :
          {std::pair{"--key", "--cert"}, {"--cert", "--cacert"}, {"--cert", "--key"}})
         if (o.own.contains(given) && !o.own.contains(needed))
             return std::string{needed} + " is needed with " + given;
-    tls.certificate = o.value("--cert");
-    tls.client = read_tls_files(o.value("--cacert"), tls.certificate, o.value("--key"));
-    return tls.client.problem.text;
+    c.has_certificate = o.own.contains("--cert");
+    c.tls = read_tls_files(o.value("--cacert"), o.value("--cert"), o.value("--key"));
+    return c.tls.problem.text;
 }
 
 /// How many groups are changed at a time; 0 if --parallel is invalid. Each takes a connection, and
@@ -94,7 +90,7 @@ inline std::string read_settings(std::vector<std::string> const& words, environm
                " is not a number from 1 to 256";
     c.trust = {o.own.contains("--cacert"), o.own.contains("--trust-network")};
     bad = read_token(o, env, c.token);
-    return bad.empty() ? read_tls(o, c.tls) : bad;
+    return bad.empty() ? read_tls(o, c) : bad;
 }
 
 }  // namespace quoratectl

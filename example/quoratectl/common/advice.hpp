@@ -29,11 +29,7 @@ namespace quoratectl {
 namespace analysis = quorate::analysis;
 
 struct advice_request {
-    struct zone {
-        std::string name;
-        std::vector<quorate::node_id> nodes;
-    };
-    std::vector<zone> zones;
+    std::vector<service::named_zone> zones;
     std::vector<quorate::node_id> clients;  ///< where requests arrive; empty: at all voters
     std::optional<std::size_t> survive_nodes;
     std::optional<std::size_t> survive_zones;
@@ -63,20 +59,21 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
         auto const word = [&](std::size_t ahead) -> std::string_view {
             return i + ahead < words.size() ? words[i + ahead] : std::string_view{};
         };
+        auto const is = [&](std::size_t ahead, auto... keywords) {
+            return (service::same_word(word(ahead), keywords) || ...);
+        };
         auto const count = service::parse_integer(word(1)).value_or(-1);
-        bool const survives = service::same_word(word(0), "SURVIVE") && count >= 0;
-        if (service::same_word(word(0), "CLIENTS") && !read_ids(word(1)).empty()) {
+        bool const survives = is(0, "SURVIVE") && count >= 0;
+        if (is(0, "CLIENTS") && !read_ids(word(1)).empty()) {
             r.clients = read_ids(word(1));
             i += 2;
             continue;
         }
-        if (service::same_word(word(0), "ZONE") && !word(1).empty() && !read_ids(word(2)).empty())
+        if (is(0, "ZONE") && !word(1).empty() && !read_ids(word(2)).empty())
             r.zones.push_back({std::string{word(1)}, read_ids(word(2))});
-        else if (survives &&
-                 (service::same_word(word(2), "NODES") || service::same_word(word(2), "NODE")))
+        else if (survives && is(2, "NODES", "NODE"))
             r.survive_nodes = static_cast<std::size_t>(count);
-        else if (survives &&
-                 (service::same_word(word(2), "ZONES") || service::same_word(word(2), "ZONE")))
+        else if (survives && is(2, "ZONES", "ZONE"))
             r.survive_zones = static_cast<std::size_t>(count);
         else
             return analysis::bad_input("invalid arguments at " + service::in_quotes(word(0)) +

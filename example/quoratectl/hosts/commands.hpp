@@ -66,10 +66,7 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
     auto const& r = std::get<host_request>(parsed);
     if (r.verb <= host_verb::groups) return list_hosts(o, own, r);
     if (r.verb == host_verb::backup && !r.plan) return back_up_hosts(o, own, r, parallel_of(o));
-    auto const send = [&](step_sender& sender, step const& s) {
-        return s.kind == step_kind::backup ? answer{answer::kind::done} : sender.send(s, r.plan);
-    };
-    return report_of(r, rounds{o, own, r, parallel_of(o)}.run(send));
+    return report_of(r, rounds{o, own, r, parallel_of(o)}.run());
 }
 
 /// After `--group G remove ID`: waits until that host, if it answers, has deleted its replica.
@@ -78,8 +75,7 @@ inline std::string await_deletion(options const& o, credentials own, node_id hos
     auto const group = std::exchange(own.group, {});
     host_request const r{
         .verb = host_verb::drop, .groups = group_set::of({group.value, group.value}), .from = host};
-    auto const send = [](step_sender& sender, step const& s) { return sender.send(s, false); };
-    if (rounds{o, own, r, 1}.run(send).is_complete()) return "";
+    if (rounds{o, own, r, 1}.run().is_complete()) return "";
     return "\nwarning: " + host_name(host) + " may still have its replica; check with 'groups " +
            r.groups.text() + "', without --group";
 }

@@ -7,8 +7,6 @@
 #include <optional>
 #include <quorate/service/client/address_book.hpp>
 #include <string>
-#include <utility>
-#include <vector>
 #include "../json.hpp"
 #include "plan.hpp"
 #include "survey.hpp"
@@ -64,27 +62,6 @@ inline seen_replica read_replica(messages::replica const& m, node_id host) {
         if (each.priority != 0) r.priorities[id] = each.priority;
     }
     return r;
-}
-
-struct replica_page {
-    std::vector<std::pair<group_id, seen_replica>> replicas{};
-    group_id last{};
-    bool has_more = false;
-};
-
-/// GET /v1/groups. Nothing unless the groups ascend from `first`, so that paging always ends.
-inline std::optional<replica_page> read_page(json_tokens body, node_id host, group_id first) {
-    auto const m = read_response<messages::replica_page>(body);
-    if (!m || !m->groups) return std::nullopt;
-    replica_page page{.last = {first.value - 1}, .has_more = m->next.has_value()};
-    for (auto const& each : *m->groups) {
-        group_id const group{each.group};
-        if (group <= page.last || group.value > group_number_max) return std::nullopt;
-        page.replicas.emplace_back(group, read_replica(each, host));
-        page.last = group;
-    }
-    if (page.has_more && page.replicas.empty()) return std::nullopt;
-    return page;
 }
 
 /// Below the group's prefix. Precondition: the step is neither `backup` nor `add`.

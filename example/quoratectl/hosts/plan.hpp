@@ -213,7 +213,10 @@ private:
             return host_name(id) + " is full: raise its limit on groups (groups_max)";
         if (host.is_full)
             return host_name(id) + " is full: free disk space, or raise its live_bytes_max";
-        if (service::is_dialable(host.address)) return "";
+        return why_unreachable(id);
+    }
+    std::string why_unreachable(node_id id) const {
+        if (service::is_dialable(seen_.hosts.at(id).address)) return "";
         return host_name(id) +
                " advertises no usable peer address: configure one (transport.advertise)";
     }
@@ -406,10 +409,7 @@ private:
     }
     void update_address(group_id g, seen_replica const& guide) {
         auto const id = request_.hosts.front();
-        if (!service::is_dialable(seen_.hosts.at(id).address))
-            return refuse(
-                g, host_name(id) +
-                       " advertises no usable peer address: configure one (transport.advertise)");
+        if (auto why = why_unreachable(id); !why.empty()) return refuse(g, std::move(why));
         if (guide.members.empty()) return wait(g, "its members are unknown");
         plan_.steps.push_back({step_kind::address, g, {guide.host}, {}, {id}, request_.force});
     }

@@ -78,7 +78,8 @@ public:
           progress_{request_, o.json},
           result_{ledger{request_.plan || !request_.from}} {}
 
-    run_result run(step_runner const& runner) && {
+    /// By default, a step is sent to its hosts.
+    run_result run(step_runner const& runner = {}) && {
         using namespace std::chrono_literals;
         auto& groups = result_.groups;
         for (;;) {
@@ -144,7 +145,7 @@ private:
             while (next < steps.size() && !is_stalled()) {
                 auto const& s = steps[next++];
                 lock.unlock();
-                auto a = runner(sender, s);
+                auto a = runner ? runner(sender, s) : sender.send(s, request_.plan);
                 lock.lock();
                 result_.groups.record(s.group, std::move(a), request_.plan);
                 note_progress();

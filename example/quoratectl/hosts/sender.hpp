@@ -60,8 +60,9 @@ public:
         return client;
     }
 
-    /// Precondition: the step is not a backup.
+    /// Precondition: a backup is a dry run, which needs no request.
     answer send(step const& s, bool is_dry_run) {
+        if (s.kind == step_kind::backup) return {answer::kind::done};
         if (s.kind == step_kind::add) return send_edits(s, is_dry_run);
         auto const body = body_of(s, round_.seen, is_dry_run);
         answer worst{answer::kind::done};

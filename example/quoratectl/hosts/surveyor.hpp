@@ -162,12 +162,20 @@ private:
             auto const limit = std::min(page_size, wanted.ranges().back().last - first.value + 1);
             auto const a = client.get("/v1/groups?after=" + std::to_string(first.value - 1) +
                                       "&limit=" + std::to_string(limit));
-            auto page = a.status == 200 ? read_page(a.tokens, host.id, first) : std::nullopt;
-            if (!page) return {{}, client.complaint(a)};
-            for (auto& each : page->replicas)
-                if (wanted.contains(each.first)) all.replicas.push_back(std::move(each));
+            auto const page = read_response<messages::replica_page>(a.tokens);
+            if (a.status != 200 || !page || !page->groups || (page->next && page->groups->empty()))
+                return {{}, client.complaint(a)};
+            group_id last{first.value - 1};
+            for (auto const& each : *page->groups) {
+                // The groups must ascend, so that paging always ends.
+                if (each.group <= last.value || each.group > group_number_max)
+                    return {{}, client.complaint(a)};
+                last = {each.group};
+                if (wanted.contains(last))
+                    all.replicas.emplace_back(last, read_replica(each, host.id));
+            }
             if (all.replicas.size() > replicas_max) return {{}, "it lists too many groups"};
-            first = page->has_more ? wanted.next(page->last) : group_id{};
+            first = page->next ? wanted.next(last) : group_id{};
         }
         return all;
     }
