@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <cstdio>
 #include <fstream>
+#include <iostream>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
@@ -99,12 +100,7 @@ quorate::service::flag_table flags_of(options& o) {
 
 class writer {
 public:
-    explicit writer(options const& o) : options_{o}, log_{std::fopen(o.log.c_str(), "we")} {}
-    ~writer() {
-        if (log_) std::fclose(log_);
-    }
-    writer(writer const&) = delete;
-    writer& operator=(writer const&) = delete;
+    explicit writer(options const& o) : options_{o}, log_{o.log} {}
 
     int run() {
         if (!log_) return fail("cannot write " + options_.log);
@@ -116,10 +112,8 @@ public:
             if (!connection_.is_open() && !connect()) continue;
             round();
         }
-        std::printf("kv_client: acknowledged %llu, unknown %llu, rejected and sent again %llu\n",
-                    static_cast<unsigned long long>(acknowledged_),
-                    static_cast<unsigned long long>(unknown_),
-                    static_cast<unsigned long long>(rejected_));
+        std::cout << "kv_client: acknowledged " << acknowledged_ << ", unknown " << unknown_
+                  << ", rejected and sent again " << rejected_ << '\n';
         return acknowledged_ != 0 ? 0 : fail("no node acknowledged a write; do they all run?");
     }
 
@@ -167,7 +161,7 @@ private:
                 refused = true;
             }
         }
-        std::fflush(log_);
+        log_.flush();
         if (broken || refused) next_node();
     }
 
@@ -178,12 +172,11 @@ private:
     void note(char const* what, std::uint64_t n) {
         auto const since = std::chrono::system_clock::now().time_since_epoch();
         auto const ms = std::chrono::duration_cast<std::chrono::milliseconds>(since).count();
-        std::fprintf(log_, "%s %s %s %lld\n", what, key(n).c_str(), value(n).c_str(),
-                     static_cast<long long>(ms));
+        log_ << what << ' ' << key(n) << ' ' << value(n) << ' ' << ms << '\n';
     }
 
     options const& options_;
-    std::FILE* log_;
+    std::ofstream log_;
     redis_connection connection_;
     std::size_t node_ = 0;
     std::uint64_t next_ = 1;
@@ -254,10 +247,11 @@ int verify(options const& o) {
             bool const must_be_there = writes[i].acknowledged || seen[i];
             seen[i] = seen[i] || there;
             if (there ? values[i].text == writes[i].value : !must_be_there) continue;
-            if (wrong++ == 0) std::printf("  first: %s\n", writes[i].key.c_str());
+            if (wrong++ == 0)
+                std::cout << "  first wrong or missing key: " << writes[i].key << '\n';
         }
-        std::printf("%s: read %zu keys, %llu wrong or missing\n", node.c_str(), writes.size(),
-                    static_cast<unsigned long long>(wrong));
+        std::cout << node << ": read " << writes.size() << " keys, " << wrong
+                  << " wrong or missing\n";
         lost += wrong;
     }
     std::size_t acknowledged = 0;
@@ -266,9 +260,8 @@ int verify(options const& o) {
         acknowledged += writes[i].acknowledged ? 1 : 0;
         applied += !writes[i].acknowledged && seen[i] ? 1 : 0;
     }
-    std::printf("acknowledged %zu, lost %llu; unknown %zu, of which %zu took effect\n",
-                acknowledged, static_cast<unsigned long long>(lost), writes.size() - acknowledged,
-                applied);
+    std::cout << "acknowledged " << acknowledged << ", lost " << lost << "; unknown "
+              << writes.size() - acknowledged << ", of which " << applied << " took effect\n";
     return lost == 0 ? 0 : 1;
 }
 
@@ -289,8 +282,7 @@ int main(int argc, char** argv) {
         auto const count = quorate::service::parse_digits(words.back()).value_or(0);
         if (words.size() != 2 || count == 0 || count > 100)
             return fail("ports needs a number from 1 to 100");
-        for (auto const port : kv_client::free_ports{count})
-            std::printf("%u\n", static_cast<unsigned>(port));
+        for (auto const port : kv_client::free_ports{count}) std::cout << port << '\n';
         return 0;
     }
     if (words.size() != 1 || (words[0] != "write" && words[0] != "verify"))
