@@ -103,7 +103,7 @@ public:
     explicit writer(options const& o) : options_{o}, log_{o.log} {}
 
     int run() {
-        if (!log_) return fail("cannot write " + options_.log);
+        if (!log_) return fail("cannot write " + options_.log + ": check --log");
         auto const begin = steady::now();
         auto const end = options_.seconds ? begin + std::chrono::seconds{options_.seconds}
                                           : steady::time_point::max();
@@ -198,7 +198,7 @@ struct noted_write {
 /// must not pass for one in which nothing was lost.
 std::string read_log(std::string const& path, std::vector<noted_write>& writes) {
     std::ifstream in{path};
-    if (!in) return "cannot read " + path;
+    if (!in) return "cannot read " + path + ": check --log";
     std::string what, key, value, ms;
     while (in >> what >> key >> value >> ms) {
         auto const end = quorate::service::as_typed(what);
@@ -240,7 +240,8 @@ int verify(options const& o) {
         auto const deadline = steady::now() + std::chrono::seconds{o.seconds ? o.seconds : 30};
         while (values.size() < writes.size())
             if (!read_keys(c, node, writes, values.size(), values, deadline))
-                return fail(node + " did not answer reads in time");
+                return fail(
+                    node + " did not answer reads in time: check that it runs, or raise --seconds");
         std::uint64_t wrong = 0;
         for (std::size_t i = 0; i < writes.size(); ++i) {
             bool const there = !values[i].nil;

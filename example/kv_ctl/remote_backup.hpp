@@ -29,7 +29,9 @@ public:
         auto const name = connection_.call({"CLUSTER.BACKUP", begun});
         if (!name || name->type == '-') return refused(name);
         auto const id = quorate::snapshot_stores::parse_file_name(name->text);
-        if (!id) return {quorate::errc::store_corrupt, "the server sent an invalid backup name"};
+        if (!id)
+            return {quorate::errc::store_corrupt,
+                    "the server sent an invalid backup name; check its version"};
         id_ = *id;
         name_ = name->text;
         quorate::snapshot_chunk head;
@@ -39,7 +41,8 @@ public:
         quorate::reader in{head.bytes};
         auto decoded = quorate::snapshot_head::decode(in);
         if (!decoded)
-            return {quorate::errc::store_corrupt, "the server sent a backup with a damaged header"};
+            return {quorate::errc::store_corrupt,
+                    "the server sent a backup with a damaged header; try again"};
         head_ = std::move(*decoded);
         return {};
     }

@@ -94,7 +94,7 @@ public:
         if (auto const text = a.text(); !text.empty())
             return at_.text + " refuses: " + service::terminal_text(text);
         return at_.text + " answers with HTTP status " + std::to_string(a.status) +
-               ", but not as an admin port does";
+               ", but not as an admin port does: check the address";
     }
     /// The server's own explanation of a failure, escaped, or else the `complaint`.
     std::string reason(http_answer const& a) const {
@@ -178,7 +178,8 @@ private:
             case trouble::refused: return " refuses the connection: nothing listens at this port";
             case trouble::unreachable: return " cannot be reached from this host";
             case trouble::silence: return " did not answer in time";
-            case trouble::too_large: return " sent an answer that is too large";
+            case trouble::too_large:
+                return " sent an answer that is too large: check that it is an admin port";
             case trouble::untrusted:
                 return " has no TLS, or no certificate for this host name from an authority in "
                        "--cacert";
@@ -186,9 +187,10 @@ private:
             case trouble::closed:
             case trouble::not_http: break;
         }
-        std::string const what = why == trouble::not_http
-                                     ? " does not answer in HTTP: it is not an admin port"
-                                     : " closed the connection: it has ended, is not an admin port";
+        std::string const what =
+            why == trouble::not_http
+                ? " does not answer in HTTP: it is not an admin port"
+                : " closed the connection: it has stopped, is not an admin port";
         if (why != trouble::not_http && own_.has_certificate)
             return what + ", or does not trust the authority of --cert";
         return what + (own_.trust.verifies_tls ? ", or needs a client certificate (--cert, --key)"

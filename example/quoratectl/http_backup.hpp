@@ -33,7 +33,8 @@ public:
     /// Asks for the backup, and reads its head. Returns why that failed.
     std::optional<refused_backup> open(std::string const& resume_key) {
         if (!cluster_)
-            return refused_backup{{quorate::errc::not_running, name_ + " belongs to no cluster"},
+            return refused_backup{{quorate::errc::not_running,
+                                   name_ + " belongs to no cluster, so it has nothing to back up"},
                                   true};
         auto const a =
             client_.post("/v1/backups", body_of(messages::request{.resume = resume_key}));
@@ -65,7 +66,9 @@ public:
 
 private:
     quorate::failure damaged(std::string const& what) const {
-        return {quorate::errc::store_corrupt, name_ + " sent a backup with " + what};
+        return {quorate::errc::store_corrupt,
+                name_ + " sent a backup with " + what +
+                    "; try again, and if that fails, check that server's log and version"};
     }
 
     quorate::failure read_head() {

@@ -179,7 +179,8 @@ inline ending query(options const& o, service_caller& caller, machine_request co
     auto result = caller.call(request.path + request.parameter, request.body, repetition::harmless);
     while (o.own.contains("--watch") && result.code == exit_code::done) {
         print("quoratectl", ending_of(result), o.json);
-        if (std::ferror(stdout) != 0) return fail(exit_code::refused, "cannot write the answer");
+        if (std::ferror(stdout) != 0)
+            return fail(exit_code::refused, "cannot write the answer to the standard output");
         auto const tag_of = [&] { return service_fields(result.last.tokens).tag.value_or(""); };
         auto const tag = tag_of();
         // The time limit is shorter than a try. Older servers ignore it, and stay silent.

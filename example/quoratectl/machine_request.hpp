@@ -28,7 +28,7 @@ inline std::string read_standard_input(std::string& text) {
     text.resize(bytes_max + 1);
     text.resize(std::fread(text.data(), 1, text.size(), stdin));
     if (std::ferror(stdin) != 0) return "cannot read the standard input";
-    if (text.size() > bytes_max) return "the standard input has more than 1 MiB";
+    if (text.size() > bytes_max) return "the standard input has more than 1 MiB: send smaller JSON";
     auto const wrong = service::make_plain(text);
     return wrong.empty() ? "" : "the standard input: " + wrong;
 }
@@ -40,7 +40,7 @@ inline std::string read_body(std::string const& word, std::string& body) {
                                        : "";
     // The server would read {}, and a failed step of a script would run a command.
     if (bad.empty() && service::trimmed(body).empty())
-        return "the JSON is empty: write {} for none";
+        return "the JSON is empty: write {} if it has no fields";
     return bad;
 }
 
@@ -80,7 +80,7 @@ inline std::string read_machine_request(options const& o, machine_request& reque
     if (words.size() < 2 || words.size() > 3)
         return words[0] + " takes NAME and JSON; put the JSON in single quotes";
     bool const has_name = words.size() == 3 || is_name(words[1]);
-    if (has_name && words[1].empty()) return "the name is empty";
+    if (has_name && words[1].empty()) return "the name of the command or query is empty";
     request.path = o.is_command("query") ? "/v1/queries" : "/v1/commands";
     if (has_name) request.path += "/" + percent_encoded(words[1]);
     if (auto bad = read_parameter(o, request.parameter); !bad.empty()) return bad;

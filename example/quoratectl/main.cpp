@@ -3,6 +3,7 @@
 
 // Operates any program that has a quorate::server or admin_server (doc/quoratectl.md).
 #include <atomic>
+#include <cstdio>
 #include <cstdlib>
 #include <exception>
 #include <quorate/service/process/own_process.hpp>
@@ -199,5 +200,7 @@ int main(int argc, char** argv) try {
                  o.json);
 } catch (std::exception const& e) {
     // The system had no memory or no descriptor left, perhaps after a change was sent.
-    return quoratectl::print("quoratectl", {quoratectl::exit_code::unknown, "", e.what()}, false);
+    auto const* const why = "out of memory or files; check the cluster before you try again";
+    std::fprintf(stderr, "quoratectl: %s (%s)\n", why, e.what());
+    return static_cast<int>(quoratectl::exit_code::unknown);
 }

@@ -81,7 +81,8 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
         i += 3;
     }
     if (r.survive_zones.value_or(0) != 0 && r.zones.empty())
-        return analysis::bad_input("to survive zones, name them: ZONE name id,id,...");
+        return analysis::bad_input(
+            "to survive the loss of zones, name them: add ZONE name id,id,... for each");
     return r;
 }
 
@@ -174,8 +175,10 @@ inline analysis::result<std::string> advice_text(std::string_view system,
     quorate::threshold_tree now;
     quorate::letter_names names;
     if (auto const bad = quorate::threshold_tree::parse(system, names, now))
-        return analysis::error{analysis::fault::unreachable, "cannot read the cluster's system: " +
-                                                                 quorate::to_text(bad, system)};
+        return analysis::error{
+            analysis::fault::unreachable,
+            "no advice is possible for a custom quorum system, whose text does not parse: " +
+                quorate::to_text(bad, system)};
     std::vector<seen_member> voters;
     for (auto const id : now.members()) {
         auto const at = std::ranges::find(members, id, &seen_member::id);

@@ -176,11 +176,12 @@ private:
                                            : " belongs to no cluster: it may have lost its disk";
         all.missing.push_back(prefix + at.text + what);
         if (at.is_learned() || !all.conflict.empty()) return;
-        all.conflict = at.text == first_member_
-                           ? at.text + " leads to servers of different clusters"
-                           : first_member_ + " and " + at.text +
-                                 " belong to different clusters: put only one cluster in --at. " +
-                                 link_.texts.second_cluster;
+        all.conflict =
+            at.text == first_member_
+                ? at.text + " leads to servers of different clusters: check its load balancer"
+                : first_member_ + " and " + at.text +
+                      " belong to different clusters: put only one cluster in --at. " +
+                      link_.texts.second_cluster;
     }
 
     void learn_from(seen_server const& s, bool is_leader) {

@@ -96,7 +96,9 @@ inline std::string top_table(moment const& now, moment const& before,
     auto const seconds =
         std::max(0.001, std::chrono::duration<double>(now.when - before.when).count());
     auto const* const guide = now.guide();
-    if (!guide || !guide->members) return "no server knows the members\n" + top_notes(now);
+    if (!guide || !guide->members)
+        return "no server knows the members: check --at, and that the cluster was bootstrapped\n" +
+               top_notes(now);
     columns.push_back({"sync ms", top_column::kind::p99_ms,
                        R"(quorate_disk_call_seconds_bucket{call="sync",le=")"});
     std::vector<table_row> rows{{"id", "role", "lag"}};

@@ -126,7 +126,7 @@ private:
         // A destruction may have been redirected, and have left the only replica on any host.
         bool const may_live = e.last.kind == step_kind::destroy && !seen.missing.empty();
         if (is_hidden || may_live) {
-            if (e.at == stage::open) e.why = "its host does not answer";
+            if (e.at == stage::open) e.why = "its host does not answer, so its state is unknown";
             return;
         }
         e.at = stage::done;

@@ -145,7 +145,10 @@ private:
                 return {{}, std::move(why), true};
         auto const lost = seen_.hosts.find(request_.from);
         if (is(host_verb::replace) && lost != seen_.hosts.end() && lost->second.groups != 0)
-            return {{}, host_name(request_.from) + " runs and has replicas: use 'drain'", true};
+            return {{},
+                    host_name(request_.from) +
+                        " is not lost, but runs and has replicas: use 'drain' instead",
+                    true};
         if ((is(host_verb::create) || is(host_verb::backup)) && !seen_.missing.empty())
             return {
                 {},
@@ -170,7 +173,8 @@ private:
             for (auto const& r : group.replicas)
                 if (group.is_outdated(r))
                     return "; " + host_name(r.host) +
-                           " has outdated replicas, which may name retired hosts: 'drop' them";
+                           " has outdated replicas, which may name retired hosts: list them with "
+                           "'groups trouble', and delete them with 'drop GROUPS'";
         return "";
     }
     /// A range selects the groups that exist. A single number must exist.
@@ -265,20 +269,23 @@ private:
         if (repeat(s)) return;
         auto const& named = request_.hosts;
         if (!named.empty() && !std::ranges::includes(named, s.to))
-            return refuse(
-                g, "its creation has begun on " + hosts_name(s.to) + ": name them too, or drop it");
+            return refuse(g, "an earlier 'create' has begun it on " + hosts_name(s.to) +
+                                 ": list those after 'on' too, or first run 'drop " +
+                                 std::to_string(g.value) + "'");
         if (place(allowed_hosts(), named.empty() ? replicas_default : named.size(), s))
             return add_placed(std::move(s));
         report_no_room(g, allowed_hosts(),
-                       "fewer than three hosts were found: add more to --at, or use 'on'");
+                       "fewer than three hosts were found: add more to --at, or name the hosts, as "
+                       "in 'create GROUPS on 1,2'");
     }
     void check_existing(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
         if (group.rival()) return refuse(g, rivalry_text(group));
         if (!guide.leads) return wait(g, "it exists already, but " + why_leaderless(group));
         if (!request_.hosts.empty() && !std::ranges::is_permutation(request_.hosts, guide.members))
-            return refuse(g, "it exists already, on " + hosts_name(guide.members));
-        if (guide.commit == 0) return wait(g, "its first entry is not committed yet");
+            return refuse(g, "it exists already, on " + hosts_name(guide.members) +
+                                 "; 'move' and 'add' change its hosts");
+        if (guide.commit == 0) return wait(g, "it is still being created");
         ++plan_.unchanged;
     }
     static std::string why_leaderless(seen_group const& group) {
@@ -316,8 +323,10 @@ private:
         if (group.rival()) return refuse(g, rivalry_text(group));
         if (is(host_verb::destroy) && has_only_orphans(group)) {
             if (!seen_.missing.empty())
-                return wait(g, "only orphans were found, but a missing host may still run it");
-            return refuse(g, "only orphans remain: delete them with 'drop " +
+                return wait(g,
+                            "only leftover replicas (orphans) were found, but a missing host may "
+                            "still run it: start that host");
+            return refuse(g, "only leftover replicas (orphans) remain: delete them with 'drop " +
                                  request_.groups.text() + " force'");
         }
         if (is(host_verb::address) && !guide.members.empty() && !has_old_address(guide)) {
@@ -445,7 +454,8 @@ private:
             return wait(g, "a membership change is unfinished");
         if (guide.has_member(request_.hosts.front())) ++plan_.unchanged;
         else if (request_.groups.count() == 1)
-            refuse(g, host_name(request_.from) + " is not a member of it");
+            refuse(g, host_name(request_.from) +
+                          " is not a member of it, so there is nothing to move");
     }
     void move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
@@ -460,7 +470,8 @@ private:
         report_no_room(g, candidates,
                        request_.hosts.empty()
                            ? "every host has a replica of it: add a new host to --at"
-                           : "it has a replica on " + hosts_name(request_.hosts) + " already");
+                           : "it has a replica on " + hosts_name(request_.hosts) +
+                                 " already: choose another host");
     }
     /// The old host is no member, and still has a replica of this number.
     void finish_move(group_id g, seen_group const& group) {

@@ -72,7 +72,8 @@ inline std::string missing_lines(std::vector<missing_host> const& missing, node_
     std::string out;
     for (auto const& m : missing)
         if (!expected || m.id != expected)
-            out += "\nwarning: replicas were not seen: " + service::terminal_text(missing_text(m));
+            out += "\nwarning: the replicas of a missing host are left out: " +
+                   service::terminal_text(missing_text(m));
     return out;
 }
 
@@ -163,6 +164,8 @@ inline ending report_of(host_request const& r, run_result const& run) {
                          count_text(r.groups.count() - run.groups.entries().size()) +
                          " that no other host has; start it, and repeat the command");
     if (!failed.empty()) errors.push_back("these groups failed:" + failed.lines());
+    if (!failed.empty() && run.refusal.empty() && run.groups.count(ledger::stage::open) != 0)
+        errors.emplace_back("the time for waiting (--wait) is over; you can repeat the command");
     if (!unknown.empty())
         errors.push_back("the outcome is unknown for these groups; you can repeat the command:" +
                          unknown.lines());

@@ -88,7 +88,10 @@ private:
         if (a.status != 200) return {answer::kind::try_again, client.reason(a)};
         auto const now = read_response<messages::status>(a.tokens);
         if (!now || now->leader || now->commit != s.outdated.at(host))
-            return {answer::kind::try_again, host_name(host) + " has heard from a leader again"};
+            return {
+                answer::kind::try_again,
+                host_name(host) +
+                    " keeps its replica, which has heard from a leader again and may be a member"};
         s.force = true;
         return send_to(host, s.group, path_of(s.kind), body_of(s, round_.seen, false), false);
     }
@@ -127,7 +130,9 @@ private:
         if (!view) return {answer::kind::try_again, client.reason(a)};
         if (is_plain_majority(view->system)) return {answer::kind::done};
         return {answer::kind::refused,
-                "its quorum system is not a plain majority: use 'add' and 'system' with --group"};
+                "its quorum system is not a plain majority: run 'quoratectl --group GROUP add ID "
+                "HOST:PORT', and then make that host a voter with 'quoratectl --group GROUP system "
+                "TEXT'"};
     }
 
     /// Follows a redirection, which changes `host`, and waits a little for a busy host. Whatever

@@ -154,7 +154,8 @@ private:
         constexpr std::uint64_t page_size = 1000;
         constexpr std::size_t replicas_max = 4'000'000;
         // While a host opens, its list is incomplete.
-        if (host.state != "running") return {{}, "its state is " + host.state};
+        if (host.state != "running")
+            return {{}, "it is starting or stopping (state " + host.state + ")"};
         admin_client client{own_, host.at, page_patience};
         listing all;
         for (group_id first = wanted.next({}); first;) {
@@ -174,7 +175,8 @@ private:
                 if (wanted.contains(last))
                     all.replicas.emplace_back(last, read_replica(each, host.id));
             }
-            if (all.replicas.size() > replicas_max) return {{}, "it lists too many groups"};
+            if (all.replicas.size() > replicas_max)
+                return {{}, "it lists over 4000000 groups: name a smaller range"};
             first = page->next ? wanted.next(last) : group_id{};
         }
         return all;

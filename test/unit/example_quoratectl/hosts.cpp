@@ -489,11 +489,12 @@ BOOST_FIXTURE_TEST_CASE(the_list_of_troubles_has_groups_with_a_missing_host, fou
     replica(3, 1).trouble = "stalled";
     replica(3, 1).text = "disk";
     lose(3);
-    BOOST_TEST(ctl::groups_table(seen, true).text ==
-               "group  leader  members  term  commit  state\n"
-               "    2       1  1,3         0       2  host 3 is missing\n"
-               "    3       1  1,2         0       2  stalled on host 2: disk\n"
-               "2 groups in trouble\nwarning: replicas were not seen: host 3: down");
+    BOOST_TEST(
+        ctl::groups_table(seen, true).text ==
+        "group  leader  members  term  commit  state\n"
+        "    2       1  1,3         0       2  host 3 is missing\n"
+        "    3       1  1,2         0       2  stalled on host 2: disk\n"
+        "2 groups in trouble\nwarning: the replicas of a missing host are left out: host 3: down");
 }
 
 BOOST_FIXTURE_TEST_CASE(the_worst_trouble_of_any_replica_is_shown, four_hosts) {
