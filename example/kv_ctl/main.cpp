@@ -108,9 +108,9 @@ int main(int argc, char** argv) {
     quorate::service::keep_standard_streams();
     quoratectl::options o;
     auto const bad = kv_ctl::parse(quorate::service::words_as_typed(argc, argv), o);
-    auto const e = o.help        ? quoratectl::ending{.text = kv_ctl::usage()}
-                   : o.version   ? quoratectl::ending{.text = "kv_ctl " QUORATE_VERSION_STRING}
-                   : bad.empty() ? kv_ctl::run(o)
-                                 : fail(quoratectl::exit_code::wrong_arguments, bad);
-    return print("kv_ctl", e, o.json && !o.help && !o.version);
+    if (o.help) return quoratectl::print("kv_ctl", {.text = kv_ctl::usage()}, false);
+    if (o.version)
+        return quoratectl::print("kv_ctl", {.text = "kv_ctl " QUORATE_VERSION_STRING}, false);
+    auto const e = bad.empty() ? kv_ctl::run(o) : fail(quoratectl::exit_code::wrong_arguments, bad);
+    return quoratectl::print("kv_ctl", e, o.json);
 }

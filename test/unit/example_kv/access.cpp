@@ -26,6 +26,7 @@ BOOST_AUTO_TEST_CASE(certificates_are_taken_as_windows_saves_them) {
     BOOST_TEST(how.tls().problem.text == "");
     how.key = ca.make("other", "DNS:other").key;
     BOOST_TEST(how.tls().problem.text.starts_with("--key " + how.key + ": key values mismatch"));
+    how.key = files.key;
     how.authorities = ca.path("none");
     BOOST_TEST(how.tls().problem.text.starts_with("--cacert " + how.authorities + ": "));
 }
