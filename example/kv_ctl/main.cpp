@@ -11,7 +11,6 @@
 #include <quoratectl/common/commands.hpp>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 #include "new_user.hpp"
 #include "resp_link.hpp"
@@ -20,7 +19,6 @@ namespace kv_ctl {
 namespace {
 
 using quoratectl::ending;
-using quoratectl::exit_code;
 using quoratectl::options;
 
 constexpr char const* usage_head = R"(kv_ctl: operates a running cluster of kv servers
@@ -94,14 +92,13 @@ std::string parse(std::vector<std::string> const& words, options& o) {
     how.authorities = o.value("--cacert");
     how.certificate = o.value("--cert");
     how.key = o.value("--key");
-    return kv_client::refuse_files(how);
+    if (!how.authorities.empty() && !how.certificate.empty() && how.key.empty())
+        return "--key is needed with --cert";
+    return how.tls().problem.text;
 }
 
 ending run(options const& o) {
-    if (!o.is_command("user")) return quoratectl::run_command(o, resp_link());
-    auto [text, bad] = new_user(o.words);
-    if (!bad.empty()) return quoratectl::fail(exit_code::wrong_arguments, std::move(bad));
-    return {.text = std::move(text)};
+    return o.is_command("user") ? new_user(o.words) : quoratectl::run_command(o, resp_link());
 }
 
 }  // namespace
@@ -114,9 +111,6 @@ int main(int argc, char** argv) {
     if (o.help) return quoratectl::print("kv_ctl", {.text = kv_ctl::usage()}, false);
     if (o.version)
         return quoratectl::print("kv_ctl", {.text = "kv_ctl " QUORATE_VERSION_STRING}, false);
-    return quoratectl::print("kv_ctl",
-                             bad.empty()
-                                 ? kv_ctl::run(o)
-                                 : quoratectl::fail(quoratectl::exit_code::wrong_arguments, bad),
-                             o.json);
+    auto const e = bad.empty() ? kv_ctl::run(o) : fail(quoratectl::exit_code::wrong_arguments, bad);
+    return quoratectl::print("kv_ctl", e, o.json);
 }

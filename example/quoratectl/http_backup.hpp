@@ -33,7 +33,8 @@ public:
     /// Asks for the backup, and reads its head. Returns why that failed.
     std::optional<refused_backup> open(std::string const& resume_key) {
         if (!cluster_)
-            return refused_backup{{quorate::errc::not_running, name_ + " belongs to no cluster"},
+            return refused_backup{{quorate::errc::not_running,
+                                   name_ + " belongs to no cluster, so it has nothing to back up"},
                                   true};
         auto const a =
             client_.post("/v1/backups", body_of(messages::request{.resume = resume_key}));
@@ -65,7 +66,9 @@ public:
 
 private:
     quorate::failure damaged(std::string const& what) const {
-        return {quorate::errc::store_corrupt, name_ + " sent a backup with " + what};
+        return {quorate::errc::store_corrupt,
+                name_ + " sent a backup with " + what +
+                    "; try again, and if that fails, check that server's log and version"};
     }
 
     quorate::failure read_head() {
@@ -128,16 +131,6 @@ private:
     std::vector<std::byte> buffer_;
     bool is_cut_off_ = false;
 };
-
-/// Precondition: the backup is open. `from` is any pointer to it, and is copied.
-template <class Pointer>
-offered_backup offer_of(Pointer const& from) {
-    return {from->id(), from->head(),
-            [from](std::uint32_t number, quorate::snapshot_chunk& out) {
-                return from->read(number, out);
-            },
-            [from] { return from->is_cut_off(); }};
-}
 
 }  // namespace quoratectl
 

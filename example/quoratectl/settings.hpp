@@ -4,7 +4,6 @@
 #define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 
 #include <cstddef>
-#include <quorate/client_tls.hpp>
 #include <quorate/service/client/trust.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
@@ -12,20 +11,16 @@
 #include <utility>
 #include <vector>
 #include "common/arguments.hpp"
-#include "hosts/group_set.hpp"
+#include "common/tls_files.hpp"
 #include "token.hpp"
 
 namespace quoratectl {
 
-struct tls_settings {
-    std::string certificate{};         ///< the file of --cert; empty if there is none
-    service::any_client_tls client{};  ///< empty without --cacert
-};
-
 /// How quoratectl proves who it is, whom it trusts, and which group it addresses.
 struct credentials {
-    std::string token{};  ///< empty if there is none
-    tls_settings tls{};
+    std::string token{};            ///< empty if there is none
+    service::any_client_tls tls{};  ///< empty without --cacert
+    bool has_certificate = false;
     service::client_trust trust{};
     /// Addresses that are used as if they were in --at, although a host has named them.
     std::vector<service::server_address> learned{};
@@ -49,21 +44,14 @@ inline std::string read_token(options const& o, environment const& env, std::str
 }
 
 /// Reads the files once for all connections. Asks for the password of an encrypted key.
-inline std::string read_tls(options const& o, tls_settings& tls) {
+inline std::string read_tls(options const& o, credentials& c) {
     for (auto const& [given, needed] :
          {std::pair{"--key", "--cert"}, {"--cert", "--cacert"}, {"--cert", "--key"}})
         if (o.own.contains(given) && !o.own.contains(needed))
             return std::string{needed} + " is needed with " + given;
-    if (!o.own.contains("--cacert")) return "";
-    tls.certificate = o.value("--cert");
-    tls.client = quorate::client_tls{o.value("--cacert"), tls.certificate, o.value("--key"),
-                                     quorate::client_tls::mode::interactive};
-    // The library begins an error with the role of the file, but the user knows its flag.
-    auto const& text = tls.client.problem.text;
-    for (auto const& [role, flag] :
-         {std::pair{"authorities ", "--cacert"}, {"certificate ", "--cert"}, {"key ", "--key"}})
-        if (text.starts_with(role)) return flag + text.substr(text.find(' '));
-    return text;
+    c.has_certificate = o.own.contains("--cert");
+    c.tls = read_tls_files(o.value("--cacert"), o.value("--cert"), o.value("--key"));
+    return c.tls.problem.text;
 }
 
 /// How many groups are changed at a time; 0 if --parallel is invalid. Each takes a connection, and
@@ -102,7 +90,7 @@ inline std::string read_settings(std::vector<std::string> const& words, environm
                " is not a number from 1 to 256";
     c.trust = {o.own.contains("--cacert"), o.own.contains("--trust-network")};
     bad = read_token(o, env, c.token);
-    return bad.empty() ? read_tls(o, c.tls) : bad;
+    return bad.empty() ? read_tls(o, c) : bad;
 }
 
 }  // namespace quoratectl

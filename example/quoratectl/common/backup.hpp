@@ -3,8 +3,11 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_COMMON_BACKUP_HPP
 
+#include <fcntl.h>
+#include <unistd.h>
 #include <algorithm>
 #include <chrono>
+#include <csignal>
 #include <cstdint>
 #include <filesystem>
 #include <optional>
@@ -22,15 +25,56 @@
 #include <thread>
 #include <utility>
 #include <variant>
-#include "backup_target.hpp"
 #include "backup_text.hpp"
+#include "ending.hpp"
 #include "link.hpp"
 #include "servers.hpp"
 
-/// The commands `backup` and `verify`. Each returns a line for people, or a failure.
+/// The commands `backup` and `verify`.
 namespace quoratectl {
 
-using backup_result = std::pair<std::string, quorate::failure>;
+/// Takes the standard output away from the rest of the program: what is printed from now on goes to
+/// the standard error, and only the backup to the pipe.
+class output_pipe {
+public:
+    output_pipe() : descriptor_{::fcntl(STDOUT_FILENO, F_DUPFD_CLOEXEC, 3)} {
+        ::dup2(STDERR_FILENO, STDOUT_FILENO);
+        std::signal(SIGPIPE, SIG_IGN);  // a reader that ends is an error with a sentence
+    }
+    output_pipe(output_pipe const&) = delete;
+    output_pipe& operator=(output_pipe const&) = delete;
+    ~output_pipe() { ::close(descriptor_); }
+    int descriptor() const { return descriptor_; }
+
+private:
+    int descriptor_;
+};
+
+inline bool is_standard_output(std::string const& path) {
+    return path == "-" || path == "/dev/stdout" || path == "/dev/fd/1";
+}
+
+/// Why no backup can go to this file; empty if one can. To a file that is there already, the last
+/// step would fail, after hours.
+inline std::string refuse_file(std::string const& path) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;
+    auto const there = fs::status(path, ignored);
+    if (path.empty()) return "name the file of the backup";
+    if (is_standard_output(path))
+        return ::isatty(STDOUT_FILENO) == 0
+                   ? ""
+                   : "the backup would go to your terminal: name a file, or pipe it to a program";
+    auto const above = fs::path{path}.parent_path();
+    if (fs::is_directory(there) || path.ends_with('/'))
+        return path + " is a directory: name a file in it";
+    if (fs::is_regular_file(there)) return path + ": exists already; name a new file";
+    if (fs::exists(there))
+        return path + " is not a regular file: name a new one, or - for the standard output";
+    if (!above.empty() && !fs::is_directory(above, ignored))
+        return above.string() + " is not a directory: create it first";
+    return "";
+}
 
 /// The key by which a server resumes the backup that was begun in this file; "0" if none was.
 inline std::string resume_key_of(std::string const& path) {
@@ -100,7 +144,10 @@ public:
         auto const now = steady::now();
         return (last_.is_temporary && now < deadline) || (times_cut_ < 8 && now < retry_until_);
     }
-    backup_result result() const { return {text_, last_.why}; }
+    /// Has neither a text nor an error if no server was reached.
+    ending result() const {
+        return last_.why ? fail(exit_code::refused, last_.why.text) : ending{.text = text_};
+    }
 
 private:
     quorate::failure write(paced_backup& from) const {
@@ -121,21 +168,19 @@ private:
 };
 
 /// Asks one server after the other, and the leader last. During an election it tries again.
-inline backup_result take_backup(servers& all, std::string const& path,
-                                 std::uint64_t bytes_per_second) {
-    if (auto why = refuse_file(path); !why.empty())
-        return {"", {quorate::errc::option_invalid, std::move(why)}};
+inline ending take_backup(servers& all, std::string const& path, std::uint64_t bytes_per_second) {
+    if (auto why = refuse_file(path); !why.empty()) return fail(exit_code::refused, why);
     backup_taker taker{all.link(), path, bytes_per_second};
     for (;;) {
         auto const seen = all.look(reach::all);
-        if (!seen.conflict.empty()) return {"", {quorate::errc::wrong_cluster, seen.conflict}};
+        if (!seen.conflict.empty()) return fail(exit_code::refused, seen.conflict);
         for (bool const leads : {false, true})
             for (auto const& server : seen.servers)
                 if (server.leads() == leads && taker.take_from(server)) return taker.result();
         if (!taker.may_try_again(all.deadline())) {
-            if (auto last = taker.result(); last.second) return last;
+            if (auto last = taker.result(); last.code != exit_code::done) return last;
             auto const why = joined(seen.missing, "; ");
-            return {"", {quorate::errc::not_running, why.empty() ? "no server answers" : why}};
+            return fail(exit_code::refused, why.empty() ? "no server answers: check --at" : why);
         }
         std::this_thread::sleep_for(std::chrono::milliseconds{200});
     }
@@ -143,14 +188,15 @@ inline backup_result take_backup(servers& all, std::string const& path,
 
 /// Reads and checks all of a backup.
 template <class Source>
-backup_result verify(std::string const& name, Source& from) {
-    if (auto f = from.open()) return {"", std::move(f)};
+ending verify(std::string const& name, Source& from) {
+    if (auto f = from.open()) return fail(exit_code::refused, f.text);
     quorate::work_progress progress;
     service::progress_line const line{progress};
-    if (auto f = quorate::backups::read_all(from, progress)) return {"", f};
-    return {name + ": the backup is intact: " + backup_text(from.head(), from.id()), {}};
+    if (auto f = quorate::backups::read_all(from, progress))
+        return fail(exit_code::refused, f.text);
+    return {.text = name + ": the backup is intact: " + backup_text(from.head(), from.id())};
 }
-inline backup_result verify_backup(std::string const& path) {
+inline ending verify_backup(std::string const& path) {
     if (auto pipe = service::piped_backup(path)) return verify(path, *pipe);
     std::error_code ignored;
     quorate::backups::file file{{}, std::filesystem::weakly_canonical(path, ignored).string()};

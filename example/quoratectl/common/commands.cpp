@@ -1,19 +1,23 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include "commands.hpp"
+#include <chrono>
 #include <quorate/analysis/deployment.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
 #include <span>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 #include <variant>
 #include <vector>
 #include "advice.hpp"
 #include "backup.hpp"
+#include "ending.hpp"
 #include "members_table.hpp"
 #include "servers.hpp"
-#include "top.hpp"
+#include "terminal.hpp"
+#include "top_table.hpp"
 
 namespace quoratectl {
 namespace {
@@ -33,14 +37,16 @@ ending wrong_usage(std::string error, server_link const& link) {
 
 /// Shows the members as the leader sees them. Without a leader any server is asked, because an
 /// operator then wants to see which members are missing.
-ending show_members(servers& all) {
+ending show_members(options const& o, servers& all) {
     std::string why_no_leader;
     auto a = all.read([](auto const&) { return service::cluster_request{}; }, why_no_leader);
     if (!a.members) return {refused, "", std::move(a.text), std::move(a.fields)};
+    // Only each server itself knows its disk. The JSON is the answer of one server.
+    auto const seen = all.link().list && !o.json ? all.look(reach::all) : sight{};
     auto const* const asked = a.members->find(a.members->asked);
-    if (all.link().list && asked && asked->program_version.empty())
-        add_programs(*a.members, all.look(reach::all).servers);
+    if (asked && asked->program_version.empty()) add_programs(*a.members, seen.servers);
     ending e{done, members_table(*a.members, all.link().texts.program), "", a.fields, true};
+    for (auto const& server : seen.servers) e.text += disk_note(server);
     if (why_no_leader.empty()) return e;
     e.code = refused;
     e.error = "no leader was reached, so the members' health and lag are unknown: " + why_no_leader;
@@ -73,6 +79,37 @@ ending advise(options const& o, servers& all) {
     return {.text = std::get<std::string>(std::move(text))};
 }
 
+/// Shows a table each second. Without a terminal, or with `once`, it returns one table, which
+/// covers one second.
+ending top(servers& all, bool once) {
+    constexpr std::chrono::seconds each{1};
+    auto const look = [&] { return moment{steady::now(), all.look(reach::all, true)}; };
+    auto const& columns = all.link().columns;
+    auto before = look();
+    // Servers that were just started need a moment.
+    for (auto const end = before.when + 2 * each;
+         before.seen.servers.empty() && steady::now() < end; before = look())
+        std::this_thread::sleep_for(std::chrono::milliseconds{100});
+    if (before.seen.servers.empty())
+        return fail(exit_code::refused, joined(before.seen.missing, "; "));
+    if (!before.seen.conflict.empty()) return fail(exit_code::refused, before.seen.conflict);
+    if (once || !terminal::is_there()) {
+        std::this_thread::sleep_until(before.when + each);
+        return {.text = top_table(look(), before, columns)};
+    }
+    terminal const screen;
+    auto const show = [&](moment const& now, moment const& old) {
+        terminal::show(top_table(now, old, columns) + "\npress q to quit\n");
+    };
+    show(before, {});
+    while (terminal::wait(before.when + each)) {
+        auto now = look();
+        show(now, before);
+        before = std::move(now);
+    }
+    return {};
+}
+
 /// A leader of an earlier release would report success although other members are newer.
 std::string check_programs_for_old_leader(servers& all) {
     auto const seen = all.look(reach::all).servers;
@@ -87,10 +124,8 @@ std::string check_programs_for_old_leader(servers& all) {
 ending run_file_command(options const& o, servers& all) {
     if (o.words.size() != 2)
         return fail(wrong_arguments, o.words[0] + " takes one argument: the backup's file");
-    auto [text, bad] = o.is_command("verify") ? verify_backup(o.words[1])
-                                              : take_backup(all, o.words[1], o.rate << 20U);
-    if (bad) return fail(refused, std::move(bad.text));
-    return {.text = std::move(text)};
+    if (o.is_command("verify")) return verify_backup(o.words[1]);
+    return take_backup(all, o.words[1], o.rate << 20U);
 }
 
 }  // namespace
@@ -110,7 +145,7 @@ ending run_command(options const& o, server_link const& link) {
         return e;
     }
     auto const& request = std::get<service::cluster_request>(parsed);
-    if (request.verb == service::cluster_verb::members) return show_members(all);
+    if (request.verb == service::cluster_verb::members) return show_members(o, all);
     if (request.verb == service::cluster_verb::upgrade && !request.force)
         if (auto why = check_programs_for_old_leader(all); !why.empty())
             return fail(refused, std::move(why));

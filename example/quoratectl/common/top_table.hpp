@@ -80,6 +80,7 @@ inline std::string top_notes(moment const& now) {
                                        : "its " + s.stalled + " is stalled");
         if (s.behind) add("it is far behind in applying the log");
         for (auto const& text : s.warnings) add(text);
+        out += disk_note(s);
         if (now.numbers.at(s.id.value).value("quorate_repairs") != 0)
             add("it is repairing its log, and cannot vote until that is complete");
         if (!s.runs()) add(s.note);
@@ -95,7 +96,9 @@ inline std::string top_table(moment const& now, moment const& before,
     auto const seconds =
         std::max(0.001, std::chrono::duration<double>(now.when - before.when).count());
     auto const* const guide = now.guide();
-    if (!guide || !guide->members) return "no server knows the members\n" + top_notes(now);
+    if (!guide || !guide->members)
+        return "no server knows the members: check --at, and that the cluster was bootstrapped\n" +
+               top_notes(now);
     columns.push_back({"sync ms", top_column::kind::p99_ms,
                        R"(quorate_disk_call_seconds_bucket{call="sync",le=")"});
     std::vector<table_row> rows{{"id", "role", "lag"}};

@@ -36,7 +36,8 @@ struct step {
     std::string hint{};                             ///< is appended to the reason if the step fails
     /// For `drop`: the hosts whose replicas are outdated, with their commit indexes.
     std::map<node_id, std::uint64_t> outdated{};
-    std::string enables{};  ///< for `upgrade`, in words
+    std::string enables{};        ///< for `upgrade`, in words
+    bool is_preparation = false;  ///< the group needs another step after this one
     friend bool operator==(step const&, step const&) = default;
 };
 
@@ -144,7 +145,10 @@ private:
                 return {{}, std::move(why), true};
         auto const lost = seen_.hosts.find(request_.from);
         if (is(host_verb::replace) && lost != seen_.hosts.end() && lost->second.groups != 0)
-            return {{}, host_name(request_.from) + " runs and has replicas: use 'drain'", true};
+            return {{},
+                    host_name(request_.from) +
+                        " is not lost, but runs and has replicas: use 'drain' instead",
+                    true};
         if ((is(host_verb::create) || is(host_verb::backup)) && !seen_.missing.empty())
             return {
                 {},
@@ -169,7 +173,8 @@ private:
             for (auto const& r : group.replicas)
                 if (group.is_outdated(r))
                     return "; " + host_name(r.host) +
-                           " has outdated replicas, which may name retired hosts: 'drop' them";
+                           " has outdated replicas, which may name retired hosts: list them with "
+                           "'groups trouble', and delete them with 'drop GROUPS'";
         return "";
     }
     /// A range selects the groups that exist. A single number must exist.
@@ -212,7 +217,10 @@ private:
             return host_name(id) + " is full: raise its limit on groups (groups_max)";
         if (host.is_full)
             return host_name(id) + " is full: free disk space, or raise its live_bytes_max";
-        if (service::is_dialable(host.address)) return "";
+        return why_unreachable(id);
+    }
+    std::string why_unreachable(node_id id) const {
+        if (service::is_dialable(seen_.hosts.at(id).address)) return "";
         return host_name(id) +
                " advertises no usable peer address: configure one (transport.advertise)";
     }
@@ -261,20 +269,23 @@ private:
         if (repeat(s)) return;
         auto const& named = request_.hosts;
         if (!named.empty() && !std::ranges::includes(named, s.to))
-            return refuse(
-                g, "its creation has begun on " + hosts_name(s.to) + ": name them too, or drop it");
+            return refuse(g, "an earlier 'create' has begun it on " + hosts_name(s.to) +
+                                 ": list those after 'on' too, or first run 'drop " +
+                                 std::to_string(g.value) + "'");
         if (place(allowed_hosts(), named.empty() ? replicas_default : named.size(), s))
             return add_placed(std::move(s));
         report_no_room(g, allowed_hosts(),
-                       "fewer than three hosts were found: add more to --at, or use 'on'");
+                       "fewer than three hosts were found: add more to --at, or name the hosts, as "
+                       "in 'create GROUPS on 1,2'");
     }
     void check_existing(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
         if (group.rival()) return refuse(g, rivalry_text(group));
         if (!guide.leads) return wait(g, "it exists already, but " + why_leaderless(group));
         if (!request_.hosts.empty() && !std::ranges::is_permutation(request_.hosts, guide.members))
-            return refuse(g, "it exists already, on " + hosts_name(guide.members));
-        if (guide.commit == 0) return wait(g, "its first entry is not committed yet");
+            return refuse(g, "it exists already, on " + hosts_name(guide.members) +
+                                 "; 'move' and 'add' change its hosts");
+        if (guide.commit == 0) return wait(g, "it is still being created");
         ++plan_.unchanged;
     }
     static std::string why_leaderless(seen_group const& group) {
@@ -301,9 +312,9 @@ private:
     }
 
     void change(group_id g, seen_group const& group) {
-        if (is(host_verb::drop)) return drop(g, group);
-        auto const& guide = group.guide();
         bool const moves = static_cast<bool>(request_.from);
+        if (is(host_verb::drop) && !moves) return drop(g, group);
+        auto const& guide = group.guide();
         if (moves && !group.on(request_.from) && !guide.has_member(request_.from)) {
             if (guide.members.empty() && !is(host_verb::drain))
                 return wait(g, "its members are unknown, because " + why_leaderless(group));
@@ -312,8 +323,10 @@ private:
         if (group.rival()) return refuse(g, rivalry_text(group));
         if (is(host_verb::destroy) && has_only_orphans(group)) {
             if (!seen_.missing.empty())
-                return wait(g, "only orphans were found, but a missing host may still run it");
-            return refuse(g, "only orphans remain: delete them with 'drop " +
+                return wait(g,
+                            "only leftover replicas (orphans) were found, but a missing host may "
+                            "still run it: start that host");
+            return refuse(g, "only leftover replicas (orphans) remain: delete them with 'drop " +
                                  request_.groups.text() + " force'");
         }
         if (is(host_verb::address) && !guide.members.empty() && !has_old_address(guide)) {
@@ -327,6 +340,16 @@ private:
         if (is(host_verb::upgrade)) return upgrade(g, group);
         if (is(host_verb::backup)) return back_up(g, group);
         if (is(host_verb::address)) return update_address(g, guide);
+        destroy(g, group);
+    }
+
+    /// Former members delete their replicas first. Afterwards, nobody could tell them to.
+    void destroy(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        for (auto const& r : group.replicas)
+            if (!request_.plan && !guide.members.empty() && !guide.has_member(r.host) &&
+                r.cluster == guide.cluster)
+                return await_removal(g, group, r);
         plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
     }
 
@@ -395,10 +418,7 @@ private:
     }
     void update_address(group_id g, seen_replica const& guide) {
         auto const id = request_.hosts.front();
-        if (!service::is_dialable(seen_.hosts.at(id).address))
-            return refuse(
-                g, host_name(id) +
-                       " advertises no usable peer address: configure one (transport.advertise)");
+        if (auto why = why_unreachable(id); !why.empty()) return refuse(g, std::move(why));
         if (guide.members.empty()) return wait(g, "its members are unknown");
         plan_.steps.push_back({step_kind::address, g, {guide.host}, {}, {id}, request_.force});
     }
@@ -434,11 +454,13 @@ private:
             return wait(g, "a membership change is unfinished");
         if (guide.has_member(request_.hosts.front())) ++plan_.unchanged;
         else if (request_.groups.count() == 1)
-            refuse(g, host_name(request_.from) + " is not a member of it");
+            refuse(g, host_name(request_.from) +
+                          " is not a member of it, so there is nothing to move");
     }
     void move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
-        if (!guide.has_member(request_.from)) return await_removal(g, group);
+        if (!guide.has_member(request_.from)) return finish_move(g, group);
+        if (is(host_verb::drop)) return wait(g, host_name(request_.from) + " is still a member");
         if (guide.is_changing && guide.leads) return wait(g, "a membership change is unfinished");
         step s{step_kind::move, g, {guide.host}, request_.from, {}, request_.force};
         if (repeat(s)) return;
@@ -448,29 +470,42 @@ private:
         report_no_room(g, candidates,
                        request_.hosts.empty()
                            ? "every host has a replica of it: add a new host to --at"
-                           : "it has a replica on " + hosts_name(request_.hosts) + " already");
+                           : "it has a replica on " + hosts_name(request_.hosts) +
+                                 " already: choose another host");
     }
-    /// The old host is no member, and still has its replica. It deletes that by itself, unless the
-    /// replica has stopped or cannot learn of its removal.
-    void await_removal(group_id g, seen_group const& group) {
+    /// The old host is no member, and still has a replica of this number.
+    void finish_move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
         auto const& old = *group.on(request_.from);
-        if (!is(host_verb::drain)) return check_moved(g, guide);
+        bool const is_foreign = old.cluster && old.cluster != guide.cluster;
+        bool const is_elsewhere =
+            request_.hosts.size() == 1 && !guide.has_member(request_.hosts.front());
+        if (!is(host_verb::drain) && (is_foreign || is_elsewhere)) return check_moved(g, guide);
+        if (is_foreign && guide.leads && !guide.is_changing)
+            return refuse(g, host_name(old.host) +
+                                 " has a leftover replica of an earlier group with this number; if "
+                                 "that data is not needed, run 'quoratectl drop " +
+                                 std::to_string(g.value) + " on " + ids_text({old.host}) +
+                                 " force', which keeps the other hosts' replicas");
+        await_removal(g, group, old);
+    }
+    /// A former member deletes its replica by itself, unless the replica has stopped or cannot
+    /// learn of its removal.
+    void await_removal(group_id g, seen_group const& group, seen_replica const& old) {
+        auto const& guide = group.guide();
         if (!guide.leads) return wait(g, why_leaderless(group));
-        if (!guide.is_changing && old.cluster != guide.cluster && old.cluster)
-            return refuse(g, host_name(old.host) + " has another group of this number: drop it");
-        if (group.is_outdated(old))
-            return plan_.steps.push_back({.kind = step_kind::drop,
-                                          .group = g,
-                                          .at = {old.host},
-                                          .outdated = {{old.host, old.commit}}});
+        step s{.kind = step_kind::drop,
+               .group = g,
+               .at = {old.host},
+               .is_preparation = is(host_verb::destroy)};
+        if (group.is_outdated(old)) s.outdated[old.host] = old.commit;
         // If its former partners have left too, its host takes it for the last copy.
-        if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
-            return plan_.steps.push_back({.kind = step_kind::drop,
-                                          .group = g,
-                                          .at = {old.host},
-                                          .force = !old.runs() && is_stranded(old, group)});
-        wait(g, host_name(old.host) + " has not yet deleted its replica");
+        else if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
+            s.force = !old.runs() && is_stranded(old, group);
+        else
+            return wait(g, host_name(old.host) +
+                               " is no longer a member, but has not yet deleted its replica");
+        plan_.steps.push_back(std::move(s));
     }
 
     void upgrade(group_id g, seen_group const& group) {

@@ -3,24 +3,63 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_ROUNDS_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_HOSTS_ROUNDS_HPP
 
+#include <unistd.h>
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <cstdio>
 #include <functional>
 #include <future>
 #include <mutex>
+#include <string>
 #include <thread>
 #include <utility>
 #include <vector>
 #include "ledger.hpp"
 #include "plan.hpp"
-#include "progress.hpp"
 #include "report.hpp"
+#include "request.hpp"
 #include "sender.hpp"
 #include "surveyor.hpp"
 
 namespace quoratectl {
+
+/// Shows on the standard error how many groups are done: in a line that is updated on a terminal,
+/// and otherwise at the start and after each quarter. The lines contain no text of a server.
+class group_progress {
+public:
+    /// `is_quiet`: prints nothing unless there is a terminal.
+    group_progress(host_request const& r, bool is_quiet)
+        : verb_{r.plan ? "planned" : syntax_of(r.verb).participle}, is_quiet_{is_quiet} {}
+    group_progress(group_progress const&) = delete;
+    group_progress& operator=(group_progress const&) = delete;
+    ~group_progress() {
+        if (shown_at_ != steady::time_point{}) std::fputs("\r\033[K", stderr);
+    }
+
+    void show(ledger const& groups) {
+        constexpr std::uint64_t worth_lines = 8;
+        auto const done = groups.successes();
+        std::uint64_t const all = groups.entries().size();
+        auto const line = verb_ + " " + std::to_string(done) + " of " + count_text(all);
+        if (is_terminal_) {
+            if (steady::now() < shown_at_ + std::chrono::milliseconds{100}) return;
+            shown_at_ = steady::now();
+            std::fprintf(stderr, "\r\033[K%s", line.c_str());
+        } else if (!is_quiet_ && all >= worth_lines && done < all && done * 4 / all >= quarters_) {
+            quarters_ = done * 4 / all + 1;
+            std::fprintf(stderr, "quoratectl: %s\n", line.c_str());
+        }
+    }
+
+private:
+    std::string verb_;
+    bool is_quiet_;
+    bool is_terminal_ = ::isatty(STDERR_FILENO) == 1;
+    steady::time_point shown_at_{};
+    std::uint64_t quarters_ = 0;
+};
 
 /// Carries out one step. Called from several threads at once.
 using step_runner = std::function<answer(step_sender&, step const&)>;
@@ -37,9 +76,10 @@ public:
           parallel_{parallel},
           hosts_{o, own},
           progress_{request_, o.json},
-          result_{ledger{request_.plan || request_.verb != host_verb::drain}} {}
+          result_{ledger{request_.plan || !request_.from}} {}
 
-    run_result run(step_runner const& runner) && {
+    /// By default, a step is sent to its hosts.
+    run_result run(step_runner const& runner = {}) && {
         using namespace std::chrono_literals;
         auto& groups = result_.groups;
         for (;;) {
@@ -72,11 +112,9 @@ private:
     static constexpr std::chrono::seconds search_time{10};
 
     /// Whether only a survey can show that the command has ended: a group may have been created or
-    /// moved while the hosts were listed.
+    /// moved while the hosts were listed, and a former member deletes its replica a little later.
     bool must_confirm() const {
-        using enum host_verb;
-        auto const verb = request_.verb;
-        return !request_.plan && (verb == drain || verb == replace || verb == backup);
+        return !request_.plan && (request_.from || request_.verb == host_verb::backup);
     }
     /// A backup must end although groups are created all the time.
     void admit_no_more() {
@@ -107,7 +145,7 @@ private:
             while (next < steps.size() && !is_stalled()) {
                 auto const& s = steps[next++];
                 lock.unlock();
-                auto a = runner(sender, s);
+                auto a = runner ? runner(sender, s) : sender.send(s, request_.plan);
                 lock.lock();
                 result_.groups.record(s.group, std::move(a), request_.plan);
                 note_progress();
