@@ -251,7 +251,7 @@ public:
     template <class Token = default_token>
     auto async_changes(log_position const& after, Token&& token = default_token()) {
         return driver::initiate<Token, void(error_code, changes<Machine>)>(
-            driver::initiate_changes<engine_type, Machine>{engine_}, token, after);
+            ask<driver::requests::changes, driver::changes_map<Machine>>(), token, after);
     }
     /// The same, for a caller that must tell "nothing new" from "cut off".
     ///
@@ -264,7 +264,8 @@ public:
     auto async_changes(log_position const& after, confirm_after limit,
                        Token&& token = default_token()) {
         return driver::initiate<Token, void(error_code, changes<Machine>)>(
-            driver::initiate_changes<engine_type, Machine>{engine_}, token, after, limit.wait);
+            ask<driver::requests::changes, driver::changes_map<Machine>>(), token, after,
+            limit.wait);
     }
 
     /// What the callers of this node have seen: their writes, and the state that their reads had.
@@ -380,7 +381,7 @@ public:
     template <class Token = default_token>
     auto async_lead(Token&& token = default_token()) {
         return driver::initiate<Token, void(error_code, office)>(
-            driver::initiate_lead<engine_type>{engine_}, token);
+            ask<driver::requests::wait, driver::office_map>(), token, condition{until::in_office});
     }
     /// Whether this node is still in that office, as of its last batch of work. Another node may
     /// have been elected since, so this is for ending a loop, and not for safety.
@@ -447,8 +448,8 @@ private:
         engine_->ask(driver::requests::announce{which, std::move(address)});
         return {};
     }
-    template <class Request>
-    driver::initiate_request<engine_type, Request> ask() const {
+    template <class Request, class Map = driver::pass_through>
+    driver::initiate_request<engine_type, Request, Map> ask() const {
         return {engine_};
     }
     template <class Token>

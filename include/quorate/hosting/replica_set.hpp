@@ -299,19 +299,15 @@ private:
     }
 
     /// Starts the operation of the replica's node that `Request` describes.
-    template <class Request, class Handler, class... Arguments>
+    template <class Request, class Map = driver::pass_through, class Handler, class... Arguments>
     static void ask(replica& r, Handler handler, Arguments... all) {
-        driver::initiate_request<engine_type, Request>{{r.node->engine()}}(std::move(handler),
-                                                                           std::move(all)...);
+        driver::initiate_request<engine_type, Request, Map>{{r.node->engine()}}(std::move(handler),
+                                                                                std::move(all)...);
     }
     /// Like `node::async_wait`, whose operation would keep room for a status while it waits.
     void wait(group_id group, replica& r, condition until,
               void (replica_set::*step)(group_id, replica&, error_code)) {
-        auto handler = on_node(group, step);
-        using type = driver::handler_operation<decltype(handler), typename Policies::executor,
-                                               without_status, error_code, node_status>;
-        r.node->engine()->ask(
-            driver::requests::wait{until, type::make(std::move(handler), host_.executor, {})});
+        ask<driver::requests::wait, without_status>(r, on_node(group, step), until);
     }
     /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends
     /// with that replica.

@@ -27,23 +27,6 @@ struct lend_map {
     }
 };
 
-/// Opens the newest snapshot, which must be of the entry `from` or a later one.
-template <class Engine, class Source>
-struct initiate_lend : initiation<Engine> {
-    using initiation<Engine>::engine;
-
-    template <class Handler>
-    void operator()(Handler&& handler, log_index from) const {
-        using operation_type =
-            handler_operation<std::decay_t<Handler>, typename Engine::executor_type,
-                              lend_map<Source>, error_code, void*>;
-        requests::lend request{from};
-        request.id = connect_cancellation<&Engine::cancel_request>(handler, engine);
-        request.op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
-        engine->ask(std::move(request));
-    }
-};
-
 /// A backup, as an operation that is composed of three. The read comes first: behind it, this node
 /// has applied all that was acknowledged before. So a snapshot that begins then has it, whoever
 /// leads and whichever node this is (rule: backup-behind-a-read).
@@ -68,7 +51,8 @@ struct backup_steps {
     void operator()(Self& self, error_code ec, snapshot_report const& newest) {
         if (is_over(self, ec)) return self.complete(ec, Source{});
         auto const keep = engine;
-        initiate_lend<Engine, Source>{keep}(std::move(self), newest.at.index);
+        initiate_request<Engine, requests::lend, lend_map<Source>>{keep}(std::move(self),
+                                                                         newest.at.index);
     }
     template <class Self>
     void operator()(Self& self, error_code ec, Source source) {

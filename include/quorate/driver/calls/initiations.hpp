@@ -277,50 +277,19 @@ struct changes_map {
         return std::tuple{as_error_code(why), std::move(out)};
     }
 };
-template <class Engine, class Machine>
-struct initiate_changes : initiation<Engine> {
-    using initiation<Engine>::engine;
 
-    template <class Handler>
-    void operator()(Handler&& handler, log_position const& after,
-                    std::optional<duration> wait = {}) const {
-        using operation_type =
-            handler_operation<std::decay_t<Handler>, typename Engine::executor_type,
-                              changes_map<Machine>, error_code, applied_entries>;
-        requests::changes request{after};
-        request.confirm_after = wait;
-        request.id = connect_cancellation<&Engine::cancel_request>(handler, engine);
-        request.op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
-        engine->ask(std::move(request));
+/// Turns the status of a leader into its `office`.
+struct office_map {
+    static constexpr bool is_request = true;
+    auto operator()(auto const& in) const {
+        auto const& [why, s] = in;
+        return std::tuple{why, why ? office{} : office{s.term, {s.cluster, s.office_began}}};
     }
 };
 
-/// Waits until this node is in office, and says in which.
-template <class Engine>
-struct initiate_lead : initiation<Engine> {
-    using initiation<Engine>::engine;
-
-    struct office_map {
-        static constexpr bool is_request = true;
-        auto operator()(std::tuple<error_code, node_status> in) const {
-            auto const& [why, s] = in;
-            return std::tuple{why, why ? office{} : office{s.term, {s.cluster, s.office_began}}};
-        }
-    };
-    template <class Handler>
-    void operator()(Handler&& handler) const {
-        using operation_type =
-            handler_operation<std::decay_t<Handler>, typename Engine::executor_type, office_map,
-                              error_code, node_status>;
-        requests::wait request{until::in_office};
-        request.id = connect_cancellation<&Engine::cancel_request>(handler, engine);
-        request.op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
-        engine->ask(std::move(request));
-    }
-};
-
-/// Asks the engine for what `Request` is (requests.hpp); `args` are what it begins with.
-template <class Engine, class Request>
+/// Asks the engine for what `Request` is (requests.hpp); `args` are what it begins with. `Map`
+/// turns the engine's answer into the handler's arguments.
+template <class Engine, class Request, class Map = pass_through>
 struct initiate_request : initiation<Engine> {
     using initiation<Engine>::engine;
 
@@ -335,7 +304,9 @@ struct initiate_request : initiation<Engine> {
 private:
     template <class... Values, class Handler>
     void wait_with(operation_ptr<Values...>& op, Handler&& handler) const {
-        op = make_operation<Values...>(std::forward<Handler>(handler), engine->executor());
+        using operation_type = handler_operation<std::decay_t<Handler>,
+                                                 typename Engine::executor_type, Map, Values...>;
+        op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
     }
 };
 

@@ -112,9 +112,9 @@ struct lend {
 };
 struct changes {
     log_position after;
+    std::optional<duration> confirm_after{};
     changes_operation op{};
     std::uint64_t id = 0;
-    std::optional<duration> confirm_after{};
 };
 /// Until when no other node is in office than this one, in this term.
 struct sole_office {
