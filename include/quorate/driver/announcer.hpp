@@ -94,25 +94,10 @@ public:
         auto const began = raft.office_began();
         status_.office_began = began <= figures.applied ? began : log_index{};
     }
-    void tell(snapshot_status const& s) {
+    template <class Field>
+    void set(Field node_status::*field, Field value) {
         std::lock_guard const lock{guard_};
-        status_.snapshots = s;
-    }
-    void tell(disk_status const& now) {
-        std::lock_guard const lock{guard_};
-        status_.disk = now;
-    }
-    void tell(stalled_work now) {
-        std::lock_guard const lock{guard_};
-        status_.stalled = now;
-    }
-    void tell(std::string text) {
-        std::lock_guard const lock{guard_};
-        status_.text = std::move(text);
-    }
-    void tell(certificate_status const& own) {
-        std::lock_guard const lock{guard_};
-        status_.certificate = own;
+        status_.*field = std::move(value);
     }
     template <class Quorum>
     void show(membership::configuration<Quorum> const& c, log_index at) {
@@ -184,11 +169,11 @@ public:
 
     void report_failure(std::string text) {
         tell(events::failed{board_.now().id, text});
-        board_.tell(std::move(text));
+        board_.set(&node_status::text, std::move(text));
     }
     void notice(std::string text) {
         tell(events::notice{text});
-        board_.tell(std::move(text));
+        board_.set(&node_status::text, std::move(text));
     }
 
     /// When to tell of a start that takes long. Without an observer that hears it no timer is set.
@@ -203,7 +188,7 @@ public:
 
     void show_certificate(certificate_status const& own) {
         bool const is_news = own.warning != board_.now().certificate.warning;
-        board_.tell(own);
+        board_.set(&node_status::certificate, own);
         if (is_news) notice(own.warning.empty() ? "this node has a new certificate" : own.warning);
     }
     template <class Quorum>
@@ -262,7 +247,7 @@ private:
                             "look for a slow or blocked command or query"
                           : "the disk and the state machine are making progress again";
         tell(events::work_stalled{now});
-        board_.tell(now);
+        board_.set(&node_status::stalled, now);
         notice(text);
     }
 

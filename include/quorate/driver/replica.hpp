@@ -548,7 +548,7 @@ private:
             auto& watch = space_.watch;
             auto news = watch.end(space_.found, snapshots_.bytes_needed());
             if (!news.empty()) says_.notice(std::move(news));
-            says_.board().tell(watch.status());
+            says_.board().set(&node_status::disk, watch.status());
             network_.set_disk_level(watch.status().level);
             waiters_.set_disk_level(watch.status().level);
             bool const fits = says_.board().now().snapshots.bytes < watch.room();

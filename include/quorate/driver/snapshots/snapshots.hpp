@@ -119,7 +119,7 @@ public:
         snapshot_status rest;  // it does nothing with snapshots any more
         rest.newest = shown().newest;
         rest.bytes = shown().bytes;
-        says_.board().tell(rest);
+        says_.board().set(&node_status::snapshots, std::move(rest));
     }
     void drop() {
         callers_.drop();
@@ -342,7 +342,7 @@ private:
             for (auto const& p : sender_->queue().places())
                 now.sends.push_back(
                     {p.who.id, p.sent, p.what.digest.bytes, !sender_->queue().has_turn(p.who)});
-        if (now != shown()) says_.board().tell(now);
+        if (now != shown()) says_.board().set(&node_status::snapshots, std::move(now));
     }
     /// `what`: what was tried in vain.
     void tell_failure(char const* what, failure const& bad, duration pause) {
