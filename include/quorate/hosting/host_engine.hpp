@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -48,7 +49,7 @@ public:
 
     // ---- from any thread
 
-    /// Use `make`.
+    /// Use `host_engine::make`.
     running_host(executor_type const& executor, host_options<Policies> o,
                  replica_maker<Policies> maker)
         : options_{std::move(o)},
@@ -56,30 +57,34 @@ public:
           home_{executor},
           board_{options_.id},
           links_{links<Policies>::make(executor, home_.strand(), link_settings())} {}
-    static pointer make(executor_type const& executor, host_options<Policies> o,
-                        replica_maker<Policies> maker) {
-        auto made = std::make_shared<running_host>(executor, std::move(o), std::move(maker));
-        made->home_.park(driver::context_watch<pointer>{made});
-        return made;
-    }
 
-    executor_type const& executor() const { return home_.executor(); }
-    board_type const& board() const { return board_; }
-    typename links<Policies>::pointer const& over() const { return links_; }
-    host_options<Policies> const& options() const { return options_; }
     host_status summary() const {
         auto all = board_.summary();
         std::lock_guard const lock{log_guard_};
         if (log_) all.log = log_->figures();
         return all;
     }
-    /// Calls `f(running_host&)` on the strand, unless the execution context is gone. A host that
-    /// has stopped and was destroyed has no strand, so `f` is then called in place. At a stopped
-    /// host, `f` must therefore change nothing, and only complete its operation.
-    template <class F>
-    void post(F f) {
-        auto call = [self = this->shared_from_this(), f = std::move(f)]() mutable { f(*self); };
+    /// Calls `request` with this host and the arguments on the strand, unless the execution context
+    /// is gone. A host that has stopped and was destroyed has no strand, so `request` is then
+    /// called in place. At a stopped host, it must therefore change nothing, and only complete its
+    /// operation.
+    template <class Request, class... Arguments>
+    void post(Request request, Arguments... arguments) {
+        auto call = [self = this->shared_from_this(), request,
+                     ... all = std::move(arguments)]() mutable {
+            std::invoke(request, *self, std::move(all)...);
+        };
         if (!home_.try_post(call) && home_.has_context()) call();
+    }
+    /// The same for a function of `replica_set`, which takes `op` last. Unless the host runs, `op`
+    /// completes with not_running instead.
+    template <class Request, class... Arguments>
+    void post_to_replicas(Request request, operation op, Arguments... arguments) {
+        auto const if_running = [request](running_host& host, operation own, Arguments... all) {
+            if (host.state_ != run_state::running) return end_call(own, host.why_not());
+            std::invoke(request, *host.replicas_, std::move(all)..., std::move(own));
+        };
+        post(if_running, std::move(op), std::move(arguments)...);
     }
 
     // ---- what callers ask for
@@ -95,7 +100,7 @@ public:
         auto store = options_.store;
         store.directory = options_.directory;
         auto log = shared_log<Policies>::make(
-            executor(), home_.strand(),
+            home_.executor(), home_.strand(),
             {std::move(store), options_.disk, options_.clock, options_.observer,
              options_.log_slack_bytes, options_.group_log_bytes_max, options_.small_state_bytes_max,
              options_.snapshot_jobs_max, options_.node.core.election_timeout,
@@ -113,12 +118,6 @@ public:
             });
     }
 
-    /// Calls `f(replica_set&)` if the host runs. Otherwise completes `op` with not_running.
-    template <class F>
-    void with_replicas(operation& op, F f) {
-        if (state_ == run_state::running) f(*replicas_);
-        else end_call(op, why_not());
-    }
     void cancel_creation(group_id group, std::uint64_t id) {
         if (replicas_) replicas_->cancel_creation(group, id);
     }
@@ -160,6 +159,7 @@ public:
 
 private:
     friend driver::context_watch<pointer>;
+    friend host_engine<Policies>;
 
     typename links<Policies>::settings link_settings() const {
         auto const& core = options_.node.core;
@@ -211,7 +211,7 @@ private:
         notice(log_->note());
         board_.update([&](host_status& s) { s.address = links_->local_address(); });
         replicas_ = std::make_shared<replicas_type>(typename replicas_type::parts{
-            options_, executor(), links_, log_, board_, maker_, [this] { on_progress(); }});
+            options_, home_.executor(), links_, log_, board_, maker_, [this] { on_progress(); }});
         replicas_->open();
         on_progress();
     }
@@ -411,15 +411,18 @@ template <class Policies>
 QUORATE_OF_ENGINE auto host_engine<Policies>::make(executor_type const& executor,
                                                    host_options<Policies> options,
                                                    replica_maker<Policies> maker) -> pointer {
-    return running_host<Policies>::make(executor, std::move(options), std::move(maker));
+    auto made =
+        std::make_shared<running_host<Policies>>(executor, std::move(options), std::move(maker));
+    made->home_.park(driver::context_watch<decltype(made)>{made});
+    return made;
 }
 template <class Policies>
 QUORATE_OF_ENGINE auto host_engine<Policies>::executor() const -> executor_type const& {
-    return running_host_of(*this).executor();
+    return running_host_of(*this).home_.executor();
 }
 template <class Policies>
 QUORATE_OF_ENGINE host_options<Policies> const& host_engine<Policies>::options() const {
-    return running_host_of(*this).options();
+    return running_host_of(*this).options_;
 }
 template <class Policies>
 QUORATE_OF_ENGINE cluster_id host_engine<Policies>::cluster() const {
@@ -427,11 +430,11 @@ QUORATE_OF_ENGINE cluster_id host_engine<Policies>::cluster() const {
 }
 template <class Policies>
 QUORATE_OF_ENGINE auto host_engine<Policies>::board() const -> board_type const& {
-    return running_host_of(*this).board();
+    return running_host_of(*this).board_;
 }
 template <class Policies>
 QUORATE_OF_ENGINE boost::intrusive_ptr<links<Policies>> const& host_engine<Policies>::over() const {
-    return running_host_of(*this).over();
+    return running_host_of(*this).links_;
 }
 template <class Policies>
 QUORATE_OF_ENGINE host_status host_engine<Policies>::status() const {
@@ -445,78 +448,60 @@ QUORATE_OF_ENGINE host_status host_engine<Policies>::summary() const {
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::open(operation op) {
-    running_host_of(*this).post(
-        [op = std::move(op)](auto& host) mutable { host.open(std::move(op)); });
+    running_host_of(*this).post(&running_host<Policies>::open, std::move(op));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::create(group_id group,
                                                      std::vector<first_member> members, quorum q,
                                                      std::uint64_t id, operation op) {
-    running_host_of(*this).post([group, members = std::move(members), q = std::move(q), id,
-                                 op = std::move(op)](auto& host) mutable {
-        host.with_replicas(op, [&](auto& all) {
-            all.create(group, std::move(members), std::move(q), std::move(op), id);
-        });
-    });
+    running_host_of(*this).post_to_replicas(&replica_set<Policies>::create, std::move(op), group,
+                                            std::move(members), std::move(q), id);
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::check_creation(group_id group,
                                                              std::vector<first_member> members,
                                                              quorum q, operation op) {
-    running_host_of(*this).post([group, members = std::move(members), q = std::move(q),
-                                 op = std::move(op)](auto& host) mutable {
-        host.with_replicas(op, [&](auto& all) {
-            all.check_creation(group, std::move(members), std::move(q), std::move(op));
-        });
-    });
+    running_host_of(*this).post_to_replicas(&replica_set<Policies>::check_creation, std::move(op),
+                                            group, std::move(members), std::move(q));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::cancel_creation(group_id group, std::uint64_t id) {
-    running_host_of(*this).post([group, id](auto& host) { host.cancel_creation(group, id); });
+    running_host_of(*this).post(&running_host<Policies>::cancel_creation, group, id);
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::destroy(group_id group, quorum alone, operation op) {
-    running_host_of(*this).post(
-        [group, alone = std::move(alone), op = std::move(op)](auto& host) mutable {
-            host.with_replicas(
-                op, [&](auto& all) { all.destroy(group, std::move(alone), std::move(op)); });
-        });
+    running_host_of(*this).post_to_replicas(&replica_set<Policies>::destroy, std::move(op), group,
+                                            std::move(alone));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::drop(group_id group, operation op) {
-    running_host_of(*this).post([group, op = std::move(op)](auto& host) mutable {
-        host.with_replicas(op, [&](auto& all) { all.drop(group, std::move(op)); });
-    });
+    running_host_of(*this).post_to_replicas(&replica_set<Policies>::drop, std::move(op), group);
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::stop(operation op) {
-    running_host_of(*this).post(
-        [op = std::move(op)](auto& host) mutable { host.stop(std::move(op)); });
+    running_host_of(*this).post(&running_host<Policies>::stop, std::move(op));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::wait_stopped(std::uint64_t id, operation op) {
-    running_host_of(*this).post(
-        [id, op = std::move(op)](auto& host) mutable { host.wait_stopped(std::move(op), id); });
+    running_host_of(*this).post(&running_host<Policies>::wait_stopped, std::move(op), id);
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::cancel_wait(std::uint64_t id) {
-    running_host_of(*this).post([id](auto& host) { host.cancel_wait(id); });
+    running_host_of(*this).post(&running_host<Policies>::cancel_wait, id);
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::announce(std::string announced_addresses::*which,
                                                        std::string address) {
-    running_host_of(*this).post([which, address = std::move(address)](auto& host) mutable {
-        host.announce(which, std::move(address));
-    });
+    running_host_of(*this).post(&running_host<Policies>::announce, which, std::move(address));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::complete_on_strand(error_code result, operation op) {
-    running_host_of(*this).post(
-        [result, op = std::move(op)](auto&) mutable { driver::complete(op, result); });
+    running_host_of(*this).post([result](auto&, operation own) { driver::complete(own, result); },
+                                std::move(op));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::abandon() {
-    running_host_of(*this).post([](auto& host) { host.abandon(); });
+    running_host_of(*this).post(&running_host<Policies>::abandon);
 }
 
 #undef QUORATE_OF_ENGINE

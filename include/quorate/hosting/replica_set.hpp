@@ -85,10 +85,10 @@ public:
 
     // ---- what callers ask for
 
-    void create(group_id group, std::vector<first_member> members, quorum q, operation op,
-                std::uint64_t id) {
+    void create(group_id group, std::vector<first_member> members, quorum q, std::uint64_t id,
+                operation op) {
         auto plan = std::make_unique<plan_type>(std::move(members), std::move(q));
-        if (auto bad = check_creation(group, *plan)) return end_call(op, bad);
+        if (auto bad = refuse_creation(group, *plan)) return end_call(op, bad);
         if (std::ranges::all_of(plan->members, [](auto const& m) { return m.priority == 0; }))
             spread_leader(group, plan->members, plan->quorum);
         auto& r = replicas_[group];
@@ -100,7 +100,7 @@ public:
     }
     /// Completes with the error that `create` would give at once, and creates nothing.
     void check_creation(group_id group, std::vector<first_member> members, quorum q, operation op) {
-        end_call(op, check_creation(group, plan_type{std::move(members), std::move(q)}));
+        end_call(op, refuse_creation(group, plan_type{std::move(members), std::move(q)}));
     }
     void cancel_creation(group_id group, std::uint64_t id) {
         auto* const r = find(group);
@@ -321,7 +321,7 @@ private:
                           });
     }
 
-    failure check_creation(group_id group, plan_type const& plan) {
+    failure refuse_creation(group_id group, plan_type const& plan) {
         if (!is_usable(group))
             return {errc::option_invalid, "this group number is reserved; choose another one"};
         if (auto bad = plan.template check<typename Policies::terms>(host_.options.id)) return bad;
