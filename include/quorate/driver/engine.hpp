@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/match.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/calls/engine.hpp>
@@ -16,12 +17,12 @@
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/inbox.hpp>
-#include <quorate/driver/late_requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/replica.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
+#include <quorate/driver/waiters/status_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/node/check_contracts.hpp>
 #include <quorate/node/check_policies.hpp>
@@ -50,19 +51,9 @@ public:
     using pointer = boost::intrusive_ptr<running_engine>;
 
     running_engine(executor_type const&, node_options<Policies>, hosted_machine);
-    /// Learns from now on when the context is gone.
-    void watch_context() { link_.park(context_watch<pointer>{pointer{this}}); }
 
     // ---- from any thread (calls/engine.hpp)
 
-    node_status status() const { return replica_.status(); }
-    log_position seen() const { return replica_.seen(); }
-    auto disk() const { return options_.disk; }
-    group_id group() const {
-        if constexpr (requires { group_id{options_.transport.group}; })
-            return group_id{options_.transport.group};
-        else return {1};
-    }
     void submit(bytes_view command, pending_write write);
     void submit(pending_read read);
     void cancel(cancellation c);
@@ -72,6 +63,7 @@ private:
     using link_type = context_link<executor_type>;
     using strand_type = typename link_type::strand_type;
     using signal_type = sync_signal_for<typename Policies::log_store, strand_type>;
+    friend engine<Policies>;
     friend context_watch<pointer>;
     friend blocking_job<running_engine>;
     friend replica<Policies>;
@@ -198,8 +190,19 @@ void running_engine<Policies>::cancel(cancellation c) {
 template <class Policies>
 void running_engine<Policies>::ask(any_request<quorum> r) {
     posted_request posted{pointer{this}, std::move(r)};
-    if (!link_.try_post(posted) && link_.has_context())
-        complete_late_request(posted.request, status());
+    if (link_.try_post(posted) || !link_.has_context()) return;
+    // The node has stopped and was destroyed, so it has no strand any more. The outcome is the same
+    // as at any stopped node.
+    auto const last = replica_.status();
+    codecs::match(posted.request, [&last]<class Request>(Request& late) {
+        if constexpr (std::is_same_v<Request, requests::wait>) {
+            status_waiters waiting;
+            waiting.add(std::move(late));
+            waiting.look(last);
+        } else if constexpr (requires { late.op; }) {
+            complete_with_error(late.op, not_running(last.failure));
+        }
+    });
 }
 
 template <class Policies>
@@ -305,7 +308,7 @@ QUORATE_OF_ENGINE auto engine<Policies>::make(executor_type const& executor,
                                               hosted_machine machine) -> pointer {
     boost::intrusive_ptr const made{
         new running_engine<Policies>{executor, std::move(options), std::move(machine)}};
-    made->watch_context();
+    made->link_.park(context_watch<typename running_engine<Policies>::pointer>{made});
     return made;
 }
 template <class Policies>
@@ -314,20 +317,22 @@ QUORATE_OF_ENGINE void engine<Policies>::destroy(engine const* e) noexcept {
 }
 template <class Policies>
 QUORATE_OF_ENGINE node_status engine<Policies>::status() const {
-    return static_cast<running_engine<Policies> const*>(this)->status();
+    return static_cast<running_engine<Policies> const*>(this)->replica_.status();
 }
 template <class Policies>
 QUORATE_OF_ENGINE log_position engine<Policies>::seen() const {
-    return static_cast<running_engine<Policies> const*>(this)->seen();
+    return static_cast<running_engine<Policies> const*>(this)->replica_.seen();
 }
 template <class Policies>
 QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> engine<Policies>::disk()
     const {
-    return static_cast<running_engine<Policies> const*>(this)->disk();
+    return static_cast<running_engine<Policies> const*>(this)->options_.disk;
 }
 template <class Policies>
 QUORATE_OF_ENGINE group_id engine<Policies>::group() const {
-    return static_cast<running_engine<Policies> const*>(this)->group();
+    [[maybe_unused]] auto const& o = static_cast<running_engine<Policies> const*>(this)->options_;
+    if constexpr (requires { group_id{o.transport.group}; }) return group_id{o.transport.group};
+    else return {1};
 }
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::submit(bytes_view command, write_operation op,

@@ -74,7 +74,12 @@ void complete(operation_ptr<Args...>& o, Values&&... values) {
     assert(o);
     o.release()->complete(nullptr, std::forward<Values>(values)...);
 }
-/// Likewise, with others that are due at the same time.
+/// Likewise, with an error and default values.
+template <class... Values>
+void complete_with_error(operation_ptr<error_code, Values...>& o, error_code const& why) {
+    complete(o, why, Values{}...);
+}
+/// Like `complete`, with others that are due at the same time.
 template <class... Args, class... Values>
 void complete_with(due_handlers& others, operation_ptr<Args...>& o, Values&&... values) {
     assert(o);
