@@ -159,8 +159,7 @@ public:
         fail_batches_after(last, why);
         std::erase_if(positions_, [&](position& p) {
             if (!p.read.op || p.read.condition->seen.at <= last) return false;
-            --size_;
-            complete(p.read.op, why, nullptr);
+            fail(p.read, why);
             return true;
         });
     }
@@ -186,10 +185,7 @@ public:
                     std::move_iterator{waited.end()});
     }
     void expire() {
-        for (auto& read : queue_.expired()) {
-            complete(read.op, errc::no_leader, nullptr);
-            --size_;
-        }
+        for (auto& read : queue_.expired()) fail(read, errc::no_leader);
     }
     instant deadline() const {
         auto first = queue_.deadline();
@@ -200,13 +196,11 @@ public:
 
     bool cancel(std::uint64_t id) {
         if (auto read = queue_.take(id); read.op) {
-            complete(read.op, errc::cancelled, nullptr);
-            --size_;
+            fail(read, errc::cancelled);
             return true;
         }
         if (auto* const p = find_position(id)) {
-            --size_;
-            complete(p->read.op, errc::cancelled, nullptr);
+            fail(p->read, errc::cancelled);
             drop_cancelled();
             return true;
         }
@@ -227,20 +221,14 @@ public:
     }
     /// Fails the reads that wait for a leader.
     void fail_queued(error_code const& why) {
-        for (auto& read : queue_.take_all()) {
-            complete(read.op, why, nullptr);
-            --size_;
-        }
+        for (auto& read : queue_.take_all()) fail(read, why);
     }
     bool awaits_positions() const { return !positions_.empty(); }
     /// Fails the reads that wait for a position.
     void fail_positions(error_code const& why) {
         cancelled_ = 0;
-        for (position& p : std::exchange(positions_, {})) {
-            if (!p.read.op) continue;
-            complete(p.read.op, why, nullptr);
-            --size_;
-        }
+        for (position& p : std::exchange(positions_, {}))
+            if (p.read.op) fail(p.read, why);
     }
 
 private:
@@ -292,8 +280,8 @@ private:
             // Nobody could be asked: that is tried again.
             p.doubtful_at = is_there ? instant::max() : queue_.now() + doubt_after_;
             if (is_there || r.error != errc::ok) return false;
-            --size_;
-            return complete(p.read.op, errc::position_unknown, nullptr), true;
+            fail(p.read, errc::position_unknown);
+            return true;
         });
     }
 
@@ -305,6 +293,10 @@ private:
         instant asked{};
     };
 
+    void fail(pending_read& read, error_code const& why) {
+        complete(read.op, why, nullptr);
+        --size_;
+    }
     void fail(batch& b, error_code const& why) {
         size_ -= b.ops.size();
         for (auto& read : b.ops) {

@@ -50,7 +50,6 @@ public:
           sent_{history.last_forwarded},
           notes_{history.notes} {}
 
-    write_budget& budget() { return budget_; }
     /// Whether no write is pending.
     bool empty() const {
         return !has_proposals() && sent_.empty() && queue_.empty() && unplaced_.empty() &&
@@ -80,9 +79,9 @@ public:
         // First of all: whatever is decided now is decided once (rule: forward-decided-once; Z62).
         if (!notes_.note(origin)) return;
         if (auto const why = refusal(p.body, raft, bytes_max); why != errc::ok)
-            return answer(raft.self(), origin, why, {}, endpoint);
+            return answer(raft.self(), origin, why, endpoint);
         if (!budget_.take_for_follower(p.body.size()))
-            return answer(raft.self(), origin, errc::queue_full, {}, endpoint);
+            return answer(raft.self(), origin, errc::queue_full, endpoint);
         arrived_.push_back({origin, std::move(p.body)});
     }
 
@@ -90,7 +89,7 @@ public:
     std::span<bytes_view const> commands(gathered const& own) {
         commands_.clear();
         for (auto const& w : own.writes)
-            if (w.write) commands_.push_back(own.commands.view().subspan(w.offset, w.write.bytes));
+            if (w.write) commands_.push_back(command_of(own, w));
         for (auto const& f : arrived_) commands_.push_back(f.command.view());
         return commands_;
     }
@@ -134,7 +133,7 @@ public:
         for (auto& f : std::exchange(arrived_, {})) {
             if (rejects(f.command.view())) {
                 budget_.give_back(f.command.size());
-                answer(self, f.origin, why, {}, endpoint);
+                answer(self, f.origin, why, endpoint);
             } else {
                 arrived_.push_back(std::move(f));
             }
@@ -146,7 +145,7 @@ public:
     void refuse_arrivals(member_id self, errc why, Endpoint& endpoint) {
         for (auto& f : arrived_) {
             budget_.give_back(f.command.size());
-            answer(self, f.origin, why, {}, endpoint);
+            answer(self, f.origin, why, endpoint);
         }
         arrived_.clear();
     }
@@ -187,7 +186,7 @@ public:
         while (!taken_over_.empty()) {
             auto const p = taken_over_.take_first();
             budget_.give_back(p.bytes);
-            answer(self, p.origin, errc::outcome_unknown, {}, endpoint);
+            answer(self, p.origin, errc::outcome_unknown, endpoint);
         }
     }
 
@@ -393,10 +392,9 @@ private:
                 std::move(body)};
     }
     template <class Endpoint>
-    void answer(member_id self, forward_origin const& to, errc why, shared_bytes body,
-                Endpoint& endpoint) {
+    void answer(member_id self, forward_origin const& to, errc why, Endpoint& endpoint) {
         budget_.note_end(why);
-        endpoint.send(answer_to(self, to, why, std::move(body)));
+        endpoint.send(answer_to(self, to, why, {}));
     }
 
     machine_traits const& machine_;

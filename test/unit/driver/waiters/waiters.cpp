@@ -326,7 +326,7 @@ BOOST_AUTO_TEST_CASE(a_caller_that_needs_a_leader_wakes_the_node_if_the_transpor
     submit(1, false);
     BOOST_TEST(!d.ended[0]);
     BOOST_TEST((d.ended[1] == errc::queue_full));
-    BOOST_TEST(d.waiters.writes->budget().take_rejected() == 1U);
+    BOOST_TEST(d.waiters.budget().take_rejected() == 1U);
     BOOST_TEST(!pump.node.is_awake());
 
     d.endpoint.has_room = true;
@@ -349,7 +349,7 @@ BOOST_AUTO_TEST_CASE(a_transport_that_takes_no_writes_still_takes_reads) {
     auto handler = [&d](error_code const& why, driver::write_result) {
         d.ended[0] = static_cast<errc>(why.value());
     };
-    auto& budget = d.waiters.writes->budget();
+    auto& budget = d.waiters.budget();
     BOOST_REQUIRE(budget.take_for_caller(0));
     driver::gathered calls;
     calls.writes.push_back({{driver::make_operation<error_code, driver::write_result>(
