@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/applier.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
@@ -53,12 +54,13 @@ public:
     /// Whether no write is pending.
     bool empty() const {
         return !has_proposals() && sent_.empty() && queue_.empty() && unplaced_.empty() &&
-               arrived_.empty() && drain_.empty(queue_.now());
+               arrived_.empty() && (!drain_ || drain_->empty(queue_.now()));
     }
-    transfer_drain& drain() { return drain_; }
+    transfer_drain& drain() { return drain_.get_or_make(); }
     template <class Raft, class Endpoint>
     void advance_drain(Raft const& raft, Endpoint& endpoint) {
-        drain_.advance(has_proposals() || !sent_.empty(), raft, queue_.now(), endpoint);
+        if (drain_)
+            drain_->advance(has_proposals() || !sent_.empty(), raft, queue_.now(), endpoint);
     }
     void begin_batch(instant now) { queue_.begin_batch(now); }
 
@@ -207,7 +209,7 @@ public:
             }
             // The leader would answer the same. If a write waited here although its caller has not
             // asked for that, later writes could overtake it.
-            if (drain_.is_paused(queue_.now())) {
+            if (drain_ && drain_->is_paused(queue_.now())) {
                 refuse(own, w, errc::transfer_in_progress);
                 continue;
             }
@@ -272,14 +274,15 @@ public:
     /// The connection with the leader broke, or it does not lead any more.
     void lose_leader(error_code const& unknown = errc::outcome_unknown) {
         sent_.end_all(budget_, unknown);
-        drain_.resume();
+        if (drain_) drain_->resume();
     }
     void expire(instant now) {
         sent_.expire(now, budget_);
         for (auto& write : queue_.expired()) write.end(budget_, errc::no_leader);
     }
     instant deadline() const {
-        auto first = std::min({sent_.deadline(), queue_.deadline(), drain_.deadline()});
+        auto first = std::min(sent_.deadline(), queue_.deadline());
+        if (drain_) first = std::min(first, drain_->deadline());
         for (auto const& w : unplaced_)
             if (w.token == 0) first = std::min(first, w.ask_at);
         return first;
@@ -404,7 +407,7 @@ private:
     forwarded_writes sent_;
     leader_queue<kept_write> queue_;
     forward_notes& notes_;
-    transfer_drain drain_;
+    core::on_demand<transfer_drain> drain_;  ///< none until some leader drains a transfer
     std::vector<unplaced_write> unplaced_;
     std::vector<arrival> arrived_;      ///< forwarded to this leader, not appended yet
     due_handlers applied_;              ///< of the last turn, for callers here
