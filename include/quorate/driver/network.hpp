@@ -146,7 +146,8 @@ public:
     }
     /// From now on, replies to heartbeats tell the leader if this level is full.
     void set_disk_level(disk_level level) { disk_level_ = level; }
-    /// They also ask for a snapshot of at most this size, unless it is 0.
+    disk_level own_disk_level() const { return disk_level_; }
+    /// Those replies also ask for a snapshot of at most this size, unless it is 0.
     void set_snapshot_bytes_max(std::uint64_t bytes) { snapshot_bytes_max_ = bytes; }
     void flush() {
         if (endpoint_) endpoint_->flush();

@@ -160,7 +160,7 @@ public:
         });
     }
 
-    /// This node's certificate has expired, or was replaced (Z111).
+    /// This node has become unfit to lead, as with an expired certificate, or fit again (Z111).
     void decline_office(bool does) {
         if constexpr (rests)
             if (works() && does != raft_->state().declines) wake();

@@ -305,7 +305,11 @@ private:
     void on_letter(mail::answered& a) { admin_.on_answer(a.id, a.peer, a.why); }
     void on_letter(mail::aged& a) {
         says_.show_certificate(a.certificate);
-        if (pump_.raft()) pump_.decline_office(a.certificate.is_expired || stuck_.is_stuck());
+        if (pump_.raft()) decline_if_unfit();
+    }
+    /// A node whose certificate has expired, or whose log is stuck, should not lead.
+    void decline_if_unfit() {
+        pump_.decline_office(says_.board().now().certificate.is_expired || stuck_.is_stuck());
     }
 
     // ---- the steps of a batch
@@ -492,8 +496,7 @@ private:
         auto const progress =
             pump_.raft()->base().index.value + machine_.applied().value + snapshots_.bytes_saved();
         auto const patience = core::stall_timeouts * options_.core.election_timeout;
-        if (stuck_.update(is_at_limit, progress, pump_.now(), patience))
-            pump_.decline_office(stuck_.is_stuck() || says_.board().now().certificate.is_expired);
+        if (stuck_.update(is_at_limit, progress, pump_.now(), patience)) decline_if_unfit();
     }
     /// A full member asks for a snapshot that fits into `room`, and is smaller than its own
     /// (rule: full-members-take-smaller-snapshots). The size stays fixed during a transfer, which
@@ -550,7 +553,6 @@ private:
             if (!news.empty()) says_.notice(std::move(news));
             says_.board().set(&node_status::disk, watch.status());
             network_.set_disk_level(watch.status().level);
-            waiters_.set_disk_level(watch.status().level);
             bool const fits = says_.board().now().snapshots.bytes < watch.room();
             snapshots_.compact_early(fits ? watch.need() : compaction_need::trim);
         }

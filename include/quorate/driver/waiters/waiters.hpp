@@ -142,11 +142,9 @@ public:
             full_members_.on_reply(from.id, reply);
     }
     full_members const& full() const { return full_members_; }
-    /// Of this node's own disk.
-    void set_disk_level(disk_level level) { disk_level_ = level; }
     /// What is known of a member's disk, or of its host's.
     disk_level disk_level_of(node_id id) {
-        return std::max(id == options_.id ? disk_level_ : full_members_.level_of(id),
+        return std::max(id == options_.id ? network_.own_disk_level() : full_members_.level_of(id),
                         network_.disk_level_of(id));
     }
     /// Ends what has waited too long, and asks the leader for those whose question is due. True if
@@ -420,7 +418,6 @@ private:
     office office_;           ///< in which the operations were taken
     instant office_since_{};  ///< when it began
     full_members full_members_;
-    disk_level disk_level_ = disk_level::ample;
 };
 
 }  // namespace quorate::inline v1::driver
