@@ -23,7 +23,15 @@ namespace quorate::inline v1::hosting {
 
 /// One call to a node's transport receiver (transport.hpp), to be made later.
 struct group_event {
-    enum class kind : std::uint8_t { peer, lost, down, refused, answer, certificate };
+    enum class kind : std::uint8_t {
+        peer,
+        lost,
+        down,
+        refused,
+        answer,
+        certificate,
+        disk_recovered
+    };
 
     kind what = kind::peer;
     node_id id{};

@@ -97,7 +97,6 @@ public:
         void* receiver;
         void (*on_parcel)(void*, parcel&&, cluster_id);
         void (*on_event)(void*, group_event const&, certificate_status const&);
-        void (*on_disk_recovered)(void*);
         std::uint64_t serial;       ///< tells it from earlier ports of its group
         std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
         std::uint32_t pending_writes = 0;
@@ -200,7 +199,6 @@ public:
                   [](void* r, group_event const& e, certificate_status const& own) {
                       tell(*static_cast<Receiver*>(r), e, own);
                   },
-                  [](void* r) { report_recovery(*static_cast<Receiver*>(r)); },
                   ++ports_made_};
         auto& p = ports_.emplace(group.value, std::move(made)).first->second;
         // The node dials its peers right after this call, and the hellos should find that done.
@@ -508,12 +506,9 @@ private:
             case group_event::kind::refused: return r.on_refused(e.id, e.why);
             case group_event::kind::answer: return r.on_answer(e.id, e.peer, e.why);
             case group_event::kind::certificate: return r.on_certificate(own);
+            case group_event::kind::disk_recovered:
+                if constexpr (requires { r.on_disk_recovered(); }) r.on_disk_recovered();
         }
-    }
-
-    template <class Receiver>
-    static void report_recovery([[maybe_unused]] Receiver& r) {
-        if constexpr (requires { r.on_disk_recovered(); }) r.on_disk_recovered();
     }
 
     // ---- the sweep
@@ -571,7 +566,8 @@ private:
         for (group_id const group : groups_where([](port const& p) { return p.knows_slow_disk; })) {
             find(group)->knows_slow_disk = false;
             pace([this, group] {
-                if (auto const* const p = find(group)) p->on_disk_recovered(p->receiver);
+                if (auto const* const p = find(group))
+                    p->on_event(p->receiver, {group_event::kind::disk_recovered}, certificate_);
             });
         }
     }
