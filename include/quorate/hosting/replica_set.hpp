@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <boost/asio/bind_executor.hpp>
-#include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -14,6 +13,7 @@
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
@@ -463,13 +463,7 @@ private:
     /// Calls `f`, which runs code of the program. An exception fails only this replica.
     template <class F>
     static failure call_program(F f) {
-        BOOST_TRY { f(); }
-        BOOST_CATCH(...) {
-            return {errc::machine_failed,
-                    codecs::concat({"could not create the replica: ", driver::what_was_thrown()})};
-        }
-        BOOST_CATCH_END
-        return {};
+        return driver::call_machine([] { return "was being created"; }, f);
     }
     failure make_machine(group_id group, prepared_machine& machine) const {
         auto bad = call_program([&] { machine = host_.maker.prepare(group); });
