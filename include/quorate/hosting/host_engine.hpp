@@ -195,7 +195,8 @@ private:
             s.state = state;
             s.failure = failure_;
         });
-        events::notify(options_.observer, events::state_changed{state, failure_, options_.id});
+        events::notify(options_.observer,
+                       events::state_changed{state, failure_, options_.id, true});
     }
     void notice(std::string const& text) {
         if (!text.empty()) events::notify(options_.observer, events::notice{text});
@@ -300,7 +301,7 @@ private:
     void report_down(node_id id, link const& l) {
         auto const text = codecs::concat({"waiting for a connection to host ", id.value, " at ",
                                           l.dialled_at, l.why ? ": " : "", l.why.text});
-        events::notify(options_.observer, events::waiting{options_.id, text});
+        events::notify(options_.observer, events::waiting{options_.id, text, true});
         notice(text);
     }
 
@@ -325,7 +326,7 @@ private:
         failure_ = std::move(why);
         auto const text = "this host was stopped by an error: " + failure_.text;
         if (state_ == run_state::starting) notice(text);  // the caller of async_open gets the error
-        else events::notify(options_.observer, events::failed{options_.id, text});
+        else events::notify(options_.observer, events::failed{options_.id, text, true});
         close();
     }
     /// The links close first. Otherwise each node would wake its group by saying that it stops.
