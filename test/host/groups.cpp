@@ -274,7 +274,7 @@ BOOST_AUTO_TEST_CASE(a_group_that_cannot_start_keeps_its_data_and_stops_no_other
     static error_log log;  // it must outlive the hosts
     configure = [](auto& o) { o.observer = observers::hints::writing_to(log); };
     BOOST_REQUIRE(!open(1));
-    BOOST_TEST(log.errors.find("node 1: group 2: the replica cannot start: ") != std::string::npos);
+    BOOST_TEST(log.errors.find("host 1: group 2: the replica cannot start: ") != std::string::npos);
     auto const status = at(1).status();
     BOOST_TEST_REQUIRE(status.stopped == 2U);
     BOOST_TEST(status.troubles.at(1).text.find("no such table") != std::string::npos);
@@ -294,7 +294,7 @@ BOOST_AUTO_TEST_CASE(the_default_observer_logs_a_replica_that_stops) {
     BOOST_TEST(!!completed(
         [&](auto h) { at(1).find({7})->async_propose(numbers::poison, std::move(h)); }));
     BOOST_REQUIRE(!stop(1));
-    BOOST_TEST((log.errors.starts_with("node 1: group 7: ") &&
+    BOOST_TEST((log.errors.starts_with("host 1: group 7: ") &&
                 log.errors.find("poisoned") != std::string::npos),
                log.errors);
     BOOST_TEST(std::ranges::count(log.errors, '\n') == 1);

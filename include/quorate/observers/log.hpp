@@ -40,7 +40,10 @@ public:
     log(Write write, node_id id, repeated_lines& repeated)
         : write_{std::move(write)}, id_{id}, shared_{&repeated} {}
 
-    void on(events::state_changed const& e) { id_ = e.id; }
+    void on(events::state_changed const& e) {
+        id_ = e.id;
+        is_host_ = e.is_host;
+    }
     void on(events::opening const& e) {
         write(codecs::concat(
             {"is starting: ", e.opened_bytes, " of ", e.opening_bytes, " bytes read"}));
@@ -94,7 +97,7 @@ private:
             std::chrono::duration_cast<std::chrono::milliseconds>(d).count());
     }
     void write(std::string_view text, [[maybe_unused]] severity level = severity::info) {
-        auto const line = codecs::concat({"node ", id_.value, ": ", text});
+        auto const line = codecs::concat({is_host_ ? "host " : "node ", id_.value, ": ", text});
         if constexpr (std::is_invocable_v<Write&, std::string_view, severity>)
             write_(std::string_view{line}, level);
         else write_(std::string_view{line});
@@ -106,6 +109,7 @@ private:
 
     Write write_{};
     node_id id_;  ///< none until the node is started
+    bool is_host_ = false;
     repeated_lines notices_;
     repeated_lines* shared_ = nullptr;
     std::string previous_;     ///< the last notice that was no refusal
