@@ -89,7 +89,9 @@ private:
         }
         if (!files.authorities.empty()) return detail::read_authorities(files.authorities, context);
         if (SSL_CTX_set_default_verify_paths(&context) == 1) return {};
-        return {errc::certificate_invalid, "TLS: " + transports::openssl_error()};
+        return {errc::certificate_invalid,
+                "TLS: cannot load the system's certificate authorities: " +
+                    transports::openssl_error()};
     }
 };
 

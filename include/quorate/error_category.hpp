@@ -27,7 +27,8 @@ inline char const* to_string(errc e) {
         case errc::command_too_large: return "the command is too large; send a smaller one";
         case errc::command_not_decodable:
             return "the state machine cannot decode the command; check its type and values";
-        case errc::command_refused: return "the state machine rejected the command as invalid";
+        case errc::command_refused:
+            return "the state machine rejected the command as invalid; check its values";
         case errc::not_running: return "the node is not running; start it, or use another node";
         case errc::cancelled: return "the operation was cancelled";
         case errc::leadership_lost: return "the leader changed during the operation; try again";
@@ -65,7 +66,8 @@ inline char const* to_string(errc e) {
         case errc::frame_too_large:
             return "received an oversized frame; is another program using this port?";
         case errc::wrong_cluster:
-            return "the peer, or the position given for a read, belongs to another cluster";
+            return "the peer, or the position given for a read, belongs to another cluster; check "
+                   "the address, or read without a position";
         case errc::wrong_identity: return "the peer is not the expected node; check its address";
         case errc::wrong_policies:
             return "the peer or the stored data has different command or result types, or a "
@@ -77,21 +79,24 @@ inline char const* to_string(errc e) {
         case errc::wrong_group: return "the group has no replica at this host; check its ID";
         case errc::option_invalid: return "an option has an invalid value";
         case errc::configuration_invalid: return "the members or the quorum system are invalid";
-        case errc::machine_failed: return "the state machine threw an exception";
+        case errc::machine_failed:
+            return "the state machine threw an exception; see the node's log";
         case errc::no_configuration:
             return "this node does not know the cluster's members yet; try again in a moment";
-        case errc::certificate_invalid: return "a TLS certificate or its key cannot be used";
+        case errc::certificate_invalid:
+            return "a TLS certificate or its key cannot be used; check their files";
         case errc::level_too_low:
-            return "this command is not enabled yet; upgrade all servers, then raise the level";
+            return "this command is not enabled yet; upgrade all servers, then raise the level "
+                   "(quoratectl upgrade)";
         case errc::log_cut:
             return "the log lacks that position; read the current state, and continue from there";
         case errc::no_lease:
             return "no leader lease: none is configured, or commits take longer than the lease";
         case errc::request_invalid: return "the request is malformed";
-        case errc::request_too_large: return "the request exceeds a size limit";
+        case errc::request_too_large: return "the request exceeds a size limit; send less";
         case errc::not_authenticated: return "the request has no valid token or certificate";
         case errc::access_denied: return "the caller does not have permission to make this request";
-        case errc::timed_out: return "the request timed out";
+        case errc::timed_out: return "the request timed out; check the servers and the network";
         case errc::host_full:
             return "a host of this group is full: move or destroy groups, free disk space, or "
                    "raise the host's limits";

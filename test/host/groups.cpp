@@ -169,7 +169,8 @@ BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {
     host_status status;
     BOOST_REQUIRE(eventually([&] { return (status = at(3).status()).orphans == 1; }));
     BOOST_TEST(status.troubles.at(0).group.value == 7U);
-    BOOST_TEST(status.troubles.at(0).text.find("drop this replica only if") != std::string::npos);
+    BOOST_TEST(status.troubles.at(0).text.find("drop this replica (quoratectl drop) only if") !=
+               std::string::npos);
     BOOST_TEST(!completed([&](auto h) { at(3).async_drop({7}, std::move(h)); }));
     BOOST_TEST(completed([&](auto h) { at(3).async_drop({7}, std::move(h)); }) ==
                error_code{errc::wrong_group});

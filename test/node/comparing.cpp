@@ -242,7 +242,8 @@ BOOST_AUTO_TEST_CASE(a_rehearsal_shows_the_first_command_that_is_taken_otherwise
     auto const result = quorate::rehearse<wrong_result>(o, 10).first;
     auto const at = before.results[49].at;  // 99, 98, ... 50
     BOOST_TEST(difference(before, result) ==
-               "the command at index " + std::to_string(at.value) + " has a different result");
+               "the command at index " + std::to_string(at.value) +
+                   " has a different result in the new program; see doc/upgrading.md");
     auto const state = quorate::rehearse<wrong_state>(o, 10).first;
     auto const behind = (at.value + 9) / 10 * 10;
     BOOST_TEST(difference(before, state)

@@ -157,8 +157,9 @@ BOOST_AUTO_TEST_CASE(a_rehearsal_takes_a_factory) {
     };
     auto const by_default = quorate::rehearse<plain>(o, 10).first;
     BOOST_TEST(difference(by_default, at_rate(1)) == "");
-    BOOST_TEST(difference(by_default, at_rate(100)) ==
-               "the command at index 3 has a different result");
+    BOOST_TEST(
+        difference(by_default, at_rate(100)) ==
+        "the command at index 3 has a different result in the new program; see doc/upgrading.md");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -62,7 +62,8 @@ BOOST_AUTO_TEST_CASE(a_server_gets_back_from_the_others_what_its_disk_has_lost) 
     };
     BOOST_REQUIRE_MESSAGE(eventually(said("has recovered the log entries")), nodes.logs());
     BOOST_TEST(
-        said("damaged on disk after it was synced, as a later segment shows; this node will fetch "
+        said("damaged on disk after it was synced, as a later segment shows (see doc/repair.md); "
+             "this node will fetch "
              "the lost entries from the other members")());
     auto client = nodes.connect(2);
     for (auto const* key : {"k0", "k49", "k99"})

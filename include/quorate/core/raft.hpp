@@ -594,12 +594,12 @@ private:
                 on_append(s_, m, body, entries, out);
             else if constexpr (requires { on(s_, m, body, out); }) on(s_, m, body, out);
             else
-                static_assert(
-                    std::is_same_v<Body, messages::forward> ||
-                        std::is_same_v<Body, messages::forward_reply> ||
-                        std::is_same_v<Body, messages::chunk_request> ||
-                        std::is_same_v<Body, messages::chunk_reply>,
-                    "every message is handled here, but for the four that the node handles");
+                static_assert(std::is_same_v<Body, messages::forward> ||
+                                  std::is_same_v<Body, messages::forward_reply> ||
+                                  std::is_same_v<Body, messages::chunk_request> ||
+                                  std::is_same_v<Body, messages::chunk_reply>,
+                              "a message type was added to quorate: handle it here, or list it "
+                              "above if the driver does");
         });
     }
 

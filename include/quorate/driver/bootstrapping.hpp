@@ -143,7 +143,7 @@ inline start_decision decide_start(start_call call, recovered_log const& log) {
                                  "; waiting for all its members to answer"})}};
     if (call == start_call::join)
         return {event::opened_to_join,
-                {start_kind::joined, codecs::concat({"store ", to_text(id.store),
+                {start_kind::joined, codecs::concat({"this node's empty store ", to_text(id.store),
                                                      " is waiting to be added to a cluster"})}};
     std::string text = "opened: this node is waiting to be added to a cluster";
     if (was_cut_off) text += "; it was stopped during a bootstrap: bootstrap it again";

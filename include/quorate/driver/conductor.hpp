@@ -401,7 +401,9 @@ private:
         auto const missing = life_.at() < stage::running
                                  ? identity_.bootstrapping().missing(options_.id)
                                  : network_.silent_members(*pump_.raft());
-        if (missing.empty()) return "is waiting for the other members, which are all reachable";
+        if (missing.empty())
+            return "is waiting for the other members, which are all reachable; if this lasts, "
+                   "check their logs";
         return codecs::concat(
             {begins ? "is bootstrapping" : "has no leader",
              ", and is waiting for these members to answer: ", missing.text(),

@@ -92,9 +92,10 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     for (auto const& stored : log.configurations) {
         auto c = membership::decode_configuration<Quorum>(stored.payload.view(), Terms::name);
         if (!c)
-            return refuse(
-                "the configuration at log index " + std::to_string(stored.at.index.value) +
-                " uses a quorum system or term policy that this program does not support");
+            return refuse("the configuration at log index " +
+                          std::to_string(stored.at.index.value) +
+                          " uses a quorum system or term policy that this program does not "
+                          "support; use the program that wrote the log");
         found.push_back({stored.at, std::move(*c)});
     }
     core::log_view<Quorum> const history{{log.base, log.last, log.terms}, std::move(found)};
@@ -120,7 +121,8 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     auto const own_term = Terms::next(log.ballot.term, own->number);
     // It writes in this term, and campaigns in the one after it.
     if (term_max < Terms::next(own_term, own->number))
-        return refuse("the term cannot exceed " + std::to_string(log.ballot.term.value));
+        return refuse("the term cannot exceed " + std::to_string(log.ballot.term.value) +
+                      ", so this node could not be elected; recover from another member");
 
     // The cluster gets a new UUID from who writes this.
     s.next = {{alone, {{self, own->address, own->number, {}}}},

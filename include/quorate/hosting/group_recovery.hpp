@@ -59,7 +59,7 @@ template <class Policies>
                     {errc::configuration_invalid,
                      codecs::concat({"group ", group.value,
                                      ": it uses a quorum system or term policy that this program "
-                                     "does not support"})}};
+                                     "does not support; use the program that runs this host"})}};
         if (!hosting::has_quorum_without(*newest, lost)) found.push_back(group);
     }
     return {std::move(found), failure{}};
@@ -77,7 +77,8 @@ template <class Policies>
     std::map<group_id, lost_quorum_report> all;
     auto const recover = [&](group_id group) -> failure {
         auto const image = log.images().find(group);
-        if (!image) return {errc::wrong_group, "this host has no replica of the group"};
+        if (!image)
+            return {errc::wrong_group, "this host has no replica of the group; check its number"};
         auto [survivor, refused] = driver::plan_survival<terms>(log.contents_of(*image), alone);
         auto store = log.store_of(group);
         if (!refused && writes) {

@@ -299,8 +299,9 @@ private:
         board_.update([&](host_status& s) { s.links.swap(all); });
     }
     void report_down(node_id id, link const& l) {
-        auto const text = codecs::concat({"waiting for a connection to host ", id.value, " at ",
-                                          l.dialled_at, l.why ? ": " : "", l.why.text});
+        auto const text =
+            codecs::concat({"waiting for a connection to host ", id.value, " at ", l.dialled_at,
+                            l.why ? ": " : "; check that it is running", l.why.text});
         events::notify(options_.observer, events::waiting{options_.id, text, true});
         notice(text);
     }

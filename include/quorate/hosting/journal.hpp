@@ -22,10 +22,21 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
+#include <string>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::hosting {
+
+/// Adds the directory and a remedy to a failure of `journal::open`.
+inline failure with_advice(failure f, std::string const& directory) {
+    if (f) f.text = directory + ": " + f.text;
+    if (f.code == errc::store_foreign) f.text += "; check the host's id, name and directory";
+    if (f.code == errc::store_version) f.text += "; run a newer program";
+    if (f.code == errc::store_corrupt)
+        f.text += "; replace this host with one that has a new id and an empty directory";
+    return f;
+}
 
 /// The logs of many groups as the entries of one log store. It does no I/O of its own.
 ///
@@ -201,7 +212,7 @@ private:
             if (bad) return;
             if (e.header.kind == entry_kind::command) bad = found.take(e.payload, here());
             else if (next_ != log_index{1}) bad = {errc::store_corrupt, "it holds no records"};
-            if (bad) bad.text = codecs::concat({"entry ", next_.value, ": ", bad.text});
+            if (bad) bad.text = codecs::concat({"log entry ", next_.value, ": ", bad.text});
             pass_entry(e.payload.size());
         };
         for (entry_runs runs; !bad && next_ <= log.last; runs.clear()) {

@@ -156,7 +156,9 @@ public:
         for (auto& [id, l] : links_) {
             if (!l.is_dialled || now_ <= l.heard + silence_max_) continue;
             go_down(id, l);
-            l.why = {errc::node_not_found, "it is connected, but has stopped responding"};
+            l.why = {errc::node_not_found,
+                     "it has stopped responding, so the connection was closed; check that host and "
+                     "the network"};
             l.must_close = true;
         }
     }

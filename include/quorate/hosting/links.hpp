@@ -353,8 +353,8 @@ private:
             return {errc::option_invalid,
                     codecs::concat({"group ", group.value, " is reserved; choose another number"})};
         if (!ports_.contains(group.value)) return {};
-        return {errc::address_in_use,
-                codecs::concat({"the host already runs a node of group ", group.value})};
+        return {errc::address_in_use, codecs::concat({"the host already runs a node of group ",
+                                                      group.value, "; choose another number"})};
     }
     port* find(group_id group) {
         auto const at = ports_.find(group.value);

@@ -117,11 +117,10 @@ public:
     void destroy(group_id group, quorum alone, operation op) {
         auto* const r = find(group);
         if (!r) return end_call(op, missing());
-        if (r->at != stage::running)
-            return end_call(op,
-                            {errc::not_running, "the group's replica on this host is not running"});
+        if (r->at != stage::running) return end_call(op, not_running());
         if (r->destruction && r->destruction->op)
-            return end_call(op, {errc::change_in_progress, "the group is already being destroyed"});
+            return end_call(
+                op, {errc::change_in_progress, "the group is already being destroyed; wait"});
         auto const status = r->node->status();
         if (auto bad = check_leads(status)) return end_call(op, bad);
         if (!r->destruction) r->destruction = std::make_unique<destruction>();
@@ -276,7 +275,11 @@ private:
         return at == replicas_.end() ? nullptr : &at->second;
     }
     static failure missing() {
-        return {errc::wrong_group, "this host has no replica of the group"};
+        return {errc::wrong_group, "this host has no replica of the group; check its number"};
+    }
+    static failure not_running() {
+        return {errc::not_running,
+                "the group's replica on this host is not running; the host's status shows why"};
     }
     static void end_creations(replica& r, failure const& why) {
         for (auto& c : std::exchange(r.creators, {})) end_call(c.second, why);
@@ -468,7 +471,8 @@ private:
     failure make_machine(group_id group, prepared_machine& machine) const {
         auto bad = call_program([&] { machine = host_.maker.prepare(group); });
         if (bad || machine) return bad;
-        return {errc::wrong_group, "the program on this host declined to run the group"};
+        return {errc::wrong_group,
+                "the program on this host declined to run the group; check its number"};
     }
     /// A node reports only the failures that follow its start.
     void report_failed_start(group_id group, failure const& why) {
@@ -624,8 +628,9 @@ private:
         auto const fate = fate_of(last, r.intent);
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
-        end_destruction(
-            r, {errc::outcome_unknown, "the replica stopped while its group was being destroyed"});
+        end_destruction(r, {errc::outcome_unknown,
+                            "the replica stopped while its group was being destroyed; repeat the "
+                            "request if the group still exists"});
         if (fate == replica_fate::restart && !is_closing_) {
             restart(group, r, last);
         } else {
@@ -661,7 +666,8 @@ private:
     void drop_now(group_id group, replica& r) {
         r.at = stage::dropping;
         r.intent.must_drop = true;
-        end_creations(r, {errc::not_running, "the group was dropped from this host"});
+        end_creations(r, {errc::not_running,
+                          "the group was dropped from this host before its creation finished"});
         note_started(r);
         if (host_.log->has(group)) host_.log->drop(group);
         host_.over->forget(group);
@@ -683,8 +689,7 @@ private:
 
     static failure check_leads(node_status const& s) {
         if (s.is_leader()) return {};
-        if (s.state != run_state::running)
-            return {errc::not_running, "the group's replica on this host is not running"};
+        if (s.state != run_state::running) return not_running();
         if (!s.leader) return {errc::no_leader, "the group has no known leader; try again soon"};
         return {errc::not_leader,
                 codecs::concat({"destroy the group at its leader, host ", s.leader.value})};

@@ -302,7 +302,8 @@ private:
     }
     failure outcome(log_index entry) const {
         if (failed_ || entry <= waiters_.durable()) return failed_;
-        return {errc::store_io, "a group's log was synced without calling when_durable first"};
+        return {errc::store_io,
+                "a group used the shared log too early; please report this bug in quorate"};
     }
 
     // ---- rounds
@@ -328,7 +329,9 @@ private:
     void use_disk(instant now) {
         if (is_stopping_ && disk_.is_short() && !failed_) {
             on_failure_ = {};
-            fail({errc::not_running, "the host was stopped while it lacked descriptors or memory"});
+            fail({errc::not_running,
+                  "the host was stopped while it lacked descriptors or memory; check its limits "
+                  "before you restart it"});
             schedule();
         }
         bool const has_work = is_open_ && !failed_ &&
@@ -412,15 +415,7 @@ private:
         auto f = journal_.open(disk_.store(), log, id_, name_, progress_);
         if (!f && directories_.drop_leftovers(journal_.images()) && !log.last)
             f = {errc::store_corrupt, "there are snapshots of groups, but their log is missing"};
-        if (f) f.text = codecs::concat({settings_.store.directory, ": ", f.text, advice(f)});
-        return f;
-    }
-    static char const* advice(failure const& f) {
-        if (f.code == errc::store_foreign) return "; check the host's id, name and directory";
-        if (f.code == errc::store_version) return "; run a newer program";
-        if (f.code == errc::store_corrupt)
-            return "; replace this host with one that has a new id and an empty directory";
-        return "";
+        return with_advice(std::move(f), settings_.store.directory);
     }
     void end_job(lane which) {
         link_.unhold();

@@ -146,12 +146,14 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
     if (!r.node) return;
     auto const& s = *r.node;
     if (run_state::running < s.state)
-        return add(trouble::stopped,
-                   [&] { return s.failure ? s.failure.text : "the replica was stopped"; });
+        return add(trouble::stopped, [&] {
+            return s.failure ? s.failure.text : "the replica was stopped; restart its host";
+        });
     if (s.stalled.disk || s.stalled.machine)
         return add(trouble::stalled, [&]() -> std::string {
             return s.stalled.disk ? "the disk is not responding; check the disk"
-                                  : "the state machine is stuck in a command or query";
+                                  : "the state machine is stuck in a command or query; restart the "
+                                    "host if this lasts";
         });
     node_id lacking;
     node_id unreachable;
@@ -180,23 +182,23 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         return add(trouble::degraded, [&] {
             return lacks(
                 "check whether the replica has stopped there; if that host lost its disk, move the "
-                "replica to a host with a new id");
+                "replica to a host with a new id (quoratectl replace)");
         });
     }
     if (lacking && !unreachable)
         return add(trouble::orphan, [&] {
             return lacks(
-                "drop this replica only if the group was destroyed or has moved, because that host "
-                "may instead have lost its disk");
+                "drop this replica (quoratectl drop) only if the group was destroyed or has moved, "
+                "because that host may instead have lost its disk");
         });
     add(trouble::leaderless, [&]() -> std::string {
         if (s.state != run_state::running)
             return "the group's creation or move is not finished; check the links between the "
-                   "hosts, then repeat the request or drop this replica";
+                   "hosts, then repeat the request or drop this replica (quoratectl drop)";
         if (s.members.empty())
             return "this replica has received no log entry; check the links between the hosts, or "
-                   "drop it with force if it is not a member";
-        if (!unreachable) return "the group has no known leader";
+                   "drop it with force (quoratectl drop) if it is not a member";
+        if (!unreachable) return "the group has no known leader; if this lasts, check its hosts";
         auto text = codecs::concat(
             {"the group has no known leader, and host ", unreachable.value, " is unreachable"});
         if (old_address) text += "; if hosts have moved, give each the new addresses of the others";

@@ -58,9 +58,9 @@ public:
         is_open_ = true;
         store_id_ = log.identity.store;
         work_progress unseen;
-        auto f = journal_.open(store_, log, options_.id, cluster_of_name(options_.name), unseen);
-        if (f) f.text = options_.directory + ": " + f.text;
-        return f;
+        return with_advice(
+            journal_.open(store_, log, options_.id, cluster_of_name(options_.name), unseen),
+            options_.directory);
     }
 
     incarnation store() const { return store_id_; }

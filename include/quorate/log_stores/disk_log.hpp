@@ -265,8 +265,9 @@ failure disk_log<Files>::repeat(stream_position from, stream_position to) {
         auto const bytes = stream_.at(p, static_cast<std::size_t>(want));
         if (stream_.error()) return stream_.error();
         if (bytes.empty())
-            return damage_at(stream_, p, next(image_.state.last.index),
-                             "another program shortened the file while it was being read");
+            return damage_at(
+                stream_, p, next(image_.state.last.index),
+                "another program shortened the file while it was being read; stop that program");
         if (auto f = writer_.write({&bytes, 1}, bytes.size())) return f;
         p = p + bytes.size();
     }

@@ -278,8 +278,9 @@ private:
         if (auto f = check(at->status(), "read")) return f;
         auto run = check_run(i, count, shared_bytes::copy_of(all.view()));
         if (!run || (count == 0 && i <= durable_.last))
-            return refused(errc::store_corrupt, {"missing or damaged entries between log index ",
-                                                 i.value, " and ", i.value + count});
+            return refused(errc::store_corrupt,
+                           {"missing or damaged entries between log index ", i.value, " and ",
+                            i.value + count, "; replace this member"});
         if (count != 0) out.push_back(*std::move(run));
         return {};
     }

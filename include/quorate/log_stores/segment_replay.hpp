@@ -21,8 +21,8 @@ namespace quorate::inline v1::log_stores {
 template <class Files>
 failure damage_at(stream_reader<Files> const& stream, stream_position p, log_index index,
                   std::string const& why) {
-    return {errc::store_corrupt,
-            codecs::concat({stream.describe(p), " (log index ", index.value, "): ", why})};
+    return {errc::store_corrupt, codecs::concat({stream.describe(p), " (log index ", index.value,
+                                                 "): ", why, " (see doc/repair.md)"})};
 }
 
 /// Reads the segments of a store from the oldest to the newest, and refuses damage by the name of
@@ -90,8 +90,8 @@ failure segment_replay<Files>::check_header(std::size_t k, node_id node,
     auto const path = stream_.path_of(k);
     auto const bad = [&](std::string const& why) {
         auto const index = std::to_string(image_.state.last.index.value + 1);
-        return failure{errc::store_corrupt,
-                       codecs::concat({path, ": offset 0 (log index ", index, "): ", why})};
+        return failure{errc::store_corrupt, codecs::concat({path, ": offset 0 (log index ", index,
+                                                            "): ", why, " (see doc/repair.md)"})};
     };
     if (verdict == segment_verdict::damaged) return bad("the segment header is damaged");
     if (verdict == segment_verdict::unknown_version)

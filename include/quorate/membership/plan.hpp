@@ -119,12 +119,18 @@ template <term_policy Terms, class Quorum>
     if (auto bad = check_members<Terms>("membership change", places, next.quorum)) return bad;
 
     auto to = arrive(now, next);
-    if (!to) return refused("cannot add a member: all member numbers are used up");
+    if (!to)
+        return refused(
+            "cannot add a member: all member numbers are used up; copy the data to a new cluster");
     if (era.level != 0 && !levels::covers(era.level, now.era.level))
-        return refused("cannot lower the level: the log may contain commands that need it");
+        return refused(
+            "cannot lower the level: the log may contain commands that need it; keep the current "
+            "level");
     bool const rises = !levels::covers(now.era.level, era.level);
     if (rises && !now.era.cluster && !era.cluster)
-        return refused("cannot raise the level, because the cluster has no UUID yet");
+        return refused(
+            "cannot raise the level, because the cluster has no UUID yet; try again after its "
+            "bootstrap");
     if (rises) to->era = {now.era.cluster ? now.era.cluster : era.cluster, era.level};
     if (to->current == now.current && to->era == now.era) return plan<Quorum>{};
 

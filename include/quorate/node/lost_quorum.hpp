@@ -54,7 +54,10 @@ template <class Policies>
 std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
     typename Policies::log_store::options const& options, node_id id,
     quorum_of<Policies> const& alone, cluster_id fresh) {
-    if (!fresh) return {{}, {errc::configuration_invalid, "recover: the cluster UUID is zero"}};
+    if (!fresh)
+        return {{},
+                {errc::configuration_invalid,
+                 "recover: the cluster UUID is zero; pass a new random one"}};
     typename Policies::log_store store{options};
     auto [log, bad] = store.open({open_mode::must_exist, id, {}});
     if (bad) return {{}, std::move(bad)};

@@ -69,13 +69,16 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
         return log_index{};
     };
     if (auto const at = first(before.results, now.results))
-        return codecs::concat({"the command at index ", at.value, " has a different result"});
-    if (!has_common) return "the logs have no command in common";
+        return codecs::concat({"the command at index ", at.value,
+                               " has a different result in the new program; see doc/upgrading.md"});
+    if (!has_common)
+        return "the logs have no command in common; rehearse with copies of one directory";
     if (before.snapshot_version != now.snapshot_version) return {};
     auto const at = first(before.states, now.states);
     if (!at) return {};
     return codecs::concat({"the state after index ", at.value,
-                           " is different, although all results up to that index are the same"});
+                           " is different, although all results up to that index are the same; see "
+                           "doc/upgrading.md"});
 }
 
 }  // namespace quorate::inline v1
@@ -177,7 +180,9 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
         entry_runs runs;
         bad = store.read(next(t.applied), 1024, 1U << 20U, runs);
         if (!bad && runs.empty())
-            bad = {errc::store_corrupt, "the log ends before its last recorded entry"};
+            bad = {errc::store_corrupt,
+                   "the log ends before its last recorded entry; copy the directory again while "
+                   "its node is stopped"};
         t.runs = {runs.data(), runs.size()};
         while (!bad && t.applied < runs.back().last()) {
             t.last = std::min(runs.back().last(),

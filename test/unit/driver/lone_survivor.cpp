@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_has_not_arrived_does_not_decide_alone) {
 BOOST_AUTO_TEST_CASE(a_configuration_of_another_program_is_refused) {
     std::string const why =
         "recover: the configuration at log index 2 uses a quorum system or term policy that this "
-        "program does not support";
+        "program does not support; use the program that wrote the log";
     auto other_system = log_of({majority::of(1, 2, 3)});
     auto const two_of_three = flexible::of({.commit = 2, .elect = 2}, 1, 2, 3);
     add(other_system, configuration<flexible>{seated(two_of_three), {}, {20}});

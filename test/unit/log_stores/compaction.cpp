@@ -380,10 +380,9 @@ BOOST_AUTO_TEST_CASE(a_segment_that_is_lost_is_told_from_one_that_was_compacted)
         auto const f = s.open(make_it).second;
         BOOST_TEST((f.code == errc::store_corrupt), f.text);
         if (k != 0) continue;
-        BOOST_TEST(
-            f.text ==
-            segments[1] +
-                ": offset 4096 (log index 10): the segment files before this one are missing");
+        BOOST_TEST(f.text == segments[1] +
+                                 ": offset 4096 (log index 10): the segment files before this one "
+                                 "are missing (see doc/repair.md)");
     }
 }
 

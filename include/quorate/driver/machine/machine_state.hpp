@@ -114,7 +114,8 @@ failure check_state_version(std::uint32_t version) {
     if (version == newest || (version < newest && loads_older<Machine>)) return {};
     return {errc::store_version,
             codecs::concat({"the saved state has version ", version,
-                            ", but this program's state machine has snapshot_version ", newest})};
+                            ", but this program's state machine has snapshot_version ", newest,
+                            "; run a program that can load it"})};
 }
 
 /// A snapshot does not name the type of its sessions' results, so both causes are possible.

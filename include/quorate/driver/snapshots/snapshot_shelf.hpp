@@ -86,8 +86,9 @@ public:
                 start_->held_payload_bytes = machine.payload_bytes();
                 return go_on(own.at.index, usable);
             }
-            add(log.note, codecs::concat({"the state machine is at entry ", own.at.index.value,
-                                          ", which the log does not have"}));
+            add(log.note,
+                codecs::concat({"the state machine is at entry ", own.at.index.value,
+                                ", which the log does not have, so its state is rebuilt"}));
             // It gets only what the log holds durably, and whole snapshots. So if it is ahead
             // without such a one, the log has lost entries, though it looks whole.
             auto const all = store_.list();

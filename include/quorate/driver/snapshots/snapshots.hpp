@@ -456,7 +456,8 @@ private:
                                      " is receiving a snapshot too slowly, so the log is compacted "
                                      "without waiting for it: it gets ",
                                      slow->done / took, " bytes/s and needs ", slow->of / took,
-                                     "; retrying in ", in_seconds(slow->pause)}));
+                                     "; retrying in ", in_seconds(slow->pause),
+                                     "; if this recurs, check that node's network and disk"}));
     }
     /// A machine that keeps its state itself may lag behind the snapshots at a start. The log stays
     /// as long as it needs that.

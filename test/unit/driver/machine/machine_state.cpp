@@ -238,7 +238,8 @@ BOOST_AUTO_TEST_CASE(an_older_version_is_loaded_by_who_knows_it_and_refused_by_o
     BOOST_TEST((loaded(snapshots, second, old) ==
                 failure{errc::store_version,
                         "the snapshot at index 10 of term 1: the saved state has version 2, but "
-                        "this program's state machine has snapshot_version 1"}));
+                        "this program's state machine has snapshot_version 1; run a program that "
+                        "can load it"}));
     loader without_version;
     BOOST_TEST((loaded(snapshots, first, without_version).code == errc::store_version));
 }
