@@ -6,6 +6,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/log_view.hpp>
+#include <quorate/core/rules.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -88,16 +89,10 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     if (log.joined == in_repair)
         return refuse("the log of " + name +
                       " has lost entries, which other members may have; recover from one of them");
-    std::vector<core::logged_configuration<Quorum>> found;
-    for (auto const& stored : log.configurations) {
-        auto c = membership::decode_configuration<Quorum>(stored.payload.view(), Terms::name);
-        if (!c)
-            return refuse("the configuration at log index " +
-                          std::to_string(stored.at.index.value) +
-                          " uses a quorum system or term policy that this program does not "
-                          "support; use the program that wrote the log");
-        found.push_back({stored.at, std::move(*c)});
-    }
+    failure foreign;
+    auto found =
+        decode_configurations<core::rules<Quorum, Terms, false>>(log.configurations, foreign);
+    if (foreign) return refuse(foreign.text);
     core::log_view<Quorum> const history{{log.base, log.last, log.terms}, std::move(found)};
     auto const* newest = history.configuration();
     if (!log.identity.cluster || !newest)

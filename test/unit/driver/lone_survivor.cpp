@@ -139,17 +139,15 @@ BOOST_AUTO_TEST_CASE(a_node_that_has_not_arrived_does_not_decide_alone) {
 }
 
 BOOST_AUTO_TEST_CASE(a_configuration_of_another_program_is_refused) {
-    std::string const why =
-        "recover: the configuration at log index 2 uses a quorum system or term policy that this "
-        "program does not support; use the program that wrote the log";
+    std::string const why = "recover: entry 2 is a configuration that this node cannot decode: ";
     auto other_system = log_of({majority::of(1, 2, 3)});
     auto const two_of_three = flexible::of({.commit = 2, .elect = 2}, 1, 2, 3);
     add(other_system, configuration<flexible>{seated(two_of_three), {}, {20}});
-    BOOST_TEST(refusal(other_system) == why);
+    BOOST_TEST(refusal(other_system).starts_with(why));
     auto other_terms = log_of({majority::of(1, 2, 3)});
     add(other_terms, configuration<majority>{seated(majority::of(1, 2, 3)), {}, {20}},
         distinct_terms::name);
-    BOOST_TEST(refusal(other_terms) == why);
+    BOOST_TEST(refusal(other_terms).starts_with(why));
 }
 
 BOOST_AUTO_TEST_CASE(a_store_without_a_cluster_or_a_configuration_is_refused) {
