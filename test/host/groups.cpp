@@ -169,7 +169,8 @@ BOOST_AUTO_TEST_CASE(a_host_that_misses_a_destruction_lists_an_orphan) {
     host_status status;
     BOOST_REQUIRE(eventually([&] { return (status = at(3).status()).orphans == 1; }));
     BOOST_TEST(status.troubles.at(0).group.value == 7U);
-    BOOST_TEST(status.troubles.at(0).text.find("drop this replica only if") != std::string::npos);
+    BOOST_TEST(status.troubles.at(0).text.find("drop this replica (quoratectl drop) only if") !=
+               std::string::npos);
     BOOST_TEST(!completed([&](auto h) { at(3).async_drop({7}, std::move(h)); }));
     BOOST_TEST(completed([&](auto h) { at(3).async_drop({7}, std::move(h)); }) ==
                error_code{errc::wrong_group});
@@ -274,7 +275,7 @@ BOOST_AUTO_TEST_CASE(a_group_that_cannot_start_keeps_its_data_and_stops_no_other
     static error_log log;  // it must outlive the hosts
     configure = [](auto& o) { o.observer = observers::hints::writing_to(log); };
     BOOST_REQUIRE(!open(1));
-    BOOST_TEST(log.errors.find("node 1: group 2: the replica cannot start: ") != std::string::npos);
+    BOOST_TEST(log.errors.find("host 1: group 2: the replica cannot start: ") != std::string::npos);
     auto const status = at(1).status();
     BOOST_TEST_REQUIRE(status.stopped == 2U);
     BOOST_TEST(status.troubles.at(1).text.find("no such table") != std::string::npos);
@@ -294,7 +295,7 @@ BOOST_AUTO_TEST_CASE(the_default_observer_logs_a_replica_that_stops) {
     BOOST_TEST(!!completed(
         [&](auto h) { at(1).find({7})->async_propose(numbers::poison, std::move(h)); }));
     BOOST_REQUIRE(!stop(1));
-    BOOST_TEST((log.errors.starts_with("node 1: group 7: ") &&
+    BOOST_TEST((log.errors.starts_with("host 1: group 7: ") &&
                 log.errors.find("poisoned") != std::string::npos),
                log.errors);
     BOOST_TEST(std::ranges::count(log.errors, '\n') == 1);

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <boost/asio/bind_executor.hpp>
-#include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -14,6 +13,7 @@
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
@@ -85,10 +85,10 @@ public:
 
     // ---- what callers ask for
 
-    void create(group_id group, std::vector<first_member> members, quorum q, operation op,
-                std::uint64_t id) {
+    void create(group_id group, std::vector<first_member> members, quorum q, std::uint64_t id,
+                operation op) {
         auto plan = std::make_unique<plan_type>(std::move(members), std::move(q));
-        if (auto bad = check_creation(group, *plan)) return end_call(op, bad);
+        if (auto bad = refuse_creation(group, *plan)) return end_call(op, bad);
         if (std::ranges::all_of(plan->members, [](auto const& m) { return m.priority == 0; }))
             spread_leader(group, plan->members, plan->quorum);
         auto& r = replicas_[group];
@@ -100,7 +100,7 @@ public:
     }
     /// Completes with the error that `create` would give at once, and creates nothing.
     void check_creation(group_id group, std::vector<first_member> members, quorum q, operation op) {
-        end_call(op, check_creation(group, plan_type{std::move(members), std::move(q)}));
+        end_call(op, refuse_creation(group, plan_type{std::move(members), std::move(q)}));
     }
     void cancel_creation(group_id group, std::uint64_t id) {
         auto* const r = find(group);
@@ -117,11 +117,10 @@ public:
     void destroy(group_id group, quorum alone, operation op) {
         auto* const r = find(group);
         if (!r) return end_call(op, missing());
-        if (r->at != stage::running)
-            return end_call(op,
-                            {errc::not_running, "the group's replica on this host is not running"});
+        if (r->at != stage::running) return end_call(op, not_running());
         if (r->destruction && r->destruction->op)
-            return end_call(op, {errc::change_in_progress, "the group is already being destroyed"});
+            return end_call(
+                op, {errc::change_in_progress, "the group is already being destroyed; wait"});
         auto const status = r->node->status();
         if (auto bad = check_leads(status)) return end_call(op, bad);
         if (!r->destruction) r->destruction = std::make_unique<destruction>();
@@ -276,7 +275,11 @@ private:
         return at == replicas_.end() ? nullptr : &at->second;
     }
     static failure missing() {
-        return {errc::wrong_group, "this host has no replica of the group"};
+        return {errc::wrong_group, "this host has no replica of the group; check its number"};
+    }
+    static failure not_running() {
+        return {errc::not_running,
+                "the group's replica on this host is not running; the host's status shows why"};
     }
     static void end_creations(replica& r, failure const& why) {
         for (auto& c : std::exchange(r.creators, {})) end_call(c.second, why);
@@ -299,19 +302,15 @@ private:
     }
 
     /// Starts the operation of the replica's node that `Request` describes.
-    template <class Request, class Handler, class... Arguments>
+    template <class Request, class Map = driver::pass_through, class Handler, class... Arguments>
     static void ask(replica& r, Handler handler, Arguments... all) {
-        driver::initiate_request<engine_type, Request>{{r.node->engine()}}(std::move(handler),
-                                                                           std::move(all)...);
+        driver::initiate_request<engine_type, Request, Map>{{r.node->engine()}}(std::move(handler),
+                                                                                std::move(all)...);
     }
     /// Like `node::async_wait`, whose operation would keep room for a status while it waits.
     void wait(group_id group, replica& r, condition until,
               void (replica_set::*step)(group_id, replica&, error_code)) {
-        auto handler = on_node(group, step);
-        using type = driver::handler_operation<decltype(handler), typename Policies::executor,
-                                               without_status, error_code, node_status>;
-        r.node->engine()->ask(
-            driver::requests::wait{until, type::make(std::move(handler), host_.executor, {})});
+        ask<driver::requests::wait, without_status>(r, on_node(group, step), until);
     }
     /// Calls `step` after `delay`. `timer` is a member of the group's replica, so the wait ends
     /// with that replica.
@@ -325,7 +324,7 @@ private:
                           });
     }
 
-    failure check_creation(group_id group, plan_type const& plan) {
+    failure refuse_creation(group_id group, plan_type const& plan) {
         if (!is_usable(group))
             return {errc::option_invalid, "this group number is reserved; choose another one"};
         if (auto bad = plan.template check<typename Policies::terms>(host_.options.id)) return bad;
@@ -467,24 +466,19 @@ private:
     /// Calls `f`, which runs code of the program. An exception fails only this replica.
     template <class F>
     static failure call_program(F f) {
-        BOOST_TRY { f(); }
-        BOOST_CATCH(...) {
-            return {errc::machine_failed,
-                    codecs::concat({"could not create the replica: ", driver::what_was_thrown()})};
-        }
-        BOOST_CATCH_END
-        return {};
+        return driver::call_machine([] { return "was being created"; }, f);
     }
     failure make_machine(group_id group, prepared_machine& machine) const {
         auto bad = call_program([&] { machine = host_.maker.prepare(group); });
         if (bad || machine) return bad;
-        return {errc::wrong_group, "the program on this host declined to run the group"};
+        return {errc::wrong_group,
+                "the program on this host declined to run the group; check its number"};
     }
     /// A node reports only the failures that follow its start.
     void report_failed_start(group_id group, failure const& why) {
         auto const text =
             codecs::concat({"group ", group.value, ": the replica cannot start: ", why.text});
-        events::notify(host_.options.observer, events::failed{host_.options.id, text});
+        events::notify(host_.options.observer, events::failed{host_.options.id, text, true});
     }
     void decline(group_id group, replica& r, failure const& why) {
         r.at = stage::stopped;
@@ -634,8 +628,9 @@ private:
         auto const fate = fate_of(last, r.intent);
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
-        end_destruction(
-            r, {errc::outcome_unknown, "the replica stopped while its group was being destroyed"});
+        end_destruction(r, {errc::outcome_unknown,
+                            "the replica stopped while its group was being destroyed; repeat the "
+                            "request if the group still exists"});
         if (fate == replica_fate::restart && !is_closing_) {
             restart(group, r, last);
         } else {
@@ -671,7 +666,8 @@ private:
     void drop_now(group_id group, replica& r) {
         r.at = stage::dropping;
         r.intent.must_drop = true;
-        end_creations(r, {errc::not_running, "the group was dropped from this host"});
+        end_creations(r, {errc::not_running,
+                          "the group was dropped from this host before its creation finished"});
         note_started(r);
         if (host_.log->has(group)) host_.log->drop(group);
         host_.over->forget(group);
@@ -693,8 +689,7 @@ private:
 
     static failure check_leads(node_status const& s) {
         if (s.is_leader()) return {};
-        if (s.state != run_state::running)
-            return {errc::not_running, "the group's replica on this host is not running"};
+        if (s.state != run_state::running) return not_running();
         if (!s.leader) return {errc::no_leader, "the group has no known leader; try again soon"};
         return {errc::not_leader,
                 codecs::concat({"destroy the group at its leader, host ", s.leader.value})};

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/applier.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
@@ -50,16 +51,16 @@ public:
           sent_{history.last_forwarded},
           notes_{history.notes} {}
 
-    write_budget& budget() { return budget_; }
     /// Whether no write is pending.
     bool empty() const {
         return !has_proposals() && sent_.empty() && queue_.empty() && unplaced_.empty() &&
-               arrived_.empty() && drain_.empty(queue_.now());
+               arrived_.empty() && (!drain_ || drain_->empty(queue_.now()));
     }
-    transfer_drain& drain() { return drain_; }
+    transfer_drain& drain() { return drain_.get_or_make(); }
     template <class Raft, class Endpoint>
     void advance_drain(Raft const& raft, Endpoint& endpoint) {
-        drain_.advance(has_proposals() || !sent_.empty(), raft, queue_.now(), endpoint);
+        if (drain_)
+            drain_->advance(has_proposals() || !sent_.empty(), raft, queue_.now(), endpoint);
     }
     void begin_batch(instant now) { queue_.begin_batch(now); }
 
@@ -80,9 +81,9 @@ public:
         // First of all: whatever is decided now is decided once (rule: forward-decided-once; Z62).
         if (!notes_.note(origin)) return;
         if (auto const why = refusal(p.body, raft, bytes_max); why != errc::ok)
-            return answer(raft.self(), origin, why, {}, endpoint);
+            return answer(raft.self(), origin, why, endpoint);
         if (!budget_.take_for_follower(p.body.size()))
-            return answer(raft.self(), origin, errc::queue_full, {}, endpoint);
+            return answer(raft.self(), origin, errc::queue_full, endpoint);
         arrived_.push_back({origin, std::move(p.body)});
     }
 
@@ -90,7 +91,7 @@ public:
     std::span<bytes_view const> commands(gathered const& own) {
         commands_.clear();
         for (auto const& w : own.writes)
-            if (w.write) commands_.push_back(own.commands.view().subspan(w.offset, w.write.bytes));
+            if (w.write) commands_.push_back(command_of(own, w));
         for (auto const& f : arrived_) commands_.push_back(f.command.view());
         return commands_;
     }
@@ -134,7 +135,7 @@ public:
         for (auto& f : std::exchange(arrived_, {})) {
             if (rejects(f.command.view())) {
                 budget_.give_back(f.command.size());
-                answer(self, f.origin, why, {}, endpoint);
+                answer(self, f.origin, why, endpoint);
             } else {
                 arrived_.push_back(std::move(f));
             }
@@ -146,7 +147,7 @@ public:
     void refuse_arrivals(member_id self, errc why, Endpoint& endpoint) {
         for (auto& f : arrived_) {
             budget_.give_back(f.command.size());
-            answer(self, f.origin, why, {}, endpoint);
+            answer(self, f.origin, why, endpoint);
         }
         arrived_.clear();
     }
@@ -187,7 +188,7 @@ public:
         while (!taken_over_.empty()) {
             auto const p = taken_over_.take_first();
             budget_.give_back(p.bytes);
-            answer(self, p.origin, errc::outcome_unknown, {}, endpoint);
+            answer(self, p.origin, errc::outcome_unknown, endpoint);
         }
     }
 
@@ -208,7 +209,7 @@ public:
             }
             // The leader would answer the same. If a write waited here although its caller has not
             // asked for that, later writes could overtake it.
-            if (drain_.is_paused(queue_.now())) {
+            if (drain_ && drain_->is_paused(queue_.now())) {
                 refuse(own, w, errc::transfer_in_progress);
                 continue;
             }
@@ -273,14 +274,15 @@ public:
     /// The connection with the leader broke, or it does not lead any more.
     void lose_leader(error_code const& unknown = errc::outcome_unknown) {
         sent_.end_all(budget_, unknown);
-        drain_.resume();
+        if (drain_) drain_->resume();
     }
     void expire(instant now) {
         sent_.expire(now, budget_);
         for (auto& write : queue_.expired()) write.end(budget_, errc::no_leader);
     }
     instant deadline() const {
-        auto first = std::min({sent_.deadline(), queue_.deadline(), drain_.deadline()});
+        auto first = std::min(sent_.deadline(), queue_.deadline());
+        if (drain_) first = std::min(first, drain_->deadline());
         for (auto const& w : unplaced_)
             if (w.token == 0) first = std::min(first, w.ask_at);
         return first;
@@ -393,10 +395,9 @@ private:
                 std::move(body)};
     }
     template <class Endpoint>
-    void answer(member_id self, forward_origin const& to, errc why, shared_bytes body,
-                Endpoint& endpoint) {
+    void answer(member_id self, forward_origin const& to, errc why, Endpoint& endpoint) {
         budget_.note_end(why);
-        endpoint.send(answer_to(self, to, why, std::move(body)));
+        endpoint.send(answer_to(self, to, why, {}));
     }
 
     machine_traits const& machine_;
@@ -406,7 +407,7 @@ private:
     forwarded_writes sent_;
     leader_queue<kept_write> queue_;
     forward_notes& notes_;
-    transfer_drain drain_;
+    core::on_demand<transfer_drain> drain_;  ///< none until some leader drains a transfer
     std::vector<unplaced_write> unplaced_;
     std::vector<arrival> arrived_;      ///< forwarded to this leader, not appended yet
     due_handlers applied_;              ///< of the last turn, for callers here
