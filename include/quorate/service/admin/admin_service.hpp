@@ -143,9 +143,9 @@ private:
         boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad] {
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
-            self->hooks_->log(bad ? "reloading failed, so the old credentials stay in use: " +
-                                        bad.text
-                                  : "admin: the credentials were reloaded");
+            if (!bad) return self->hooks_->log("admin: the credentials were reloaded");
+            self->hooks_->log("reloading failed, so the old credentials stay in use: " + bad.text,
+                              events::severity::warning);
         });
         return bad;
     }
@@ -168,7 +168,9 @@ private:
     }
     /// From any thread. The signals are caught when this returns.
     void stop_on_signal(stop_options const& o, callback<> const& stop) {
-        auto warn = [hooks = hooks_](std::string const& line) { hooks->log(line); };
+        auto warn = [hooks = hooks_](std::string const& line) {
+            hooks->log(line, events::severity::warning);
+        };
         auto const plan = std::make_shared<planned_stop>(
             strand_, o, planned_stop::parts{[] {}, stop, std::move(warn)});
         plan->add_port(drainer());

@@ -8,8 +8,8 @@
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/port/any_tls.hpp>
+#include <quorate/service/port/port_log.hpp>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace quorate::inline v1 {
@@ -37,8 +37,9 @@ struct admin_options {
     observers::metrics::numbers const* metrics = nullptr;
     /// Returns the program's own metrics in the text format of Prometheus, for /metrics.
     std::function<std::string()> more_metrics{};
-    /// Gets a line for each change, snapshot and backup, with the caller's name. Default: stderr.
-    std::function<void(std::string_view)> log{};
+    /// A `void(std::string_view)` function that gets warnings, and a line for each change, snapshot
+    /// and backup, with the caller's name. Default: stderr.
+    service::port_log log{};
     /// By default the port closes when the node stops, so that `io_context::run` returns as it does
     /// without a server. If true, the port stays open and reports why the node has stopped.
     bool outlive_node = false;

@@ -13,7 +13,6 @@
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/text/escape.hpp>
 #include <string>
-#include <string_view>
 #include <utility>
 
 namespace quorate::inline v1::service {
@@ -37,11 +36,11 @@ public:
         std::lock_guard const lock{guard_};
         is_revoked_ = true;
     }
-    void log(std::string const& text) {
+    void log(std::string const& text, events::severity level = events::severity::info) {
         auto const line = owner_ + ": " + terminal_text(text);
         std::lock_guard const lock{guard_};
         if (!log_) observers::to_stderr{}(line);
-        else if (!is_revoked_) log_(line);
+        else if (!is_revoked_) log_.write(line, level);
     }
     /// The body of /metrics: `own` and then the counters and the metrics of the program.
     std::string metrics_text(observers::exposition own) {
@@ -57,7 +56,7 @@ public:
 private:
     std::string owner_;
     std::string program_;
-    std::function<void(std::string_view)> log_;
+    port_log log_;
     std::function<std::string()> more_metrics_;
     observers::metrics::numbers const* numbers_;
     std::mutex guard_;  ///< held while the program's functions run

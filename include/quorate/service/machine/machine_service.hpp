@@ -58,7 +58,8 @@ public:
           origins_{std::move(origins)},
           unknown_status_{unknown_status},
           sessions_{std::make_shared<session_monitor>(
-              desks_.calls, desks_.metrics, [hooks](auto const& line) { hooks->log(line); })} {
+              desks_.calls, desks_.metrics,
+              [hooks](auto const& line) { hooks->log(line, events::severity::warning); })} {
         desks_.calls->on_session_change = [weak = std::weak_ptr{sessions_}](auto... change) {
             if (auto const s = weak.lock()) s->changed(change..., std::chrono::steady_clock::now());
         };

@@ -8,8 +8,8 @@
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/service/machine/limits.hpp>
 #include <quorate/service/port/any_tls.hpp>
+#include <quorate/service/port/port_log.hpp>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace quorate::inline v1 {
@@ -24,7 +24,7 @@ struct server_options {
     std::vector<std::string> hosts{};
     observers::metrics::numbers const* metrics = nullptr;
     std::function<std::string()> more_metrics{};
-    std::function<void(std::string_view)> log{};
+    service::port_log log{};
     bool outlive_node = false;
     server_limits limits{};
     service::admin_hints hints{
