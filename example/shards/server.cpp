@@ -23,7 +23,6 @@
 #include <quorate/service/text/group_set.hpp>
 #include <quorate/service/text/members.hpp>
 #include <string>
-#include <string_view>
 #include <vector>
 #include "shard.hpp"
 
@@ -185,7 +184,7 @@ quorate::failure run(settings const& s, service::server_log& log) {
     quorate::host<machine> host{context.get_executor(), options};
     auto port = s.port;
     port.listen = s.listen;
-    port.log = [&log](std::string_view line) { log.write_for_port(line); };
+    port.log = service::port_log::writing_to(log);
     port.hints.listen_option = "--listen";
     port.hints.open_port_remedy = "this example has no TLS, so listen on 127.0.0.1";
     quorate::server server{host, port};  // it closes when the host stops

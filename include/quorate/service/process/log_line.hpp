@@ -118,12 +118,6 @@ public:
     void error(std::string_view line) { write(line, events::severity::error); }
     /// Writes a line of any severity to stderr.
     void write(std::string_view line, events::severity level) { errors_.write(line, level); }
-    /// For the `log` of a port. Its lines about operators' requests begin as "node 1: admin: ..."
-    /// does, and the others are warnings.
-    void write_for_port(std::string_view line) {
-        bool const is_request = line.substr(line.find(':') + 1).starts_with(" admin: ");
-        write(line, is_request ? events::severity::info : events::severity::warning);
-    }
     /// Retries the lines that the reader has not taken. Call it periodically.
     void flush() {
         out_.flush();

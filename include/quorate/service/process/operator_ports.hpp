@@ -14,7 +14,6 @@
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <string>
-#include <string_view>
 #include <utility>
 
 namespace quorate::inline v1::service {
@@ -63,7 +62,7 @@ public:
         bool const has_tls{admin.tls};
         bool const has_files = has_tls || !admin.access.empty();
         admin.metrics = &process.records.numbers;
-        admin.log = [&process](std::string_view line) { process.log().write_for_port(line); };
+        admin.log = port_log::writing_to(process.log());
         failure bad;
         admin_.emplace(n, std::move(admin), bad);
         if (bad) return bad;

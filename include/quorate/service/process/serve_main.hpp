@@ -23,7 +23,6 @@
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/worker_pool.hpp>
 #include <string>
-#include <string_view>
 #include <utility>
 
 #ifndef QUORATE_SEPARATE_SERVICE
@@ -80,7 +79,7 @@ private:
         auto of_port = server_options_of(o, process_.names(), serves_tls<Policies>);
         of_port.version = program_.version;
         of_port.metrics = &process_.records.numbers;
-        of_port.log = [this](std::string_view line) { process_.log().write_for_port(line); };
+        of_port.log = port_log::writing_to(process_.log());
         if constexpr (serves_tls<Policies>) add_tls(of_node, of_port);
         auto error = limit_clients(o.clients_max, open_files_limit(),
                                    reserved_descriptors(o, machine_descriptors),
