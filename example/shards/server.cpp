@@ -16,10 +16,9 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
-#include <quorate/service/process/http_flags.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/own_process.hpp>
-#include <quorate/service/process/stop_flags.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/text/group_set.hpp>
 #include <quorate/service/text/members.hpp>
 #include <string>
@@ -108,9 +107,9 @@ service::flag_table flags_of(settings& s) {
            [&s](std::string const& name, std::string const& value) {
                return text_into(s.port.hosts.emplace_back())(name, value);
            }});
-    service::add_limit_flag(
-        t, {"--maxclients", "N", "the maximum number of connections; 0: from ulimit -n", {}},
-        s.port.limits.connections_max, 0);
+    service::add_limit_flag(t, "--maxclients", "N",
+                            "the maximum number of connections; 0 derives it from ulimit -n",
+                            s.port.limits.connections_max, 0);
     service::add_http_flags(t, s.port);
     service::add_stop_flags(t, s.stop);
     return t;

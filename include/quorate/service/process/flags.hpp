@@ -50,7 +50,8 @@ inline flag_reader text_into(std::string& out) {
         return std::string{};
     };
 }
-/// Stores a decimal from `min` to `max`, which `Number` must be able to hold.
+/// Stores a decimal from `min` to `max`, which `Number` must be able to hold. For a duration, the
+/// decimal counts its units.
 template <class Number>
 flag_reader bounded_into(Number& out, std::uint64_t min, std::uint64_t max = UINT64_MAX) {
     return [&out, min, max](std::string const& name, std::string const& value) {

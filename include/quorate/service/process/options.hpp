@@ -88,7 +88,7 @@ struct process_options {
     std::uint32_t disk_reserve = 256;  ///< in MiB
     stop_options stop{};
 
-    // See http_flags.hpp. `clients_max` takes the place of `limits.connections_max`.
+    // See port_flags.hpp. `clients_max` takes the place of `limits.connections_max`.
     server_limits limits{};
     std::vector<std::string> origins{};
     unsigned unknown_status = 520;

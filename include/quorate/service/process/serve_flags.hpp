@@ -6,8 +6,8 @@
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/flags.hpp>
-#include <quorate/service/process/http_flags.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <span>
 #include <string>

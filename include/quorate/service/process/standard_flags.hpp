@@ -8,7 +8,7 @@
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
-#include <quorate/service/process/stop_flags.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>

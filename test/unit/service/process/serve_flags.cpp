@@ -59,6 +59,14 @@ BOOST_AUTO_TEST_CASE(each_limit_has_a_flag) {
                 l.memory_bytes_max == 2'000'000));
 }
 
+BOOST_AUTO_TEST_CASE(the_waits_of_a_stop_are_in_milliseconds) {
+    process_options o;
+    std::vector<std::string> const arguments{"--stop-delay=1500", "--stop-timeout=1s"};
+    BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(arguments, o.help) ==
+               "--stop-timeout: '1s' is not a number from 0 to 2147483647");
+    BOOST_TEST((o.stop.delay.count() == 1500 && o.stop.timeout.count() == 10'000));
+}
+
 // (rule: browsers-only-read) (rule: unknown-is-not-503)
 BOOST_AUTO_TEST_CASE(a_flag_of_the_port_names_a_value_that_cannot_work) {
     auto const error = [](std::string const& name, std::string const& value) {
