@@ -110,11 +110,18 @@ inline std::string complete_options(process_options& o) {
 /// that makes clients log in, if it was given.
 inline std::string refuse_admin_flags(process_options const& o, std::string const& login_flag) {
     if (o.admin.empty()) {
-        for (auto const& [option, is_given] : {std::pair{"--access", !o.access.empty()},
-                                               {"--admin-tls", !o.admin_tls.certificate.empty()},
-                                               {"--advertise-admin", !o.advertise_admin.empty()},
-                                               {"--host", !o.hosts.empty()},
-                                               {"--trust-network", o.trust_network}})
+        auto const differs = [&o](auto limit) { return o.limits.*limit != server_limits{}.*limit; };
+        for (auto const& [option, is_given] :
+             {std::pair{"--access", !o.access.empty()},
+              {"--admin-tls", !o.admin_tls.certificate.empty()},
+              {"--advertise-admin", !o.advertise_admin.empty()},
+              {"--host", !o.hosts.empty()},
+              {"--trust-network", o.trust_network},
+              {"--unknown-status", o.unknown_status != process_options{}.unknown_status},
+              {"--max-headers", differs(&server_limits::head_bytes_max)},
+              {"--max-new-connections", differs(&server_limits::new_connections_max)},
+              {"--header-timeout", differs(&server_limits::head_time)},
+              {"--idle-timeout", differs(&server_limits::idle_time)}})
             if (is_given) return std::string{option} + " needs --admin";
         return "";
     }

@@ -18,21 +18,6 @@
 
 namespace quorate::inline v1::service {
 
-/// The options of the `admin_server` that the flags describe, with hints that name those flags.
-/// `Tls` is `with_tls`; the program names it, so that this header needs no OpenSSL.
-template <class Tls>
-admin_options admin_options_of(process_options const& o, program_names const& names) {
-    auto a = port_options_of<admin_options>(o, names, "--admin");
-    a.listen = o.admin;
-    a.advertise = o.advertise_admin;
-    if (auto const& f = o.admin_tls; !f.certificate.empty())
-        a.tls = Tls{f.certificate, f.key, f.authorities};
-    a.hints.open_port_remedy =
-        "give --admin-tls and --access, or --trust-network if every host that can reach it may "
-        "administer the cluster";
-    return a;
-}
-
 /// The ports of `--metrics` and `--admin`. Open them before the node starts: a node that does not
 /// come up is worth watching. The node and the process must outlive this object.
 class operator_ports {

@@ -86,7 +86,6 @@ inline server_options server_options_of(process_options const& o, program_names 
     s.advertise = o.advertise_client;
     s.limits = o.limits;
     s.origins = o.origins;
-    s.unknown_status = o.unknown_status;
     s.hints.open_port_remedy = open_port_remedy("--client-tls and --access", has_tls);
     return s;
 }

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_STANDARD_FLAGS_HPP
 
 #include <algorithm>
+#include <quorate/service/admin/options.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/member_list.hpp>
@@ -148,6 +149,8 @@ inline void add_admin_port_flags(flag_table& t, process_options& o) {
            text_into(o.advertise_admin)});
     t.add({"--admin-tls", "CERTIFICATE,KEY[,AUTHORITIES]",
            "the same as --client-tls, for the admin port", files_into(o.admin_tls, false)});
+    t.add(unknown_status_flag(o.unknown_status));
+    add_connection_flags(t, o.limits);
 }
 
 /// Who may use the HTTP port that has the operator's routes. `port` is the flag of that port.
@@ -185,12 +188,32 @@ Options port_options_of(process_options const& o, program_names const& names,
     out.access = o.access;
     out.trust_network = o.trust_network;
     out.hosts = o.hosts;
+    out.unknown_status = o.unknown_status;
     out.outlive_node = true;
     out.hints.program = names.program;
     out.hints.join = "--join";
     out.hints.client_port = out.hints.listen_option = port;
     out.hints.peer_port = "--peer";
     return out;
+}
+
+/// The options of the `admin_server` that the flags describe, with hints that name those flags.
+/// `Tls` is `with_tls`; the program names it, so that this header needs no OpenSSL.
+template <class Tls>
+admin_options admin_options_of(process_options const& o, program_names const& names) {
+    auto a = port_options_of<admin_options>(o, names, "--admin");
+    a.listen = o.admin;
+    a.advertise = o.advertise_admin;
+    a.limits = {.head_bytes_max = o.limits.head_bytes_max,
+                .head_time = o.limits.head_time,
+                .idle_time = o.limits.idle_time,
+                .strangers_max = o.limits.new_connections_max};
+    if (auto const& f = o.admin_tls; !f.certificate.empty())
+        a.tls = Tls{f.certificate, f.key, f.authorities};
+    a.hints.open_port_remedy =
+        "give --admin-tls and --access, or --trust-network if every host that can reach it may "
+        "administer the cluster";
+    return a;
 }
 
 /// Timeouts, the disk, and monitoring.

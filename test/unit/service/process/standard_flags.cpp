@@ -149,6 +149,28 @@ BOOST_AUTO_TEST_CASE(the_flags_of_the_admin_port_are_read) {
     BOOST_TEST(admin_error({"--admin", "h"}).starts_with("--admin: "));
 }
 
+struct unused_tls {
+    std::string certificate, key, authorities;
+    operator any_tls() const { return {}; }
+};
+
+BOOST_AUTO_TEST_CASE(the_limits_of_an_http_port_apply_to_the_admin_port) {
+    std::vector<std::string> words{"--id=1", "--dir=d", "--admin=1"};
+    for (std::string const flag :
+         {"--max-headers=2000", "--max-new-connections=3", "--header-timeout=400",
+          "--idle-timeout=5000", "--unknown-status=504"}) {
+        BOOST_TEST(admin_error({flag}) == flag.substr(0, flag.find('=')) + " needs --admin");
+        words.push_back(flag);
+    }
+    process_options o;
+    BOOST_TEST(parse(words, o) == "");
+    auto const a = admin_options_of<unused_tls>(o, {"p"});
+    BOOST_TEST((a.limits.head_bytes_max == 2000 && a.limits.strangers_max == 3 &&
+                a.limits.head_time.count() == 400 && a.limits.idle_time.count() == 5000 &&
+                a.unknown_status == 504));
+    BOOST_TEST(a.limits.body_bytes_max == http_limits{}.body_bytes_max);
+}
+
 BOOST_AUTO_TEST_CASE(an_advertised_address_can_be_dialled) {
     for (std::string const option : {"--advertise-client", "--advertise-admin"}) {
         BOOST_TEST(admin_error({"--admin", "1", option, "h:1"}) == "");
