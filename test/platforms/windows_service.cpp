@@ -8,12 +8,10 @@
 #include <quorate/service/process/client_port.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/event_rate.hpp>
-#include <quorate/service/process/exit_reasons.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/host_facts.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/node_trace.hpp>
 #include <quorate/service/process/operator_ports.hpp>

@@ -4,18 +4,20 @@
 #define QUORATE_SERVICE_PROCESS_RESTORE_HPP
 
 #include <cstdio>
+#include <functional>
 #include <optional>
 #include <quorate/backups/restore.hpp>
+#include <quorate/driver/machine/machine.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/piped_backup.hpp>
 #include <quorate/service/process/progress_line.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <utility>
 #ifndef _WIN32
 #include <sys/stat.h>
 #include <unistd.h>
@@ -32,6 +34,18 @@ inline bool belongs_to_other_user([[maybe_unused]] std::string const& path) {
     struct ::stat there {};
     return ::stat(path.c_str(), &there) == 0 && there.st_uid != ::geteuid();
 #endif
+}
+
+/// Makes a program's state machine from its flags, for a command that runs no node. It may throw.
+using offline_machine_maker = std::function<driver::hosted_machine(process_options const&)>;
+
+/// Makes the machine with `scratch_directory` as its data directory, so that a durable machine does
+/// not open the node's database.
+inline driver::hosted_machine make_offline_machine(offline_machine_maker const& make,
+                                                   process_options flags,
+                                                   std::string scratch_directory) {
+    flags.directory = std::move(scratch_directory);
+    return make(flags);
 }
 
 /// Loads a backup's state into a temporary machine of the program. If the program cannot make a

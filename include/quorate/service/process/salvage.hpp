@@ -9,7 +9,6 @@
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/progress_line.hpp>
 #include <quorate/service/process/restore.hpp>

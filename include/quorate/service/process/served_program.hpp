@@ -7,13 +7,13 @@
 #include <memory>
 #include <quorate/backups/state_versions.hpp>
 #include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/machine/machine.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <quorate/service/process/flags.hpp>
-#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>
 #include <vector>
@@ -41,7 +41,7 @@ struct served_program {
     std::function<any_node<Policies>(typename Policies::executor const&, node_options<Policies>,
                                      process_options const&)>
         make_node;
-    offline_machine_maker make_machine;
+    std::function<driver::hosted_machine(process_options const&)> make_machine;
     std::string version{};
 };
 

@@ -8,8 +8,10 @@
 #include <chrono>
 #include <functional>
 #include <memory>
+#include <quorate/errc.hpp>
+#include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/service/port/drain.hpp>
-#include <quorate/service/process/exit_reasons.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/options.hpp>
@@ -22,6 +24,31 @@
 #include <utility>
 
 namespace quorate::inline v1::service {
+
+/// Why the process must exit after its node's start has completed in this way; empty if it runs.
+inline std::string start_error(process_options const& o, boost::system::error_code const& ec,
+                               start_report const& report) {
+    if (ec) {
+        auto const text = report.text.empty() ? message_of(ec) : report.text;
+        bool const is_new = ec == errc::store_not_found;
+        return is_new ? text + "; to start a new one, give --bootstrap or --join" : text;
+    }
+    // A start command that keeps --bootstrap would begin a second cluster when the disk is lost
+    // (Z79).
+    if (o.mode == start_mode::bootstrap && !o.may_have_data &&
+        report.kind != start_kind::bootstrapped)
+        return "--bootstrap: " + o.directory +
+               " has data already; start this node without --bootstrap, and with --peer " + o.peer +
+               " (" + report.text + ")";
+    return "";
+}
+
+/// Why the process exits whose node has stopped before it belonged to a cluster.
+inline std::string early_stop_error(process_options const& o, program_names const& names,
+                                    failure const& why) {
+    if (o.mode != start_mode::bootstrap || why.code != errc::wrong_cluster) return why.text;
+    return why.text + "; that is: --join --peer " + o.peer + ", and " + names.tool + " replace";
+}
 
 /// What a server does for its clients in the life of the process. All functions must be set.
 struct client_hooks {

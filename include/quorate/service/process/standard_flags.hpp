@@ -7,10 +7,10 @@
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/member_list.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/members.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <utility>
