@@ -25,15 +25,16 @@
 
 namespace quorate::inline v1::service {
 
-/// Whether the directory exists and belongs to another user. A server that runs as that user could
-/// not read what this process writes. On Windows, files inherit the directory's permissions.
-inline bool belongs_to_other_user([[maybe_unused]] std::string const& path) {
-#ifdef _WIN32
-    return false;
-#else
+/// Refuses a directory that exists and belongs to another user. A server that runs as that user
+/// could not read what this process writes. On Windows, files inherit the directory's permissions.
+/// Returns one line that says what is wrong, or an empty string.
+inline std::string refuse_other_owner([[maybe_unused]] std::string const& path) {
+#ifndef _WIN32
     struct ::stat there {};
-    return ::stat(path.c_str(), &there) == 0 && there.st_uid != ::geteuid();
+    if (::stat(path.c_str(), &there) == 0 && there.st_uid != ::geteuid())
+        return path + " belongs to another user: run this as that user";
 #endif
+    return "";
 }
 
 /// Makes a program's state machine from its flags, for a command that runs no node. It may throw.
@@ -72,9 +73,8 @@ int restore_command(process_options const& o, program_names const& names,
     if (is_everywhere(address))
         return print_error(names.program,
                            "other nodes cannot connect to " + address + ": give --advertise");
-    if (belongs_to_other_user(o.directory))
-        return print_error(names.program,
-                           o.directory + " belongs to another user: run this as that user");
+    if (auto const error = refuse_other_owner(o.directory); !error.empty())
+        return print_error(names.program, error);
     node_options<Policies> options;
     options.id = o.id;
     options.store.directory = o.directory;

@@ -47,9 +47,8 @@ int salvage_command(process_options const& o, program_names const& names,
     if (o.salvage == "-")
         return print_error(names.program, "--salvage cannot write to a pipe: name a file");
     // Opening the log creates a file, which the server must be able to read.
-    if (belongs_to_other_user(o.directory))
-        return print_error(names.program,
-                           o.directory + " belongs to another user: run this as that user");
+    if (auto const error = refuse_other_owner(o.directory); !error.empty())
+        return print_error(names.program, error);
     auto const scratch_path = o.salvage + ".salvaging";
     scratch_directory const scratch{scratch_path};
     if (scratch.error())

@@ -24,17 +24,6 @@ inline bool same_word(std::string_view a, std::string_view b) {
     return std::ranges::equal(a, b, [](char x, char y) { return upper(x) == upper(y); });
 }
 
-/// Parses a canonical decimal: no plus sign, no leading zeros, no blanks.
-inline std::optional<std::int64_t> parse_integer(std::string_view text) {
-    auto const digits = text.starts_with('-') ? text.substr(1) : text;
-    bool const canonical =
-        text == "0" || (!digits.empty() && '1' <= digits.front() && digits.front() <= '9');
-    std::int64_t value = 0;
-    auto const [end, ec] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (!canonical || ec != std::errc{} || end != text.data() + text.size()) return std::nullopt;
-    return value;
-}
-
 /// Parses a whole text as a number that `Integer` can hold. Leading zeros are allowed.
 template <class Integer = std::uint64_t>
 std::optional<Integer> parse_digits(std::string_view text, int base = 10) {
@@ -42,6 +31,14 @@ std::optional<Integer> parse_digits(std::string_view text, int base = 10) {
     auto const* const end = text.data() + text.size();
     auto const [at, bad] = std::from_chars(text.data(), end, value, base);
     return bad == std::errc{} && at == end ? std::optional{value} : std::nullopt;
+}
+
+/// Parses a canonical decimal: no plus sign, no leading zeros, no blanks.
+inline std::optional<std::int64_t> parse_integer(std::string_view text) {
+    auto const digits = text.starts_with('-') ? text.substr(1) : text;
+    bool const canonical =
+        text == "0" || (!digits.empty() && '1' <= digits.front() && digits.front() <= '9');
+    return canonical ? parse_digits<std::int64_t>(text) : std::nullopt;
 }
 
 /// Removes the blanks, tabs and line ends at both ends.
