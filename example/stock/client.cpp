@@ -6,7 +6,6 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_awaitable.hpp>
-#include <charconv>
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
@@ -36,11 +35,8 @@ The environment variable QUORATE_TOKEN may hold a token.
 )";
 
 std::uint32_t number(std::string const& text) {
-    std::uint32_t value = 0;
-    auto const [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc{} || end != text.data() + text.size())
-        throw std::invalid_argument{"expected a number from 0 to 4294967295"};
-    return value;
+    if (auto const value = quorate::service::parse_digits<std::uint32_t>(text)) return *value;
+    throw std::invalid_argument{"'" + text + "': expected a number from 0 to 4294967295"};
 }
 
 /// Waits until the count is not `last`. Throws if the cluster stays unreachable.

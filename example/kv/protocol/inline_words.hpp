@@ -3,9 +3,9 @@
 #ifndef QUORATE_EXAMPLE_KV_INLINE_WORDS_HPP
 #define QUORATE_EXAMPLE_KV_INLINE_WORDS_HPP
 
-#include <charconv>
 #include <cstdint>
 #include <optional>
+#include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -65,13 +65,10 @@ private:
         }
     }
     std::optional<char> hexadecimal() {
-        auto const digits = rest_.substr(0, 2);
-        std::uint8_t value = 0;
-        auto const [end, ec] =
-            std::from_chars(digits.data(), digits.data() + digits.size(), value, 16);
-        if (ec != std::errc{} || end != digits.data() + 2) return std::nullopt;
+        auto const value = quorate::service::parse_digits<std::uint8_t>(rest_.substr(0, 2), 16);
+        if (!value || rest_.size() < 2) return std::nullopt;
         rest_.remove_prefix(2);
-        return static_cast<char>(value);
+        return static_cast<char>(*value);
     }
 
     std::string_view rest_;

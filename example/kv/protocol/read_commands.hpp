@@ -4,7 +4,6 @@
 #define QUORATE_EXAMPLE_KV_READ_COMMANDS_HPP
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -148,11 +147,8 @@ inline std::string_view read_scan(request const& r, scan_options& o) {
 /// node and after any change. A call looks at COUNT keys, and at all others of the last one's hash.
 /// It ends sooner if there is much to look at.
 inline void scan(key_view& keys, request const& r, protocol, reply_text& out) {
-    std::uint64_t cursor = 0;
-    auto const* const end = r[1].data() + r[1].size();
-    if (auto const read = std::from_chars(r[1].data(), end, cursor);
-        read.ec != std::errc{} || read.ptr != end)
-        return reply::error(out.text(), "ERR invalid cursor");
+    auto const cursor = parse_digits(r[1]);
+    if (!cursor) return reply::error(out.text(), "ERR invalid cursor");
     scan_options o;
     if (auto const error = read_scan(r, o); !error.empty()) return reply::error(out.text(), error);
     std::string found;
@@ -174,8 +170,8 @@ inline void scan(key_view& keys, request const& r, protocol, reply_text& out) {
         }
         return keys.steps_left > 0;
     };
-    if (cursor <= std::numeric_limits<std::uint32_t>::max())
-        keys.visit_from(static_cast<std::uint32_t>(cursor), visit);
+    if (*cursor <= std::numeric_limits<std::uint32_t>::max())
+        keys.visit_from(static_cast<std::uint32_t>(*cursor), visit);
     if (keys.steps_left <= 0)
         return reply::error(out.text(), "ERR this pattern takes too long: use a simpler one");
     reply::array(out.text(), 2);

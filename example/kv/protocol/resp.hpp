@@ -4,13 +4,14 @@
 #define QUORATE_EXAMPLE_KV_RESP_HPP
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "../service_layer.hpp"
 #include "inline_words.hpp"
 
 /// The Redis protocol (https://redis.io/docs/reference/protocol-spec): bytes in, requests out, and
@@ -121,12 +122,11 @@ private:
             arguments_ = std::move(*words);
             return status;
         }
-        std::int64_t count = 0;
-        if (!parse_number(line.substr(1), count) ||
-            count > static_cast<std::int64_t>(limits_.arguments_max))
+        auto const count = parse_digits<std::int64_t>(line.substr(1));
+        if (!count || *count > static_cast<std::int64_t>(limits_.arguments_max))
             return broken(std::string{limits_.fault} + " multibulk length");
         // *0 and *-1 are no request; Redis skips them too.
-        missing_ = count > 0 ? static_cast<std::size_t>(count) : 0;
+        missing_ = *count > 0 ? static_cast<std::size_t>(*count) : 0;
         arguments_.reserve(std::min<std::size_t>(missing_, 4));  // more are believed as they come
         return parse_status::complete;
     }
@@ -157,9 +157,8 @@ private:
         std::string_view line;
         auto const status = take_line(line, "too big bulk count string");
         if (status != parse_status::complete) return status;
-        std::int64_t size = 0;
-        if (!parse_number(line.substr(1), size) || size < 0 ||
-            size > static_cast<std::int64_t>(limits_.bulk_bytes_max))
+        auto const size = parse_digits<std::int64_t>(line.substr(1)).value_or(-1);
+        if (size < 0 || size > static_cast<std::int64_t>(limits_.bulk_bytes_max))
             return broken(std::string{limits_.fault} + " bulk length");
         bulk_bytes_ = static_cast<std::size_t>(size);
         request_bytes_ += bulk_bytes_;
@@ -190,10 +189,6 @@ private:
     }
 
     static char printable(char c) { return ' ' <= c && c <= '~' ? c : '?'; }
-    static bool parse_number(std::string_view text, std::int64_t& out) {
-        auto const [end, ec] = std::from_chars(text.data(), text.data() + text.size(), out);
-        return ec == std::errc{} && end == text.data() + text.size();
-    }
 
     resp_limits limits_;
     std::string buffer_;
