@@ -208,7 +208,6 @@ enum class protocol : std::uint8_t { resp2, resp3 };
 /// Replies, appended to `out`.
 namespace reply {
 
-inline void crlf(std::string& out) { out += "\r\n"; }
 inline void simple(std::string& out, std::string_view text) {
     out.append("+").append(text).append("\r\n");
 }
@@ -238,7 +237,7 @@ inline void bulk(std::string& out, std::string_view text) {
 inline void error(std::string& out, std::string_view text) {
     out += '-';
     for (char c : text) out += (c == '\r' || c == '\n') ? ' ' : c;
-    crlf(out);
+    out += "\r\n";
 }
 
 }  // namespace reply
@@ -246,6 +245,11 @@ inline void error(std::string& out, std::string_view text) {
 inline std::string simple_reply(std::string_view text) {
     std::string out;
     reply::simple(out, text);
+    return out;
+}
+inline std::string bulk_reply(std::string_view text) {
+    std::string out;
+    reply::bulk(out, text);
     return out;
 }
 inline std::string error_reply(std::string_view text) {

@@ -61,10 +61,7 @@ inline void run_backup(backup_desk& desk, request const& r, callback<std::string
             error_reply("ERR usage: CLUSTER.BACKUP [index-time], or CLUSTER.BACKUP name chunk"));
     desk.open(r.size() == 2 ? r[1] : "",
               [done = std::move(done)](quorate::failure const& bad, backup_pointer const& b) {
-                  if (bad) return done(error_reply("TRYAGAIN " + bad.text));
-                  std::string out;
-                  reply::bulk(out, b->name);
-                  done(std::move(out));
+                  done(bad ? error_reply("TRYAGAIN " + bad.text) : bulk_reply(b->name));
               });
 }
 

@@ -64,13 +64,11 @@ inline std::string members_text(cluster_view const& v) {
 
 /// The whole reply to a request with this verb.
 inline std::string cluster_reply(cluster_verb verb, cluster_answer const& a) {
-    std::string out;
     switch (a.kind) {
         case answer_kind::done:
-            if (verb != cluster_verb::members) return simple_reply(a.text);
-            reply::bulk(out, members_text(*a.view));
-            return out;
-        case answer_kind::planned: reply::bulk(out, a.text); return out;
+            return verb == cluster_verb::members ? bulk_reply(members_text(*a.view))
+                                                 : simple_reply(a.text);
+        case answer_kind::planned: return bulk_reply(a.text);
         case answer_kind::not_leader: return error_reply("NOTLEADER " + a.text);
         case answer_kind::try_again: return error_reply("TRYAGAIN " + a.text);
         case answer_kind::conflict: return error_reply("CONFLICT " + a.text);

@@ -69,9 +69,7 @@ void answer_info(backend& b, request&& r, std::string round_trips, Done done) {
                                                        {b.node.get_executor(), info_patience}});
     auto answer = [&b, q](std::optional<key_count> const& keys) {
         if (std::exchange(q->is_answered, true)) return;
-        std::string out;
-        reply::bulk(out, info(b, info_sections{q->asked}, keys, q->round_trips));
-        q->done(std::move(out));
+        q->done(bulk_reply(info(b, info_sections{q->asked}, keys, q->round_trips)));
         q->patience.cancel();
     };
     if (!info_sections{q->asked}.has("keyspace") || !b.node.status().leader)
@@ -113,7 +111,7 @@ inline void run_node_command(backend& b, node_command command, request&& r,
         case node_command::save: return run_save(b, true, done);
         case node_command::save_behind: return run_save(b, false, done);
         case node_command::backup: return run_backup(b.backups, r, std::move(done));
-        case node_command::metrics: reply::bulk(out, b.metrics()); return done(std::move(out));
+        case node_command::metrics: return done(bulk_reply(b.metrics()));
         case node_command::changes: return;  // ordered in its pipeline, so session.hpp runs it
         case node_command::shutdown: return run_shutdown(b, r, std::move(done));
         case node_command::members: break;
