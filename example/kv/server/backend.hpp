@@ -29,14 +29,6 @@ namespace kv {
 
 using kv_node = quorate::node<store, policies>;
 
-inline std::string percent(std::uint64_t done, std::uint64_t of) {
-    return std::to_string(percent_of(done, of));
-}
-/// How much of it was sent.
-inline std::string percent(quorate::sent_snapshot const& s) {
-    return s.waits ? "waits" : percent(s.done, s.of);
-}
-
 /// What all sessions share: the node, and how its state and its errors are told to a client.
 struct backend {
     kv_node& node;
@@ -53,8 +45,7 @@ struct backend {
     client_numbers numbers{};
     std::function<void()> shut_down{};  ///< ends the server, as a signal does
     login_queue* logins = nullptr;      ///< null: everybody may do everything
-    std::int64_t clients = 0;           ///< that have connected so far
-    std::size_t clients_max = 0;        ///< at a time
+    std::size_t clients_max = 0;        ///< connected at a time
     std::uint16_t port = 0;             ///< of the clients
     drain_progress drain{};
 
@@ -85,18 +76,14 @@ struct backend {
 
     /// Clients that are connected: each session holds a share of the memory.
     std::uint64_t connected() const { return static_cast<std::uint64_t>(memory.use_count() - 1); }
-    std::uint64_t refused_logins() const {
-        return static_cast<std::uint64_t>(logins ? logins->refused() : 0);
-    }
+    std::uint64_t refused_logins() const { return logins ? logins->refused() : 0; }
     /// For Prometheus.
     std::string metrics() const {
         return to_prometheus(node_numbers, node.status()) + own_metrics();
     }
     std::string own_metrics() const {
         quorate::observers::exposition out;
-        numbers.put(out, {.now = connected(),
-                          .so_far = static_cast<std::uint64_t>(clients),
-                          .refused_logins = refused_logins()});
+        numbers.put(out, connected(), refused_logins());
         return out.take();
     }
 

@@ -18,6 +18,7 @@ namespace kv {
 
 /// What is counted of clients since the start. doc/kv_commands.md lists it.
 struct client_numbers {
+    std::uint64_t connections = 0;
     std::uint64_t refused_connections = 0;
     quorate::observers::time_histogram reads;  // those that were executed
     quorate::observers::time_histogram writes;
@@ -40,13 +41,9 @@ struct client_numbers {
         else ++(quorate::outcome_of(ec) == quorate::outcome::unknown ? unknown : rejected);
     }
 
-    /// What others count.
-    struct connections {
-        std::uint64_t now;
-        std::uint64_t so_far;
-        std::uint64_t refused_logins;
-    };
-    void put(quorate::observers::exposition& out, connections const& c) const {
+    /// Others count the last two arguments.
+    void put(quorate::observers::exposition& out, std::uint64_t connected,
+             std::uint64_t refused_logins) const {
         // This name is that of all programs.
         out.gauge("process_start_time_seconds", "Start time of the process, in Unix seconds.",
                   static_cast<std::uint64_t>(started_at));
@@ -56,14 +53,14 @@ struct client_numbers {
         out.gauge("quorate_kv_clock_differs_seconds",
                   "Difference between this host's clock and the cluster's time, in seconds.",
                   clock_differs);
-        out.gauge("quorate_kv_clients", "Number of connected clients.", c.now);
+        out.gauge("quorate_kv_clients", "Number of connected clients.", connected);
         out.counter("quorate_kv_connections_total", "Number of client connections accepted.",
-                    c.so_far);
+                    connections);
         out.counter("quorate_kv_refused_connections_total",
                     "Number of connections refused at the limit of --maxclients.",
                     refused_connections);
         out.counter("quorate_kv_refused_logins_total", "Logins with a wrong user or password.",
-                    c.refused_logins);
+                    refused_logins);
         out.gauge("quorate_kv_certificate_needs_renewal",
                   "1 if the certificate for clients expires soon, or has expired.",
                   certificate_needs_renewal);

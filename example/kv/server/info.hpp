@@ -106,7 +106,7 @@ inline void put_memory(info_text& out) {
 }
 inline void put_stats(info_text& out, backend const& b) {
     out.begin("Stats");
-    out.number("total_connections_received", b.clients);
+    out.number("total_connections_received", b.numbers.connections);
     out.number("total_commands_processed", b.numbers.commands());
     out.number("instantaneous_ops_per_sec", b.numbers.rate.per_second());
     out.number("rejected_connections", b.numbers.refused_connections);
@@ -136,10 +136,11 @@ inline void put_persistence(info_text& out, backend const& b) {
     out.number("saved_bytes", s.saved);
     out.number("log_begins_behind", status.base.value);
     out.number("receives_from", s.from.value);
-    out.text("received_percent", percent(s.done, s.of));
+    out.number("received_percent", percent_of(s.done, s.of));
     std::string sends;
     for (auto const& to : s.sends)
-        sends += (sends.empty() ? "" : ",") + std::to_string(to.to.value) + "=" + percent(to);
+        sends += (sends.empty() ? "" : ",") + std::to_string(to.to.value) + "=" +
+                 (to.waits ? "waits" : std::to_string(percent_of(to.done, to.of)));
     out.text("sends_to", sends);
     out.text("snapshot_error", s.failure.text);
     auto const pause = s.failure ? s.next_try - policies::clock{}.now() : quorate::duration{};

@@ -48,7 +48,7 @@ public:
     session(client_socket socket, backend& b, std::unique_ptr<tls_session> tls = nullptr)
         : stream_{std::move(socket), std::move(tls)}, backend_{b}, memory_{b.memory} {
         error_code ignored;
-        conversation_.client().id = ++b.clients;
+        conversation_.client().id = static_cast<std::int64_t>(++b.numbers.connections);
         conversation_.client().port = stream_.socket().local_endpoint(ignored).port();
         if (!b.logins) return;
         conversation_.client().may = right::none;

@@ -88,7 +88,7 @@ public:
         return std::ranges::find(accounts_, who) != accounts_.end();
     }
     /// Passwords that were wrong, so far.
-    std::int64_t refused() const { return refused_; }
+    std::uint64_t refused() const { return refused_; }
 
     /// Calls done(), later. A name that is unknown looks like a password that is wrong, and costs
     /// the client the same time, unless more attempts wait than can be checked in that.
@@ -175,7 +175,7 @@ private:
     fair_queue<std::shared_ptr<attempt>> waiting_;
     guess_budget guesses_;
     std::array<unsigned char, 32> key_{};  // of the proofs
-    std::int64_t refused_ = 0;
+    std::uint64_t refused_ = 0;
     bool is_busy_ = false;
     worker_pool worker_{1};  // last: it ends before what it uses
 };
