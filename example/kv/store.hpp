@@ -61,20 +61,20 @@ public:
 #ifdef QUORATE_KV_ROCKSDB
     explicit store(rocks_values values, server_clock* clock = nullptr)
         : keys_{std::move(values)}, clock_{clock} {
-        time_told_ = keys_.note();
-        keys_.load_aside(sessions_);
+        time_told_ = keys_.database().note();
+        keys_.database().load_aside(sessions_);
         if (clock_) clock_->recall(time_told_);
     }
     // It keeps its state itself (state_machine.hpp). What the log said of the time up to there is
     // not read again, so it is kept, too.
     void commit(quorate::machine_position const& p, std::uint64_t payload_bytes = 0) {
         sessions_.save_changes([this](std::uint32_t place, quorate::bytes_view part) {
-            keys_.put_aside(place, part);
+            keys_.database().put_aside(place, part);
         });
-        keys_.commit(p, payload_bytes, time_told_);
+        keys_.database().commit(p, keys_.now(), time_told_, payload_bytes);
     }
-    std::uint64_t payload_bytes() const { return keys_.payload_bytes(); }
-    quorate::machine_position position() const { return keys_.position(); }
+    std::uint64_t payload_bytes() const { return keys_.database().payload_bytes(); }
+    quorate::machine_position position() const { return keys_.database().position(); }
     store fresh() const { return store{keys_.fresh(), clock_}; }
 #else
     store() = default;

@@ -9,7 +9,6 @@
 #include <limits>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/shared_bytes.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -161,21 +160,9 @@ public:
     }
 
 #ifdef QUORATE_KV_ROCKSDB
-    void commit(quorate::machine_position const& p, std::uint64_t payload_bytes,
-                std::string const& note) {
-        values_.commit(p, now_, note, payload_bytes);
-    }
-    std::uint64_t payload_bytes() const { return values_.payload_bytes(); }
-    std::string const& note() const { return values_.note(); }
-    /// Parts of something else that has to be one unit with the keys.
-    void put_aside(std::uint32_t place, quorate::bytes_view part) {
-        values_.put_aside(place, part);
-    }
-    template <class Whole>
-    void load_aside(Whole& whole) const {
-        values_.load_aside(whole);
-    }
-    quorate::machine_position position() const { return values_.position(); }
+    /// For commits, and for what else has to be one unit with the keys.
+    rocks_values& database() { return values_; }
+    rocks_values const& database() const { return values_; }
     keyspace fresh() const { return keyspace{values_.fresh()}; }
 #endif
 

@@ -17,11 +17,9 @@
 #include <utility>
 #include "../options.hpp"
 #include "../service_layer.hpp"
-#include "../values/rocks_files.hpp"
 #include "backend.hpp"
 #include "key_sweeper.hpp"
 #include "session.hpp"
-#include "sockets.hpp"
 
 namespace kv {
 
@@ -51,7 +49,7 @@ public:
 
     /// Runs until the server is stopped, and returns the exit code.
     int run() {
-        auto error = clients_.limit(options_, rocks_files::all);
+        auto error = clients_.limit(options_, kept_values::descriptors_max);
         if (error.empty()) error = load_files();
         if (error.empty()) error = open_ports();
         if (!error.empty()) return process_.fail(error);

@@ -4,14 +4,19 @@
 #define QUORATE_EXAMPLE_KV_SESSION_HPP
 
 #include <boost/asio/error.hpp>
+#include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/system/error_code.hpp>
 #include <chrono>
 #include <cstddef>
 #include <memory>
 #include <optional>
 #include <quorate/service/machine/refusals.hpp>
+#include <quorate/service/port/client_stream.hpp>
+#include <quorate/service/port/listener.hpp>
 #include <quorate/service/port/pending_commands.hpp>
 #include <quorate/transports/tls_credentials.hpp>
+#include <quorate/transports/tls_session.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,11 +29,18 @@
 #include "change_feed.hpp"
 #include "node_commands.hpp"
 #include "operation_runner.hpp"
-#include "sockets.hpp"
 
 namespace kv {
 
+namespace asio = boost::asio;
+using boost::system::error_code;
+using quorate::transports::tls_session;
 using steady = std::chrono::steady_clock;
+
+/// The clients' sockets have the executor of the io_context. With a polymorphic executor, each
+/// completion would have to ask for its type.
+using client_socket = basic_listener<asio::io_context::executor_type>::socket;
+using client_stream = basic_client_stream<client_socket, tls_session>;
 
 /// What one connection may hold. Beyond any of these bounds nothing more is read from the socket,
 /// and TCP slows the client down.

@@ -25,6 +25,8 @@ namespace kv {
 /// somebody looks, and then wait together (value_map::prefetch).
 class memory_values {
 public:
+    static constexpr std::size_t descriptors_max = 0;
+
     record get(std::string_view key) const {
         auto const* const found = settled().map.find({key});
         return found ? *found : record{};

@@ -33,7 +33,6 @@
 #include <vector>
 #include "../machine/record.hpp"
 #include "hashed_key.hpp"
-#include "rocks_files.hpp"
 #include "rocks_tails.hpp"
 
 // As in rocks_tails.hpp.
@@ -161,7 +160,14 @@ private:
 /// that ends, d, deadline and key; and s with a number, for what stands beside the keys. Numbers
 /// are big-endian, so the database sorts by them.
 class rocks_values {
+    /// Tables of 64 MiB each. Beyond this number the least used are closed and opened again. Left
+    /// alone, RocksDB keeps all open, and takes the descriptors that the log and the clients need.
+    static constexpr int open_tables_max = 128;
+
 public:
+    /// A state is loaded beside the one that is in use. Each has a few files besides its tables.
+    static constexpr std::size_t descriptors_max = 2 * (open_tables_max + 16);
+
     explicit rocks_values(std::string const& directory)
         : place_{std::make_shared<rocks_place>(directory)} {
         auto const current = place_->current();
@@ -333,7 +339,7 @@ private:
             options.create_if_missing = true;
             options.merge_operator = std::make_shared<rocks_tails::reading>();
             options.info_log = std::make_shared<rocks_silence>();
-            options.max_open_files = rocks_files::of_one_state;
+            options.max_open_files = open_tables_max;
             check(quorate::log_stores::open_database(options, place->path_of(number), db));
             place->enter(number);
         }
