@@ -196,9 +196,13 @@ quorate::failure run(settings const& s, service::server_log& log) {
 }
 
 /// Returns one line that says what is wrong, or an empty string.
-std::string check_backup_flags(settings const& s) {
+std::string check_flags(settings const& s) {
     bool const restores = !s.backup.empty();
     bool const salvages = !s.salvage.empty();
+    if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
+        return "give --id (1 or more), --dir, --peer and --listen; --help explains them";
+    if (s.recovers && s.lost.empty()) return "--recover needs --lost";
+    if (!s.except.empty() && s.lost.empty()) return "--except needs --lost";
     if (s.restore.skip_ahead != 0 && !restores) return "--skip-ahead needs --restore";
     if (!s.skipped_commands.empty() && !salvages) return "--skip-command needs --salvage";
     if (!s.restore.groups.empty() && !restores && !salvages)
@@ -217,11 +221,6 @@ int run_and_log(settings const& s, service::server_log& log) try {
     return 1;
 }
 
-int fail(int code, std::string const& why) {
-    std::cerr << "shard_server: " << why << '\n';
-    return code;
-}
-
 }  // namespace shard_server
 
 int main(int argc, char** argv) try {
@@ -231,20 +230,19 @@ int main(int argc, char** argv) try {
     settings s;
     auto const flags = flags_of(s);
     bool wants_help = false;
-    if (auto bad = flags.parse(service::words_as_typed(argc, argv), wants_help); !bad.empty())
-        return fail(2, bad);
+    auto bad = flags.parse(service::words_as_typed(argc, argv), wants_help);
     if (wants_help) {
         std::cout << "shard_server serves the groups of one host.\n\n" << flags.help();
         return 0;
     }
-    if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
-        return fail(2, "give --id (1 or more), --dir, --peer and --listen; --help explains them");
-    if (s.recovers && s.lost.empty()) return fail(2, "--recover needs --lost");
-    if (!s.except.empty() && s.lost.empty()) return fail(2, "--except needs --lost");
-    if (auto const bad = check_backup_flags(s); !bad.empty()) return fail(2, bad);
+    if (bad.empty()) bad = check_flags(s);
+    if (!bad.empty()) {
+        service::print_error("shard_server", bad);
+        return 2;
+    }
     service::server_log log{"shard_server"};
     log.use_json(s.logs_json);
     return run_and_log(s, log);
 } catch (std::exception const& e) {
-    return shard_server::fail(1, e.what());
+    return quorate::service::print_error("shard_server", e.what());
 }
