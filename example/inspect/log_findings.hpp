@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -14,6 +15,8 @@
 #include <quorate/log_stores/posix_files.hpp>
 #include <quorate/log_stores/segment.hpp>
 #include <quorate/log_stores/segment_replay.hpp>
+#include <quorate/log_stores/system_files.hpp>
+#include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include <string_view>
@@ -134,6 +137,22 @@ private:
     stores::log_image image_;
     std::string note_;
 };
+
+/// The types that the commands of a directory were written with. Empty if it has no intact record
+/// of them, as after an earlier release.
+inline std::vector<quorate::driver::recorded_types::alternative> command_types(
+    std::string const& directory, quorate::incarnation store) {
+    constexpr std::size_t bytes_max = 1U << 20U;
+    stores::system_files files;
+    stores::system_files::file file;
+    std::vector<std::byte> bytes;
+    if (files.open(directory + "/command_types", stores::file_mode::read, file) ||
+        quorate::snapshot_stores::read_part(files, file, 0, bytes_max, bytes))
+        return {};
+    auto record = quorate::driver::recorded_types_from(bytes);
+    if (!record || record->store != store) return {};
+    return std::move(record->alternatives);
+}
 
 }  // namespace inspect
 

@@ -21,7 +21,6 @@
 #include <utility>
 #include <vector>
 #include "command_text.hpp"
-#include "command_types.hpp"
 #include "host_findings.hpp"
 #include "report.hpp"
 #include "table.hpp"
@@ -205,14 +204,18 @@ quorate::failure inspect_directory(options const& o, quorate::work_progress& pro
     out.note(bad);
     out.report["directory"] = o.path;
     out.report["in_use"] = is_in_use(o.path);
-    if (!o.group && !log.is_of_host())
-        return inspect_node(o, log, progress, out), quorate::failure{};
-    if (!o.group && o.first)
-        return {quorate::errc::option_invalid,
-                "--entries: this is a host; name a group with --group"};
-    if (!o.group) return inspect_host(o, log, host, progress, out), quorate::failure{};
-    if (auto const group = host.find(o.group))
-        return inspect_group(o, log, *group, progress, out), quorate::failure{};
+    if (!o.group) {
+        if (!log.is_of_host()) inspect_node(o, log, progress, out);
+        else if (!o.first) inspect_host(o, log, host, progress, out);
+        else
+            return {quorate::errc::option_invalid,
+                    "--entries: this is a host; name a group with --group"};
+        return {};
+    }
+    if (auto const group = host.find(o.group)) {
+        inspect_group(o, log, *group, progress, out);
+        return {};
+    }
     if (bad) return bad;  // the damage may hide the group
     if (!log.is_of_host()) return no_host(o);
     return {quorate::errc::wrong_group, o.path + ": this host has no replica of group " +
