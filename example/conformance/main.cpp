@@ -62,9 +62,8 @@ int main() {
           testing::log_store_suite([&] { return make_store(crash_files{disks.emplace_back()}); }));
     testing::crash_counts counts;
     print("log store, crashes", testing::log_store_crash_suite(make_store, {}, &counts));
-    std::cout << "    " << counts.states() << " states that a crash may leave, "
-              << counts.sampled_points
-              << " points with more subsets of unsynced sectors than were tried\n";
+    std::cout << "    " << counts.states() << " states that a crash may leave were checked; at "
+              << counts.sampled_points << " crash points, they are only a sample\n";
 
     auto const make_snapshots = [](crash_files files) {
         return snapshot_stores::files<crash_files>{{.directory = "snapshots", .files = files}};

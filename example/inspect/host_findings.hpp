@@ -93,7 +93,11 @@ public:
 private:
     quorate::failure read_label(std::vector<quorate::stored_configuration> const& found) {
         if (!state_.last.index) return {};
-        if (found.size() != 1) return {quorate::errc::store_corrupt, "the label is missing"};
+        if (found.size() != 1)
+            return {
+                quorate::errc::store_corrupt,
+                "the label is missing, which is the log's record of its host; the log is damaged, "
+                "so replace this host with one that has a new ID and an empty directory"};
         auto [id, bad] = hosting::records::decode_label(found.front().payload.view());
         id_ = id;
         return std::move(bad);

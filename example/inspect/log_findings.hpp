@@ -100,7 +100,8 @@ private:
         for (auto const& name : names)
             if (auto const n = stores::parse_file_name(name)) all.push_back(*n);
         if (all.empty())
-            return {quorate::errc::store_not_found, directory_ + ": there is no log here"};
+            return {quorate::errc::store_not_found,
+                    directory_ + ": there is no log here; name the data directory of a server"};
         stream_.set_segments(stores::effective_segments(all));
         for (auto const& n : all) segments_.push_back(look_at(n));
         stores::segment_replay<stores::posix_files> log{stream_, image_};

@@ -249,7 +249,9 @@ int rehearse(options const& o) {
     if (bad) return fail(bad.text);
     if (now.unlike_saved)
         std::printf(
-            "replaying the log to entry %llu gives a state that differs from the snapshot\n",
+            "replaying the log to entry %llu gives a state that differs from the snapshot: the "
+            "program that saved it applied a command differently; find out why before you "
+            "upgrade\n",
             static_cast<unsigned long long>(now.unlike_saved.value));
     auto const alone = now.unlike_saved ? damaged : whole;
     std::ifstream in{o.rehearse, std::ios::binary};
@@ -259,7 +261,8 @@ int rehearse(options const& o) {
         out.write(reinterpret_cast<char const*>(bytes.data()),
                   static_cast<std::streamsize>(bytes.size()));
         if (!out.flush()) return fail("--rehearse: cannot write " + o.rehearse);
-        std::printf("%zu commands applied\n", now.results.size());
+        std::printf("%zu commands applied, and their checksums written to %s\n", now.results.size(),
+                    o.rehearse.c_str());
         return alone;
     }
     std::string const text{std::istreambuf_iterator<char>{in}, {}};

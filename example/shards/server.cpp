@@ -64,21 +64,25 @@ service::flag_table flags_of(settings& s) {
     service::flag_table t;
     t.add({"--id", "N", "this host's ID: a number of 1 or more", service::number_into(s.id)});
     t.add({"--dir", "DIR", "this host's own data directory", text_into(s.directory)});
-    t.add({"--peer", "HOST:PORT", "where other hosts connect; it has no TLS", text_into(s.peer)});
+    t.add({"--peer", "HOST:PORT", "the address to listen on for other hosts, without TLS",
+           text_into(s.peer)});
     t.add({"--peers", "LIST", "new addresses of hosts that have moved: 2=10.0.0.2:7479,3=...",
            [&s](std::string const& name, std::string const& value) {
                return service::parse_members(name, value, s.peers);
            }});
-    t.add({"--listen", "HOST:PORT", "where clients and quoratectl connect", text_into(s.listen)});
-    t.add({"--name", "NAME", "the same for all hosts; default: shards", text_into(s.name)});
+    t.add({"--listen", "HOST:PORT", "the address to listen on for clients and quoratectl",
+           text_into(s.listen)});
+    t.add({"--name", "NAME",
+           "the name of the cluster of hosts, which must be the same on all; default: shards",
+           text_into(s.name)});
     t.add(service::log_format_flag(s.logs_json));
     t.add({"--restore", "BACKUP",
            "first restores a directory from quoratectl backup into an empty DIR",
            text_into(s.backup)});
-    t.add(
-        {"--groups", "LIST",
-         "with --restore: only these groups, such as 7,41-45. Leave out all groups that still run",
-         groups_into(s.restore.groups)});
+    t.add({"--groups", "LIST",
+           "the groups to --restore or --salvage, such as 7,41-45. Do not restore a group that "
+           "still runs",
+           groups_into(s.restore.groups)});
     t.add({"--skip-ahead", "N",
            "with --restore: continues N log entries and N terms after the backup, so that fencing "
            "tokens do not repeat",
@@ -87,7 +91,8 @@ service::flag_table flags_of(settings& s) {
            "writes the one group of --groups to a new backup, without the commands that stop it, "
            "and exits (doc/repair.md)",
            text_into(s.salvage)});
-    t.add({"--skip-command", "LIST", "with --salvage: the log indexes of those commands",
+    t.add({"--skip-command", "LIST",
+           "with --salvage: the log indexes of the failing commands to leave out, such as 12,15",
            service::indexes_into(s.skipped_commands)});
     t.add({"--lost", "N",
            "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
@@ -135,6 +140,10 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
     for (auto const& [group, report] : reports)
         std::cout << "group " << group.value << ": the log ends at index "
                   << report.last.index.value << " of term " << report.last.term.value << '\n';
+    if (!s.recovers && !reports.empty())
+        std::cout << "Nothing was changed. Run this on each surviving host, and add --recover only "
+                     "on the one whose log\nends in the highest term, and then at the highest "
+                     "index. Read doc/groups.md first.\n";
     std::cout << reports.size() << (s.recovers ? " groups recovered\n" : " groups to recover\n");
     return {};
 }

@@ -55,7 +55,7 @@ asio::awaitable<void> run(asio::io_context& context, asio::thread_pool& disk,
 
     auto& any = nodes.at({3});  // a follower sends writes on to the leader
     co_await any.async_wait(quorate::until::leader_known);
-    std::cout << "5 more: " << co_await any.async_propose(5) << std::endl;
+    std::cout << "added 5, now " << co_await any.async_propose(5) << std::endl;
 
     auto const old = any.status().leader;
     auto const address = nodes.at(old).local_address();
@@ -65,7 +65,7 @@ asio::awaitable<void> run(asio::io_context& context, asio::thread_pool& disk,
     co_await other.async_wait(leader_after(old));
     std::cout << "node " << old.value << " led and was stopped, node "
               << other.status().leader.value << " leads\n";
-    std::cout << "7 more: " << co_await other.async_propose(7) << std::endl;
+    std::cout << "added 7, now " << co_await other.async_propose(7) << std::endl;
 
     auto& back = make(old, address);  // on its directory, with all that was in it
     co_await back.async_open();

@@ -81,7 +81,10 @@ private:
         if (run != commands::watch) return key_read{&spec, std::move(r), now};
         if (in_transaction_) return error_reply("ERR WATCH inside MULTI is not allowed");
         auto const bytes = size_of(r);
-        if (watched_bytes_ + bytes > bytes_max) return refuse("ERR too many keys are watched");
+        if (watched_bytes_ + bytes > bytes_max)
+            return refuse(
+                "ERR too many keys are watched (the limit is 16 MiB): send UNWATCH, and watch "
+                "fewer");
         watched_bytes_ += bytes;
         if (!watched_) watched_ = std::make_shared<std::vector<watched_key>>();
         return key_read{&spec, std::move(r), now, watched_};

@@ -57,7 +57,9 @@ public:
     login_queue(boost::asio::io_context& network, std::string path)
         : network_{network}, path_{std::move(path)} {
         if (::RAND_bytes(key_.data(), static_cast<int>(key_.size())) != 1)
-            throw std::runtime_error{"OpenSSL cannot generate random numbers"};
+            throw std::runtime_error{
+                "OpenSSL cannot generate random numbers: check openssl.cnf, and allow the system "
+                "call getrandom"};
         // A stranger can keep this thread busy, but not the processors, if others want them.
         boost::asio::post(worker_.get_executor(), [] { ::setpriority(PRIO_PROCESS, 0, 10); });
     }

@@ -55,7 +55,9 @@ inline std::string read_users(std::string const& path, std::vector<user>& users)
     for (auto const& line : lines_of(text))
         if (auto const error = add_user(line, users); !error.empty())
             return path + ", line " + std::to_string(line.number) + ": " + error;
-    return users.empty() ? path + " names no user, so nobody could log in" : "";
+    return users.empty()
+               ? path + " names no user, so nobody could log in: add a line that kv_ctl user prints"
+               : "";
 }
 
 /// Names those whose hashes are of an old method; empty if there are none.

@@ -246,7 +246,10 @@ public:
         all.bytes(as_bytes(others));
         quorate::reader in{all.view()};
         whole.load(in);
-        if (!in.done()) throw std::runtime_error{"the sessions in the database are damaged"};
+        if (!in.done())
+            throw std::runtime_error{
+                "the sessions in the database are damaged; remove the directory named state in "
+                "--dir, and the node will start from its newest snapshot"};
     }
 
     std::size_t size() const { return facts_.size; }

@@ -60,7 +60,8 @@ BOOST_AUTO_TEST_CASE(a_hash_is_slow_and_salted_and_knows_its_password_only) {
 BOOST_FIXTURE_TEST_CASE(a_file_is_refused_with_the_reason, users_file) {
     BOOST_TEST(error() == " is not a file: No such file or directory");
     write("# nobody\n\n");
-    BOOST_TEST(error() == " names no user, so nobody could log in");
+    BOOST_TEST(error() ==
+               " names no user, so nobody could log in: add a line that kv_ctl user prints");
     auto const good = line("a", "admin", "x");
     write(good + "b admin\n");
     BOOST_TEST(error() ==

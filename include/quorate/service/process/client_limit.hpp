@@ -41,7 +41,8 @@ inline std::size_t open_files_limit() {
 /// few, clients get half. Returns one line that says what is wrong, or an empty string.
 inline std::string limit_clients(std::size_t wish, std::size_t all, std::size_t reserved,
                                  std::size_t& bound, std::string const& option = "--maxclients") {
-    if (all == 0) return "cannot read the limit of open files (ulimit -n)";
+    if (all == 0)
+        return "cannot read the limit of open files (ulimit -n): allow the system call getrlimit";
     bound = all < 2 * reserved ? all / 2 : all - reserved;
     if (wish > bound)
         return option + " " + std::to_string(wish) + ": at most " + std::to_string(bound) +

@@ -24,7 +24,8 @@ template <class Quorum>
 using quorum_choice = std::function<Quorum(std::vector<first_member> const&)>;
 
 inline constexpr char const* no_first_quorum =
-    "this server's quorum type has no majority of these members: choose their quorum system in "
+    "this program's quorum type cannot express a majority of the first members: its developer must "
+    "choose their quorum system in "
     "serve_options::first_quorum";
 
 /// The last lines after a restore or a recovery: how to set the quorum system of the old cluster's
@@ -35,7 +36,9 @@ std::string first_quorum_warning(std::string const& tool, bytes_view old_configu
     auto const old = membership::quorum_system_in<Quorum>(old_configuration);
     if (!old) return head + "Choose a new one with " + tool + " system.\n";
     if (!gates_of_system(*old))
-        return head + "It has no text form, so set it again with async_change_membership.\n";
+        return head +
+               "It has no text form, so the program itself must set it again with "
+               "async_change_membership.\n";
     return head +
            "Add the other members, and set it again (with their new IDs, if those differ):\n    " +
            tool + " system '" + system_text(*old) + "'\n";

@@ -59,7 +59,8 @@ public:
         put();
         if (!unwritten_.empty() || dropped_ == 0) return;
         append(std::to_string(std::exchange(dropped_, 0)) +
-                   " log lines were dropped because the log was not read or its disk was full",
+                   " log lines were dropped because the log was not read or its disk was full: "
+                   "check what collects this process's output",
                events::severity::warning);
     }
 

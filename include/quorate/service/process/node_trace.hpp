@@ -42,7 +42,8 @@ public:
 #endif
         if (fd_ >= 0) return;
         auto const why = std::generic_category().message(errno);
-        throw std::runtime_error{"--trace " + path + ": " + why};
+        throw std::runtime_error{"--trace " + path + ": " + why +
+                                 "; name a file that the server can write"};
     }
     explicit operator bool() const { return fd_ >= 0; }
     /// Writes the line in one call, so that a reader sees no partial line. If the disk is full, the

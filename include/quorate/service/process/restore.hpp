@@ -71,8 +71,8 @@ int restore_command(process_options const& o, program_names const& names,
                     offline_machine_maker const& make_machine) {
     auto const address = o.advertise.empty() ? o.peer : o.advertise;
     if (is_everywhere(address))
-        return print_error(names.program,
-                           "other nodes cannot connect to " + address + ": give --advertise");
+        return print_error(names.program, "other nodes cannot connect to " + address +
+                                              ": give --advertise HOST:PORT");
     if (auto const error = refuse_other_owner(o.directory); !error.empty())
         return print_error(names.program, error);
     node_options<Policies> options;
@@ -99,7 +99,8 @@ int restore_command(process_options const& o, program_names const& names,
         backups::to_text(report).c_str(), names.program.c_str(), names.tool.c_str());
     if (o.skip_ahead == 0)
         std::puts(
-            "Log indexes and terms will repeat. If they serve as fencing tokens, restore again "
+            "Log indexes and terms will repeat those that the old cluster used after the "
+            "backup.\nIf your program uses them as fencing tokens, restore again "
             "with --skip-ahead.");
     std::fputs(
         first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())

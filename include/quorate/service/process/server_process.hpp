@@ -47,7 +47,8 @@ inline std::string start_error(process_options const& o, boost::system::error_co
 inline std::string early_stop_error(process_options const& o, program_names const& names,
                                     failure const& why) {
     if (o.mode != start_mode::bootstrap || why.code != errc::wrong_cluster) return why.text;
-    return why.text + "; that is: --join --peer " + o.peer + ", and " + names.tool + " replace";
+    return why.text + "; to do so, start it with --join --peer " + o.peer + ", and then run " +
+           names.tool + " replace with its ID and that address";
 }
 
 /// What a server does for its clients in the life of the process. All functions must be set.

@@ -58,10 +58,10 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
     t.add({"--bootstrap", "LIST",
            "creates a cluster with these members and peer addresses: "
            "1=127.0.0.1:7479,2=127.0.0.1:7480,... Use it on one node, at its first start. That "
-           "node must be in the list, and may be the only member. Fails if PATH has data",
+           "node must be in the list, and may be the only member. Fails if --dir has data",
            read_members(false), once});
     t.add({"--found", "LIST",
-           "like --bootstrap, but opens PATH if it has data, so that every start can use the same "
+           "like --bootstrap, but opens --dir if it has data, so that every start can use the same "
            "command",
            read_members(true), once});
     t.add({"--nobody-else", "",
@@ -71,11 +71,12 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
     t.add({"--join", "",
            "waits to be added to a cluster, by the node that bootstraps it or by " + names.tool +
                " add or replace. At later starts, omit --bootstrap and --join: the node then opens "
-               "the data in PATH",
+               "the data in --dir",
            assign_to(o.mode, start_mode::join), once});
     t.add({"--restore", "FILE",
            "restores a file from " + names.tool +
-               " backup (- for standard input) into PATH, and exits. PATH must be new or empty, "
+               " backup (- for standard input) into --dir, and exits. That directory must be new "
+               "or empty, "
                "and may be a mount point. At its next start, the node is the only member of a new "
                "cluster",
            read_backup, once});
@@ -88,14 +89,16 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
            "as a last resort, creates a new single-node cluster from this node's data, and exits. "
            "Without --yes-lose-data it only reports what may be lost",
            assign_to(o.mode, start_mode::recover), once});
-    t.add({"--yes-lose-data", "", "confirms --recover-lost-quorum",
+    t.add({"--yes-lose-data", "",
+           "confirms --recover-lost-quorum, which may lose acknowledged writes",
            assign_to(o.yes_lose_data, true)});
 }
 
 /// Where peers and clients connect.
 inline void add_address_flags(flag_table& t, process_options& o, program_names const& names) {
     t.add({"--peer", "ADDR",
-           "the address to listen on for other nodes; default: this node's address in LIST, or "
+           "the address to listen on for other nodes; default: this node's address in --bootstrap "
+           "or --found, or "
            "127.0.0.1:7479. For a host name, the node listens on the address of that name, or else "
            "on all interfaces",
            text_into(o.peer)});
@@ -105,7 +108,7 @@ inline void add_address_flags(flag_table& t, process_options& o, program_names c
     t.add({"--peers", "LIST",
            "new addresses of members that have moved: 2=10.0.0.2:7479,3=... The node tries them in "
            "addition to the addresses in the cluster's configuration. To use them at every start, "
-           "put them in the file PATH/peers",
+           "put them in a file named peers in --dir",
            [&o](auto const& name, auto const& value) {
                return parse_members(name, value, o.peers);
            }});

@@ -33,7 +33,9 @@ inline std::string parse_members(std::string const& name, std::string_view list,
                 return name + ": members " + std::to_string(m.id.value) + " and " +
                        std::to_string(id->value) + " have the same address, " + m.address;
         if (members.size() == quorum_members_max)
-            return name + ": the list has more members than a quorum system supports";
+            return name +
+                   ": the list has more members than a quorum system supports: give at most " +
+                   std::to_string(quorum_members_max);
         members.push_back({*id, std::string{item.substr(equals + 1)}});
     }
     return "";

@@ -90,7 +90,8 @@ inline std::string read_text(std::string const& path, std::string& text) {
     if (!file || std::ferror(file.get()) != 0)
         return "cannot read " + path + ": " + std::generic_category().message(errno);
     text.resize(size);
-    if (text.size() > bytes_max) return path + " has more than 1 MiB";
+    if (text.size() > bytes_max)
+        return path + " has more than 1 MiB, which is the limit: is it the right file?";
     auto const wrong = make_plain(text);
     return wrong.empty() ? "" : path + ": " + wrong;
 }

@@ -61,7 +61,8 @@ BOOST_AUTO_TEST_CASE(what_is_no_text_is_refused) {
                "cannot read " + directory.path() + ": Is a directory");
 #endif
     std::ofstream{path} << std::string((1U << 20U) + 1, 'x');
-    BOOST_TEST(service::read_text(path, text) == path + " has more than 1 MiB");
+    BOOST_TEST(service::read_text(path, text) ==
+               path + " has more than 1 MiB, which is the limit: is it the right file?");
     std::ofstream{path, std::ios::binary} << "a\r\n";
     BOOST_TEST(service::read_text(path, text) == "");
     BOOST_TEST(text == "a\n");
