@@ -11,7 +11,6 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-#include "../service_layer.hpp"
 #include "inline_words.hpp"
 
 /// The Redis protocol (https://redis.io/docs/reference/protocol-spec): bytes in, requests out, and
@@ -122,7 +121,7 @@ private:
             arguments_ = std::move(*words);
             return status;
         }
-        auto const count = parse_digits<std::int64_t>(line.substr(1));
+        auto const count = quorate::service::parse_digits<std::int64_t>(line.substr(1));
         if (!count || *count > static_cast<std::int64_t>(limits_.arguments_max))
             return broken(std::string{limits_.fault} + " multibulk length");
         // *0 and *-1 are no request; Redis skips them too.
@@ -157,7 +156,7 @@ private:
         std::string_view line;
         auto const status = take_line(line, "too big bulk count string");
         if (status != parse_status::complete) return status;
-        auto const size = parse_digits<std::int64_t>(line.substr(1)).value_or(-1);
+        auto const size = quorate::service::parse_digits<std::int64_t>(line.substr(1)).value_or(-1);
         if (size < 0 || size > static_cast<std::int64_t>(limits_.bulk_bytes_max))
             return broken(std::string{limits_.fault} + " bulk length");
         bulk_bytes_ = static_cast<std::size_t>(size);
