@@ -42,9 +42,10 @@ struct my_world : quorate::sim::default_subject {
 int main(int argc, char** argv) {
     quorate::sim::campaign c;
     auto const only = quorate::sim::parse_replay(argc == 2 ? argv[1] : "");
-    if (argc > 1 && !only)
-        return std::cerr << "own_machine: pass no argument, or the one that a failed run printed\n",
-               2;
+    if (argc > 1 && !only) {
+        std::cerr << "own_machine: pass no argument, or the one that a failed run printed\n";
+        return 2;
+    }
     if (only)
         c.one(*only,
               [](auto const& r) { return quorate::sim::basic_simulation<my_world>{r}.run(); });

@@ -25,8 +25,7 @@ using quorum_choice = std::function<Quorum(std::vector<first_member> const&)>;
 
 inline constexpr char const* no_first_quorum =
     "this program's quorum type cannot express a majority of the first members: its developer must "
-    "choose their quorum system in "
-    "serve_options::first_quorum";
+    "choose their quorum system in serve_options::first_quorum";
 
 /// The last lines after a restore or a recovery: how to set the quorum system of the old cluster's
 /// configuration entry again.
