@@ -158,7 +158,7 @@ BOOST_FIXTURE_TEST_CASE(who_knows_the_password_is_let_in_again_and_again, client
         begin("c", "x");
         BOOST_TEST(ends_of(2) == "no no");
     }
-    BOOST_TEST(logins.refused() == 4);
+    BOOST_TEST(logins.refused() == 4U);
 }
 
 // Otherwise a new password locks out all clients until each of them has it.
