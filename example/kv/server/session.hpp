@@ -11,7 +11,6 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
-#include <quorate/service/machine/refusals.hpp>
 #include <quorate/service/port/client_stream.hpp>
 #include <quorate/service/port/listener.hpp>
 #include <quorate/service/port/pending_commands.hpp>
@@ -288,7 +287,7 @@ private:
         operations_.push(make_slot(t, bytes + w.more_bytes), std::move(w));
     }
     void reject_for_stop(ticket t) {
-        replies_.fulfil(t, error_reply("TRYAGAIN " + shutting_down().text));
+        replies_.fulfil(t, error_reply("TRYAGAIN this server is shutting down: use another one"));
     }
     void begin(ticket t, std::size_t, node_request&& r) {
         bool const is_report = r.what == node_command::info || r.what == node_command::metrics;
