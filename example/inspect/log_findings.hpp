@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -14,6 +15,8 @@
 #include <quorate/log_stores/posix_files.hpp>
 #include <quorate/log_stores/segment.hpp>
 #include <quorate/log_stores/segment_replay.hpp>
+#include <quorate/log_stores/system_files.hpp>
+#include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include <string_view>
@@ -97,7 +100,8 @@ private:
         for (auto const& name : names)
             if (auto const n = stores::parse_file_name(name)) all.push_back(*n);
         if (all.empty())
-            return {quorate::errc::store_not_found, directory_ + ": there is no log here"};
+            return {quorate::errc::store_not_found,
+                    directory_ + ": there is no log here; name the data directory of a server"};
         stream_.set_segments(stores::effective_segments(all));
         for (auto const& n : all) segments_.push_back(look_at(n));
         stores::segment_replay<stores::posix_files> log{stream_, image_};
@@ -134,6 +138,22 @@ private:
     stores::log_image image_;
     std::string note_;
 };
+
+/// The types that the commands of a directory were written with. Empty if it has no intact record
+/// of them, as after an earlier release.
+inline std::vector<quorate::driver::recorded_types::alternative> command_types(
+    std::string const& directory, quorate::incarnation store) {
+    constexpr std::size_t bytes_max = 1U << 20U;
+    stores::system_files files;
+    stores::system_files::file file;
+    std::vector<std::byte> bytes;
+    if (files.open(directory + "/command_types", stores::file_mode::read, file) ||
+        quorate::snapshot_stores::read_part(files, file, 0, bytes_max, bytes))
+        return {};
+    auto record = quorate::driver::recorded_types_from(bytes);
+    if (!record || record->store != store) return {};
+    return std::move(record->alternatives);
+}
 
 }  // namespace inspect
 

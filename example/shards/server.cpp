@@ -16,14 +16,12 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/service/process/flags.hpp>
-#include <quorate/service/process/http_flags.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/own_process.hpp>
-#include <quorate/service/process/stop_flags.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/text/group_set.hpp>
 #include <quorate/service/text/members.hpp>
 #include <string>
-#include <string_view>
 #include <vector>
 #include "shard.hpp"
 
@@ -66,21 +64,25 @@ service::flag_table flags_of(settings& s) {
     service::flag_table t;
     t.add({"--id", "N", "this host's ID: a number of 1 or more", service::number_into(s.id)});
     t.add({"--dir", "DIR", "this host's own data directory", text_into(s.directory)});
-    t.add({"--peer", "HOST:PORT", "where other hosts connect; it has no TLS", text_into(s.peer)});
+    t.add({"--peer", "HOST:PORT", "the address to listen on for other hosts, without TLS",
+           text_into(s.peer)});
     t.add({"--peers", "LIST", "new addresses of hosts that have moved: 2=10.0.0.2:7479,3=...",
            [&s](std::string const& name, std::string const& value) {
                return service::parse_members(name, value, s.peers);
            }});
-    t.add({"--listen", "HOST:PORT", "where clients and quoratectl connect", text_into(s.listen)});
-    t.add({"--name", "NAME", "the same for all hosts; default: shards", text_into(s.name)});
+    t.add({"--listen", "HOST:PORT", "the address to listen on for clients and quoratectl",
+           text_into(s.listen)});
+    t.add({"--name", "NAME",
+           "the name of the cluster of hosts, which must be the same on all; default: shards",
+           text_into(s.name)});
     t.add(service::log_format_flag(s.logs_json));
     t.add({"--restore", "BACKUP",
            "first restores a directory from quoratectl backup into an empty DIR",
            text_into(s.backup)});
-    t.add(
-        {"--groups", "LIST",
-         "with --restore: only these groups, such as 7,41-45. Leave out all groups that still run",
-         groups_into(s.restore.groups)});
+    t.add({"--groups", "LIST",
+           "the groups to --restore or --salvage, such as 7,41-45. Do not restore a group that "
+           "still runs",
+           groups_into(s.restore.groups)});
     t.add({"--skip-ahead", "N",
            "with --restore: continues N log entries and N terms after the backup, so that fencing "
            "tokens do not repeat",
@@ -89,7 +91,8 @@ service::flag_table flags_of(settings& s) {
            "writes the one group of --groups to a new backup, without the commands that stop it, "
            "and exits (doc/repair.md)",
            text_into(s.salvage)});
-    t.add({"--skip-command", "LIST", "with --salvage: the log indexes of those commands",
+    t.add({"--skip-command", "LIST",
+           "with --salvage: the log indexes of the failing commands to leave out, such as 12,15",
            service::indexes_into(s.skipped_commands)});
     t.add({"--lost", "N",
            "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
@@ -109,9 +112,9 @@ service::flag_table flags_of(settings& s) {
            [&s](std::string const& name, std::string const& value) {
                return text_into(s.port.hosts.emplace_back())(name, value);
            }});
-    service::add_limit_flag(
-        t, {"--maxclients", "N", "the maximum number of connections; 0: from ulimit -n", {}},
-        s.port.limits.connections_max, 0);
+    service::add_limit_flag(t, "--maxclients", "N",
+                            "the maximum number of connections; 0 derives it from ulimit -n",
+                            s.port.limits.connections_max, 0);
     service::add_http_flags(t, s.port);
     service::add_stop_flags(t, s.stop);
     return t;
@@ -137,6 +140,10 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
     for (auto const& [group, report] : reports)
         std::cout << "group " << group.value << ": the log ends at index "
                   << report.last.index.value << " of term " << report.last.term.value << '\n';
+    if (!s.recovers && !reports.empty())
+        std::cout << "Nothing was changed. Run this on each surviving host, and add --recover only "
+                     "on the one whose log\nends in the highest term, and then at the highest "
+                     "index. Read doc/groups.md first.\n";
     std::cout << reports.size() << (s.recovers ? " groups recovered\n" : " groups to recover\n");
     return {};
 }
@@ -185,7 +192,7 @@ quorate::failure run(settings const& s, service::server_log& log) {
     quorate::host<machine> host{context.get_executor(), options};
     auto port = s.port;
     port.listen = s.listen;
-    port.log = [&log](std::string_view line) { log.write_for_port(line); };
+    port.log = service::port_log::writing_to(log);
     port.hints.listen_option = "--listen";
     port.hints.open_port_remedy = "this example has no TLS, so listen on 127.0.0.1";
     quorate::server server{host, port};  // it closes when the host stops
@@ -198,9 +205,13 @@ quorate::failure run(settings const& s, service::server_log& log) {
 }
 
 /// Returns one line that says what is wrong, or an empty string.
-std::string check_backup_flags(settings const& s) {
+std::string check_flags(settings const& s) {
     bool const restores = !s.backup.empty();
     bool const salvages = !s.salvage.empty();
+    if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
+        return "give --id (1 or more), --dir, --peer and --listen; --help explains them";
+    if (s.recovers && s.lost.empty()) return "--recover needs --lost";
+    if (!s.except.empty() && s.lost.empty()) return "--except needs --lost";
     if (s.restore.skip_ahead != 0 && !restores) return "--skip-ahead needs --restore";
     if (!s.skipped_commands.empty() && !salvages) return "--skip-command needs --salvage";
     if (!s.restore.groups.empty() && !restores && !salvages)
@@ -219,11 +230,6 @@ int run_and_log(settings const& s, service::server_log& log) try {
     return 1;
 }
 
-int fail(int code, std::string const& why) {
-    std::cerr << "shard_server: " << why << '\n';
-    return code;
-}
-
 }  // namespace shard_server
 
 int main(int argc, char** argv) try {
@@ -233,20 +239,19 @@ int main(int argc, char** argv) try {
     settings s;
     auto const flags = flags_of(s);
     bool wants_help = false;
-    if (auto bad = flags.parse(service::words_as_typed(argc, argv), wants_help); !bad.empty())
-        return fail(2, bad);
+    auto bad = flags.parse(service::words_as_typed(argc, argv), wants_help);
     if (wants_help) {
         std::cout << "shard_server serves the groups of one host.\n\n" << flags.help();
         return 0;
     }
-    if (s.id == 0 || s.directory.empty() || s.peer.empty() || s.listen.empty())
-        return fail(2, "give --id (1 or more), --dir, --peer and --listen; --help explains them");
-    if (s.recovers && s.lost.empty()) return fail(2, "--recover needs --lost");
-    if (!s.except.empty() && s.lost.empty()) return fail(2, "--except needs --lost");
-    if (auto const bad = check_backup_flags(s); !bad.empty()) return fail(2, bad);
+    if (bad.empty()) bad = check_flags(s);
+    if (!bad.empty()) {
+        service::print_error("shard_server", bad);
+        return 2;
+    }
     service::server_log log{"shard_server"};
     log.use_json(s.logs_json);
     return run_and_log(s, log);
 } catch (std::exception const& e) {
-    return shard_server::fail(1, e.what());
+    return quorate::service::print_error("shard_server", e.what());
 }

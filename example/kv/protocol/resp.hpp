@@ -4,9 +4,9 @@
 #define QUORATE_EXAMPLE_KV_RESP_HPP
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -121,12 +121,11 @@ private:
             arguments_ = std::move(*words);
             return status;
         }
-        std::int64_t count = 0;
-        if (!parse_number(line.substr(1), count) ||
-            count > static_cast<std::int64_t>(limits_.arguments_max))
+        auto const count = quorate::service::parse_digits<std::int64_t>(line.substr(1));
+        if (!count || *count > static_cast<std::int64_t>(limits_.arguments_max))
             return broken(std::string{limits_.fault} + " multibulk length");
         // *0 and *-1 are no request; Redis skips them too.
-        missing_ = count > 0 ? static_cast<std::size_t>(count) : 0;
+        missing_ = *count > 0 ? static_cast<std::size_t>(*count) : 0;
         arguments_.reserve(std::min<std::size_t>(missing_, 4));  // more are believed as they come
         return parse_status::complete;
     }
@@ -157,9 +156,8 @@ private:
         std::string_view line;
         auto const status = take_line(line, "too big bulk count string");
         if (status != parse_status::complete) return status;
-        std::int64_t size = 0;
-        if (!parse_number(line.substr(1), size) || size < 0 ||
-            size > static_cast<std::int64_t>(limits_.bulk_bytes_max))
+        auto const size = quorate::service::parse_digits<std::int64_t>(line.substr(1)).value_or(-1);
+        if (size < 0 || size > static_cast<std::int64_t>(limits_.bulk_bytes_max))
             return broken(std::string{limits_.fault} + " bulk length");
         bulk_bytes_ = static_cast<std::size_t>(size);
         request_bytes_ += bulk_bytes_;
@@ -190,10 +188,6 @@ private:
     }
 
     static char printable(char c) { return ' ' <= c && c <= '~' ? c : '?'; }
-    static bool parse_number(std::string_view text, std::int64_t& out) {
-        auto const [end, ec] = std::from_chars(text.data(), text.data() + text.size(), out);
-        return ec == std::errc{} && end == text.data() + text.size();
-    }
 
     resp_limits limits_;
     std::string buffer_;
@@ -213,7 +207,6 @@ enum class protocol : std::uint8_t { resp2, resp3 };
 /// Replies, appended to `out`.
 namespace reply {
 
-inline void crlf(std::string& out) { out += "\r\n"; }
 inline void simple(std::string& out, std::string_view text) {
     out.append("+").append(text).append("\r\n");
 }
@@ -243,7 +236,7 @@ inline void bulk(std::string& out, std::string_view text) {
 inline void error(std::string& out, std::string_view text) {
     out += '-';
     for (char c : text) out += (c == '\r' || c == '\n') ? ' ' : c;
-    crlf(out);
+    out += "\r\n";
 }
 
 }  // namespace reply
@@ -251,6 +244,11 @@ inline void error(std::string& out, std::string_view text) {
 inline std::string simple_reply(std::string_view text) {
     std::string out;
     reply::simple(out, text);
+    return out;
+}
+inline std::string bulk_reply(std::string_view text) {
+    std::string out;
+    reply::bulk(out, text);
     return out;
 }
 inline std::string error_reply(std::string_view text) {

@@ -57,7 +57,9 @@ public:
     login_queue(boost::asio::io_context& network, std::string path)
         : network_{network}, path_{std::move(path)} {
         if (::RAND_bytes(key_.data(), static_cast<int>(key_.size())) != 1)
-            throw std::runtime_error{"OpenSSL cannot generate random numbers"};
+            throw std::runtime_error{
+                "OpenSSL cannot generate random numbers: check openssl.cnf, and allow the system "
+                "call getrandom"};
         // A stranger can keep this thread busy, but not the processors, if others want them.
         boost::asio::post(worker_.get_executor(), [] { ::setpriority(PRIO_PROCESS, 0, 10); });
     }
@@ -88,7 +90,7 @@ public:
         return std::ranges::find(accounts_, who) != accounts_.end();
     }
     /// Passwords that were wrong, so far.
-    std::int64_t refused() const { return refused_; }
+    std::uint64_t refused() const { return refused_; }
 
     /// Calls done(), later. A name that is unknown looks like a password that is wrong, and costs
     /// the client the same time, unless more attempts wait than can be checked in that.
@@ -175,7 +177,7 @@ private:
     fair_queue<std::shared_ptr<attempt>> waiting_;
     guess_budget guesses_;
     std::array<unsigned char, 32> key_{};  // of the proofs
-    std::int64_t refused_ = 0;
+    std::uint64_t refused_ = 0;
     bool is_busy_ = false;
     worker_pool worker_{1};  // last: it ends before what it uses
 };

@@ -14,25 +14,9 @@
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <string>
-#include <string_view>
 #include <utility>
 
 namespace quorate::inline v1::service {
-
-/// The options of the `admin_server` that the flags describe, with hints that name those flags.
-/// `Tls` is `with_tls`; the program names it, so that this header needs no OpenSSL.
-template <class Tls>
-admin_options admin_options_of(process_options const& o, program_names const& names) {
-    auto a = port_options_of<admin_options>(o, names, "--admin");
-    a.listen = o.admin;
-    a.advertise = o.advertise_admin;
-    if (auto const& f = o.admin_tls; !f.certificate.empty())
-        a.tls = Tls{f.certificate, f.key, f.authorities};
-    a.hints.open_port_remedy =
-        "give --admin-tls and --access, or --trust-network if every host that can reach it may "
-        "administer the cluster";
-    return a;
-}
 
 /// The ports of `--metrics` and `--admin`. Open them before the node starts: a node that does not
 /// come up is worth watching. The node and the process must outlive this object.
@@ -63,7 +47,7 @@ public:
         bool const has_tls{admin.tls};
         bool const has_files = has_tls || !admin.access.empty();
         admin.metrics = &process.records.numbers;
-        admin.log = [&process](std::string_view line) { process.log().write_for_port(line); };
+        admin.log = port_log::writing_to(process.log());
         failure bad;
         admin_.emplace(n, std::move(admin), bad);
         if (bad) return bad;

@@ -4,18 +4,20 @@
 #define QUORATE_SERVICE_PROCESS_RESTORE_HPP
 
 #include <cstdio>
+#include <functional>
 #include <optional>
 #include <quorate/backups/restore.hpp>
+#include <quorate/driver/machine/machine.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
-#include <quorate/service/process/offline_machine.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/piped_backup.hpp>
 #include <quorate/service/process/progress_line.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <utility>
 #ifndef _WIN32
 #include <sys/stat.h>
 #include <unistd.h>
@@ -23,15 +25,28 @@
 
 namespace quorate::inline v1::service {
 
-/// Whether the directory exists and belongs to another user. A server that runs as that user could
-/// not read what this process writes. On Windows, files inherit the directory's permissions.
-inline bool belongs_to_other_user([[maybe_unused]] std::string const& path) {
-#ifdef _WIN32
-    return false;
-#else
+/// Refuses a directory that exists and belongs to another user. A server that runs as that user
+/// could not read what this process writes. On Windows, files inherit the directory's permissions.
+/// Returns one line that says what is wrong, or an empty string.
+inline std::string refuse_other_owner([[maybe_unused]] std::string const& path) {
+#ifndef _WIN32
     struct ::stat there {};
-    return ::stat(path.c_str(), &there) == 0 && there.st_uid != ::geteuid();
+    if (::stat(path.c_str(), &there) == 0 && there.st_uid != ::geteuid())
+        return path + " belongs to another user: run this as that user";
 #endif
+    return "";
+}
+
+/// Makes a program's state machine from its flags, for a command that runs no node. It may throw.
+using offline_machine_maker = std::function<driver::hosted_machine(process_options const&)>;
+
+/// Makes the machine with `scratch_directory` as its data directory, so that a durable machine does
+/// not open the node's database.
+inline driver::hosted_machine make_offline_machine(offline_machine_maker const& make,
+                                                   process_options flags,
+                                                   std::string scratch_directory) {
+    flags.directory = std::move(scratch_directory);
+    return make(flags);
 }
 
 /// Loads a backup's state into a temporary machine of the program. If the program cannot make a
@@ -56,11 +71,10 @@ int restore_command(process_options const& o, program_names const& names,
                     offline_machine_maker const& make_machine) {
     auto const address = o.advertise.empty() ? o.peer : o.advertise;
     if (is_everywhere(address))
-        return print_error(names.program,
-                           "other nodes cannot connect to " + address + ": give --advertise");
-    if (belongs_to_other_user(o.directory))
-        return print_error(names.program,
-                           o.directory + " belongs to another user: run this as that user");
+        return print_error(names.program, "other nodes cannot connect to " + address +
+                                              ": give --advertise HOST:PORT");
+    if (auto const error = refuse_other_owner(o.directory); !error.empty())
+        return print_error(names.program, error);
     node_options<Policies> options;
     options.id = o.id;
     options.store.directory = o.directory;
@@ -85,7 +99,8 @@ int restore_command(process_options const& o, program_names const& names,
         backups::to_text(report).c_str(), names.program.c_str(), names.tool.c_str());
     if (o.skip_ahead == 0)
         std::puts(
-            "Log indexes and terms will repeat. If they serve as fencing tokens, restore again "
+            "Log indexes and terms will repeat those that the old cluster used after the "
+            "backup.\nIf your program uses them as fencing tokens, restore again "
             "with --skip-ahead.");
     std::fputs(
         first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())

@@ -6,8 +6,8 @@
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/flags.hpp>
-#include <quorate/service/process/http_flags.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <span>
 #include <string>
@@ -86,7 +86,6 @@ inline server_options server_options_of(process_options const& o, program_names 
     s.advertise = o.advertise_client;
     s.limits = o.limits;
     s.origins = o.origins;
-    s.unknown_status = o.unknown_status;
     s.hints.open_port_remedy = open_port_remedy("--client-tls and --access", has_tls);
     return s;
 }
