@@ -11,13 +11,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <quorate/failure.hpp>
 #include <quorate/service/http/connection.hpp>
 #include <quorate/service/http/eviction.hpp>
 #include <quorate/service/port/listener.hpp>
 #include <quorate/service/port/turns.hpp>
-#include <set>
 #include <string>
 #include <utility>
 
@@ -30,13 +30,15 @@ namespace quorate::inline v1::service {
 /// `listen`, all functions are called on the strand. Pending operations keep the port alive until
 /// it is closed.
 class http_port : public std::enable_shared_from_this<http_port> {
+    using clock = std::chrono::steady_clock;
+
 public:
     http_port(port_executor const& strand, http_service service)
         : service_{std::move(service)},
           listener_{strand},
           handshakes_{strand},
           timer_{strand},
-          last_answers_{strand} {}
+          poll_timer_{strand} {}
 
     /// See `basic_listener::listen`.
     failure listen(endpoints const& found, std::string const& address, std::string const& guests) {
@@ -49,51 +51,39 @@ public:
     }
     /// Ends the connections whose rights are gone, after the credentials were read again.
     void check_rights() {
-        for (auto const& c : connections_) c->check_rights();
+        for (auto const& [number, c] : connections_) c->check_rights();
     }
     /// From now on each response ends its connection, so that clients and proxies do not reuse a
     /// connection just as it is closed.
     void begin_stop() { service_.is_stopping = true; }
     bool owes_answers() const {
-        return std::ranges::any_of(connections_, [](auto const& c) { return c->owes_answer(); });
+        return std::ranges::any_of(connections_,
+                                   [](auto const& c) { return c.second->owes_answer(); });
     }
     /// Lets no new connection begin, and calls `done` when the requests that are on their way have
     /// arrived, or at `until`. Call `finish` then.
-    void await_requests(std::chrono::steady_clock::time_point until, std::function<void()> done) {
+    void await_requests(clock::time_point until, std::function<void()> done) {
         listener_.stop_handshakes();
-        last_answers_.expires_after(std::chrono::milliseconds{10});
-        last_answers_.async_wait([self = shared_from_this(), until,
-                                  done = std::move(done)](boost::system::error_code) mutable {
-            auto const awaits = [](auto const& c) { return c->awaits_request(); };
-            if (until <= std::chrono::steady_clock::now() ||
-                std::ranges::none_of(self->connections_, awaits))
-                return done();
-            self->await_requests(until, std::move(done));
-        });
+        wait_while([](http_connection& c) { return c.awaits_request(); }, until, std::move(done));
     }
     /// Closes the port, lets the connections send the answers that they owe, and calls `done` when
     /// they are gone, or after two seconds. Call `close` then. Call this only once.
     void finish(std::function<void()> done) {
         listener_.close();
-        for (auto const& c : connections_) c->finish_soon();
-        await_last_answers(std::chrono::steady_clock::now() + std::chrono::seconds{2},
-                           std::move(done));
+        for (auto const& [number, c] : connections_) c->finish_soon();
+        forget_closed();
+        if (connections_.empty()) return done();
+        wait_while([](http_connection& c) { return !c.is_gone(); },
+                   clock::now() + std::chrono::seconds{2}, std::move(done));
     }
     /// Closes the port and all connections. The service is not called afterwards.
     void close() {
         listener_.close();
         timer_.cancel();
-        for (auto const& c : std::exchange(connections_, {})) c->close_now();
+        for (auto const& [number, c] : std::exchange(connections_, {})) c->close_now();
     }
 
 private:
-    using connection_pointer = std::shared_ptr<http_connection>;
-    struct by_number {
-        using is_transparent = void;
-        static std::uint64_t of(std::uint64_t number) { return number; }
-        static std::uint64_t of(connection_pointer const& c) { return c->number(); }
-        bool operator()(auto const& a, auto const& b) const { return of(a) < of(b); }
-    };
     static constexpr std::size_t checks_per_accept = 64;
 
     void take(port_socket socket) {
@@ -105,7 +95,7 @@ private:
             if (service_.meter) service_.meter->refused_connections.add();
             return;
         }
-        connections_.insert(connections_.end(), c);
+        connections_.emplace_hint(connections_.end(), c->number(), c);
         c->start();
         if (!std::exchange(is_timing_, true)) check_times_later();
     }
@@ -119,7 +109,7 @@ private:
         if (!has_many_strangers) find_departed_clients();
         auto const chosen = (has_many_strangers ? strangers_ : all_).first();
         auto const limit = has_many_strangers ? limits.strangers_max : limits.connections_max;
-        (chosen ? **connections_.find(*chosen) : fresh)
+        (chosen ? *connections_.at(*chosen) : fresh)
             .evict("the server is at its limit of " + std::to_string(limit) + " connections" +
                    (has_many_strangers ? " that have not sent an authorized request yet" : "") +
                    ": try again, or use another server");
@@ -131,9 +121,9 @@ private:
         auto next = connections_.upper_bound(last_checked_);
         for (auto left = std::min(checks_per_accept, connections_.size()); left != 0; --left) {
             if (next == connections_.end()) next = connections_.begin();
-            auto& c = **next++;
-            last_checked_ = c.number();
-            all_.set(c.number(), c.occupancy());
+            auto const& [number, c] = *next++;
+            last_checked_ = number;
+            all_.set(number, c->occupancy());
         }
     }
     /// Also records what the other connections that have reported a change are doing now.
@@ -141,7 +131,7 @@ private:
         for (auto const number : std::exchange(usage_->changed, {})) {
             auto const found = connections_.find(number);
             if (found == connections_.end()) continue;
-            auto const& c = *found;
+            auto const& c = found->second;
             auto const state = c->occupancy();
             if (c->is_stranger()) strangers_.set(number, state);
             else strangers_.erase(number);
@@ -151,14 +141,16 @@ private:
             connections_.erase(found);
         }
     }
-    void await_last_answers(std::chrono::steady_clock::time_point until,
-                            std::function<void()> done) {
-        forget_closed();
-        if (connections_.empty() || until <= std::chrono::steady_clock::now()) return done();
-        last_answers_.expires_after(std::chrono::milliseconds{10});
-        last_answers_.async_wait([self = shared_from_this(), until,
-                                  done = std::move(done)](boost::system::error_code) mutable {
-            self->await_last_answers(until, std::move(done));
+    /// Checks every 10 ms, and calls `done` once no connection is pending, or at `until`.
+    void wait_while(bool (*is_pending)(http_connection&), clock::time_point until,
+                    std::function<void()> done) {
+        poll_timer_.expires_after(std::chrono::milliseconds{10});
+        poll_timer_.async_wait([self = shared_from_this(), is_pending, until,
+                                done = std::move(done)](boost::system::error_code) mutable {
+            auto const pending = [&](auto const& c) { return is_pending(*c.second); };
+            if (until <= clock::now() || std::ranges::none_of(self->connections_, pending))
+                return done();
+            self->wait_while(is_pending, until, std::move(done));
         });
     }
     /// One timer serves all connections, and runs only while there are any.
@@ -166,8 +158,8 @@ private:
         timer_.expires_after(std::min(service_.limits.head_time, service_.limits.idle_time) / 10);
         timer_.async_wait([self = shared_from_this()](boost::system::error_code ec) {
             if (ec) return;
-            auto const now = std::chrono::steady_clock::now();
-            for (auto const& c : self->connections_) c->check_time(now);
+            auto const now = clock::now();
+            for (auto const& [number, c] : self->connections_) c->check_time(now);
             self->forget_closed();
             self->is_timing_ = !self->connections_.empty();
             if (self->is_timing_) self->check_times_later();
@@ -178,8 +170,8 @@ private:
     basic_listener<port_executor> listener_;
     turns handshakes_;
     boost::asio::steady_timer timer_;
-    boost::asio::steady_timer last_answers_;
-    std::set<connection_pointer, by_number> connections_;
+    boost::asio::steady_timer poll_timer_;
+    std::map<std::uint64_t, std::shared_ptr<http_connection>> connections_;  ///< by number
     std::shared_ptr<port_usage> usage_ = std::make_shared<port_usage>();
     eviction_order all_;
     eviction_order strangers_;
