@@ -23,7 +23,6 @@
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/http/options.hpp>
 #include <quorate/service/http/port_meter.hpp>
-#include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/client_stream.hpp>
@@ -44,6 +43,23 @@ using port_executor = boost::asio::strand<boost::asio::any_io_executor>;
 using port_socket = boost::asio::basic_stream_socket<boost::asio::ip::tcp, port_executor>;
 
 class http_connection;
+
+struct upgrade_state {
+    bool wants_input = false;
+    bool is_busy = false;    ///< the client waits for an answer, and need not send anything
+    bool has_ended = false;  ///< the connection is closed once the output is written
+};
+
+/// A protocol that continues a connection after an HTTP upgrade. The port keeps the socket, its
+/// TLS and its limits, and calls these functions on its strand.
+struct upgraded_protocol {
+    std::function<void(std::string_view)> receive;
+    /// Moves output to the string, until that has so many bytes.
+    std::function<void(std::string&, std::size_t)> take;
+    std::function<upgrade_state()> state;
+    std::function<void()> finish;  ///< take no further request
+    std::function<void()> close;   ///< the connection is gone; this is the last call
+};
 
 /// A request that may keep its connection for as long as the client likes.
 enum class long_request : std::uint8_t { watch, stream };

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PORT_LISTENER_HPP
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/basic_socket_acceptor.hpp>
 #include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/ip/tcp.hpp>
@@ -14,13 +15,15 @@
 #include <list>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/service/port/syn_filter.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/tcp_socket.hpp>
 #include <string>
 #include <utility>
 #include <vector>
+#ifdef __linux__
+#include <sys/socket.h>
+#endif
 
 namespace quorate::inline v1::service {
 
@@ -90,9 +93,27 @@ public:
     /// Where it listens, with the port that the system chose for port 0.
     std::string address() const { return host_ + ":" + std::to_string(port_); }
     std::uint16_t port() const { return port_; }
-    /// Prepares `close`; see `ignore_new_connections`.
+    /// Prepares `close`: ignores new connections, but completes the handshakes in progress. Closing would reset those, and their clients could not tell whether a request had arrived. An ignored client tries again after a second, and is refused then. Does nothing except on Linux.
     void stop_handshakes() {
-        for (auto& a : acceptors_) ignore_new_connections(a.port);
+#if defined(__linux__) && defined(SO_ATTACH_FILTER)
+        // The layouts of <linux/filter.h>, whose macros would conflict with those of libpcap.
+        struct instruction {
+            std::uint16_t code;
+            std::uint8_t skip_if_true, skip_if_false;
+            std::uint32_t operand;
+        };
+        std::array<instruction, 4> const code{{{0x30, 0, 0, 13},     // load the flags of TCP
+                                               {0x45, 0, 1, 2},      // if SYN is set
+                                               {0x06, 0, 0, 0},      // drop the packet
+                                               {0x06, 0, 0, ~0U}}};  // else keep all of it
+        struct {
+            std::uint16_t size;
+            instruction const* first;
+        } const program{4, code.data()};
+        for (auto& a : acceptors_)
+            ::setsockopt(a.port.native_handle(), SOL_SOCKET, SO_ATTACH_FILTER, &program,
+                         sizeof(program));
+#endif
     }
     void close() {
         error_code ignored;

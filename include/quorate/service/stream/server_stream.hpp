@@ -11,7 +11,6 @@
 #include <optional>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/service/http/connection.hpp>
-#include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/machine/call_desk.hpp>
 #include <quorate/service/machine/refusals.hpp>
 #include <quorate/service/machine/service_metrics.hpp>
