@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_HTTP_MESSAGE_HPP
 
 #include <algorithm>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -91,79 +90,6 @@ inline http_response body_too_large(std::string const& how, std::size_t bytes_ma
     return rejection(413, {errc::request_too_large,
                            "the body " + how + "; the limit is " + std::to_string(bytes_max) +
                                " bytes: send less, or have the server's limit raised"});
-}
-
-inline std::string_view reason_phrase(unsigned status) {
-    switch (status) {
-        case 200: return "OK";
-        case 204: return "No Content";
-        case 206: return "Partial Content";
-        case 304: return "Not Modified";
-        case 400: return "Bad Request";
-        case 401: return "Unauthorized";
-        case 403: return "Forbidden";
-        case 404: return "Not Found";
-        case 405: return "Method Not Allowed";
-        case 408: return "Request Timeout";
-        case 409: return "Conflict";
-        case 411: return "Length Required";
-        case 412: return "Precondition Failed";
-        case 413: return "Content Too Large";
-        case 415: return "Unsupported Media Type";
-        case 416: return "Range Not Satisfiable";
-        case 421: return "Misdirected Request";
-        case 422: return "Unprocessable Content";
-        case 424: return "Failed Dependency";
-        case 431: return "Request Header Fields Too Large";
-        case 500: return "Internal Server Error";
-        case 502: return "Bad Gateway";
-        case 503: return "Service Unavailable";
-        case 504: return "Gateway Timeout";
-        case 507: return "Insufficient Storage";
-        case 520: return "Outcome Unknown";
-        default: return "Error";
-    }
-}
-
-/// Appends a time of the years 1970 to 9999, as in "Sun, 06 Nov 1994 08:49:37 GMT".
-inline void append_http_date(std::string& out, std::chrono::system_clock::time_point time) {
-    constexpr std::string_view weekdays = "SunMonTueWedThuFriSat";
-    constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
-    auto const day = std::chrono::floor<std::chrono::days>(time);
-    std::chrono::year_month_day const date{day};
-    auto const second = std::chrono::floor<std::chrono::seconds>(time - day).count();
-    auto const number = [&out](char before, std::int64_t n) {
-        out.append(1, before).append(n < 10 ? 1U : 0U, '0').append(std::to_string(n));
-    };
-    out.append(weekdays, std::size_t{3} * std::chrono::weekday{day}.c_encoding(), 3).append(",");
-    number(' ', unsigned{date.day()});
-    out.append(" ").append(months, std::size_t{3} * (unsigned{date.month()} - 1), 3);
-    number(' ', int{date.year()});
-    number(' ', second / 3600);
-    number(':', second / 60 % 60);
-    number(':', second % 60);
-    out.append(" GMT");
-}
-
-/// The status line and the header fields, with the empty line that ends them.
-inline std::string head_text(http_response const& r, bool keep_alive,
-                             std::chrono::system_clock::time_point now,
-                             std::string_view more_fields = {}) {
-    std::string out;
-    out.reserve(320 + r.fields.size() + more_fields.size());
-    out.append("HTTP/1.1 ").append(std::to_string(r.status)).append(" ");
-    out.append(reason_phrase(r.status));
-    if (r.status != 204 && r.status != 304) {
-        out.append("\r\nContent-Length: ");
-        out.append(std::to_string(r.source ? r.source_size : r.body.size()));
-        out.append("\r\nContent-Type: ").append(r.content_type);
-    }
-    append_http_date(out.append("\r\nDate: "), now);
-    out.append(keep_alive ? "\r\n" : "\r\nConnection: close\r\n").append(more_fields);
-    // A browser must not store an answer, guess its type, or let another site embed it.
-    out.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n");
-    out.append("Cross-Origin-Resource-Policy: same-origin\r\n").append(r.fields).append("\r\n");
-    return out;
 }
 
 }  // namespace quorate::inline v1::service
