@@ -31,6 +31,8 @@ using fuzz::require;
 constexpr machine_operation operations[] = {{"add"}, {"left"}};
 constexpr machine_operations machine{"stock", operations, operations, true};
 
+std::optional<http_response> has_memory(std::size_t) { return std::nullopt; }
+
 void check_json(http_response const& r) {
     std::vector<json_token> tokens;
     require(!parse_json(r.body, tokens), "a refusal is not JSON");
@@ -92,7 +94,7 @@ std::vector<std::string> serve(std::string_view stream, access_list const* acces
     http_conversation c{{}};
     std::vector<std::string> admitted;
     while (c.now() != http_conversation::phase::ended) {
-        if (auto const r = c.advance(judge)) {
+        if (auto const r = c.advance(judge, has_memory)) {
             execute(*r, access != nullptr);
             admitted.push_back(r->head.method + " " + r->head.path + " " + r->body);
             c.respond(text_response(200, ""));

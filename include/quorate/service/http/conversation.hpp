@@ -87,10 +87,6 @@ struct http_verdict {
     bool closes = false;   ///< the connection ends after the response
 };
 
-struct unlimited_memory {
-    std::optional<http_response> operator()(std::size_t) const { return std::nullopt; }
-};
-
 enum class http_style : std::uint8_t {
     persistent,  ///< any number of requests, and a refusal for what is malformed
     terse,       ///< one request, and no answer unless a whole head of HTTP has arrived
@@ -130,19 +126,18 @@ public:
     /// on each request before its body is read (rule: each-request-is-checked). Returns a request
     /// that needs `respond`. If it returns nothing and there is no output, more input is needed.
     /// `reserve(bytes)` returns a refusal if there is no memory for so many more bytes of a body.
-    template <class Judge, class Reserve = unlimited_memory>
-    std::optional<http_request> advance(Judge judge, Reserve reserve = {}) {
+    template <class Judge, class Reserve>
+    std::optional<http_request> advance(Judge judge, Reserve reserve) {
         if ((phase_ == phase::idle || phase_ == phase::head) && read_head())
             admit(judge(request_.head), reserve);
         if (phase_ == phase::body && chunks_) return read_chunks(reserve);
         if (phase_ != phase::body || input_.size() < request_.head.content_length)
             return std::nullopt;
         auto const size = static_cast<std::size_t>(request_.head.content_length);
-        http_request whole{request_.head, request_.caller, input_.substr(0, size), request_.may};
+        auto body = input_.substr(0, size);
         input_.erase(0, size);
         if (size > limits_.head_bytes_max) input_.shrink_to_fit();
-        phase_ = phase::answer;
-        return whole;
+        return complete(std::move(body));
     }
 
     /// Writes the response. True if its `source` has to supply the body, by `append_body`.
@@ -264,11 +259,12 @@ private:
         input_.erase(0, input_.size() - rest.size());
         if (refusal) write(*refusal, false);
         if (refusal || !chunks_->is_complete()) return std::nullopt;
-        http_request whole{request_.head, request_.caller, chunks_->take(), request_.may};
-        whole.head.content_length = whole.body.size();
-        chunks_.reset();
+        return complete(std::exchange(chunks_, std::nullopt)->take());
+    }
+    http_request complete(std::string body) {
         phase_ = phase::answer;
-        return whole;
+        request_.head.content_length = body.size();
+        return {request_.head, request_.caller, std::move(body), request_.may};
     }
 
     /// After a request for an upgrade, a client or a proxy may send another protocol. But common

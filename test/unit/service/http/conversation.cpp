@@ -17,6 +17,8 @@ namespace {
 
 using phase = http_conversation::phase;
 
+std::optional<http_response> has_memory(std::size_t) { return std::nullopt; }
+
 /// A server that refuses the path /forbidden, and answers all other requests with their bodies.
 struct server {
     explicit server(http_style style = http_style::persistent) : conversation{{}, style} {}
@@ -285,7 +287,7 @@ BOOST_AUTO_TEST_CASE(head_gets_no_body_and_old_clients_get_one_answer) {
 BOOST_AUTO_TEST_CASE(an_upgrade_hands_over_the_bytes_that_follow_its_request) {
     http_conversation c{{}};
     c.receive("GET /s HTTP/1.1\r\nUpgrade: p/1\r\n\r\nframes");
-    BOOST_REQUIRE(c.advance([](http_head const&) { return http_verdict{}; }));
+    BOOST_REQUIRE(c.advance([](http_head const&) { return http_verdict{}; }, has_memory));
     BOOST_TEST(c.upgrade("p/1") == "frames");
     std::string out;
     c.take(out, SIZE_MAX);
@@ -297,7 +299,7 @@ BOOST_AUTO_TEST_CASE(an_upgrade_hands_over_the_bytes_that_follow_its_request) {
 BOOST_AUTO_TEST_CASE(a_request_stays_admitted_only_for_its_caller_with_its_right) {
     http_conversation c{{}};
     c.receive("GET /s HTTP/1.1\r\n\r\n");
-    c.advance([](http_head const&) { return http_verdict{{}, "ada", right::write}; });
+    c.advance([](http_head const&) { return http_verdict{{}, "ada", right::write}; }, has_memory);
     BOOST_TEST(c.is_confirmed_by({{}, "ada", right::admin}));
     BOOST_TEST(!c.is_confirmed_by({{}, "ada", right::read}));
     BOOST_TEST(!c.is_confirmed_by({{}, "bob", right::write}));
@@ -308,10 +310,10 @@ BOOST_AUTO_TEST_CASE(a_conversation_that_is_finished_answers_its_request_and_no_
     http_conversation c{{}};
     auto const judge = [](http_head const&) { return http_verdict{}; };
     c.receive("GET /a HTTP/1.1\r\n\r\nGET /b HTTP/1.1\r\n\r\n");
-    BOOST_REQUIRE(c.advance(judge));
+    BOOST_REQUIRE(c.advance(judge, has_memory));
     c.finish();
     c.respond(text_response(200, "a"));
-    BOOST_TEST(!c.advance(judge));
+    BOOST_TEST(!c.advance(judge, has_memory));
     std::string out;
     c.take(out, SIZE_MAX);
     BOOST_TEST(out.find("Connection: close") != std::string::npos);
