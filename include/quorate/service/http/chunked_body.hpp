@@ -8,7 +8,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/errc.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -90,8 +89,8 @@ private:
     }
     static http_response too_long() { return malformed("a line or the trailers are too long"); }
     static http_response malformed(std::string const& why) {
-        return rejection(400, {errc::request_invalid, "the chunked body is invalid: " + why +
-                                                          "; send it with a Content-Length"});
+        return bad_request("the chunked body is invalid: " + why +
+                           "; send it with a Content-Length");
     }
 
     std::size_t bytes_max_;

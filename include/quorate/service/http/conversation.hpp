@@ -11,7 +11,6 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <quorate/errc.hpp>
 #include <quorate/service/http/chunked_body.hpp>
 #include <quorate/service/http/head_parser.hpp>
 #include <quorate/service/http/limits.hpp>
@@ -167,9 +166,9 @@ public:
         bool const has_begun = phase_ == phase::body || !input_.empty();
         auto const limit = phase_ == phase::body ? limits_.idle_time : limits_.head_time;
         if (has_begun && phase_ != phase::ended)
-            refuse(rejection(408, {errc::request_invalid,
-                                   "the server did not receive the whole request within " +
-                                       std::to_string(limit.count()) + " ms: send it again"}));
+            refuse(bad_request("the server did not receive the whole request within " +
+                                   std::to_string(limit.count()) + " ms: send it again",
+                               408));
         phase_ = phase::ended;
     }
     /// Ends the conversation with this answer to whatever the client has sent.

@@ -85,8 +85,7 @@ inline std::optional<http_response> refuse_foreign_host(http_head const& head, r
                                                         std::span<std::string const> names) {
     // Load balancers probe without a Host, which no browser does.
     if (head.count("Host") == 0 && needed == right::none) return std::nullopt;
-    if (head.count("Host") == 0)
-        return rejection(400, {errc::request_invalid, "the request has no Host header: add one"});
+    if (head.count("Host") == 0) return bad_request("the request has no Host header: add one");
     for (auto const host : {head.field("Host"), std::string_view{head.authority}})
         if (!host.empty() && !is_own_host(host, names))
             return rejection(403, {errc::access_denied,
@@ -138,14 +137,11 @@ inline http_verdict authorize(http_head const& head, right needed, http_client c
         verdict.may = caller->may;
     }
     if (head.method == "POST" && !has_json_body(head))
-        return {rejection(
-            415,
-            {errc::request_invalid,
-             "a POST needs the header Content-Type: application/json; with curl, use --json"})};
+        return {bad_request(
+            "a POST needs the header Content-Type: application/json; with curl, use --json", 415)};
     // The client expects a conditional write, and must not get an unconditional one.
     if (head.method == "POST" && head.count("If-Match") != 0 && head.field("If-Match") != "*")
-        verdict.answer = rejection(
-            412, {errc::request_invalid, "this route has no ETag: remove the header If-Match"});
+        verdict.answer = bad_request("this route has no ETag: remove the header If-Match", 412);
     return verdict;
 }
 

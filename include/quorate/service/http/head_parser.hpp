@@ -46,9 +46,10 @@ inline void split_target(std::string_view target, http_head& head) {
 }
 
 inline http_response length_required() {
-    return rejection(411, {errc::request_invalid,
-                           "send either a Content-Length or, with HTTP/1.1, Transfer-Encoding: "
-                           "chunked; the server accepts neither both nor another encoding"});
+    return bad_request(
+        "send either a Content-Length or, with HTTP/1.1, Transfer-Encoding: "
+        "chunked; the server accepts neither both nor another encoding",
+        411);
 }
 
 /// The refusal of a head that Beast accepted and that others could read in another way.
@@ -57,11 +58,9 @@ inline std::optional<http_response> refuse_ambiguous(http_head const& head, std:
     if (head.count("Transfer-Encoding") != 0 && !head.is_chunked) return length_required();
     for (auto const* name : {"Content-Length", "Host", "Authorization", "Content-Type"})
         if (head.count(name) > 1)
-            return rejection(400, {errc::request_invalid, std::string{"the header "} + name +
-                                                              " is given twice: send it once"});
+            return bad_request(std::string{"the header "} + name + " is given twice: send it once");
     if (text.find("\n ") != std::string_view::npos || text.find("\n\t") != std::string_view::npos)
-        return rejection(400, {errc::request_invalid,
-                               "a header field continues on the next line: put it on one line"});
+        return bad_request("a header field continues on the next line: put it on one line");
     return std::nullopt;
 }
 
@@ -102,11 +101,8 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
                                                " bytes: send fewer or shorter headers"})};
     if (ec == http::error::bad_transfer_encoding) return {.refusal = length_required()};
     if (ec && input.starts_with('\x16'))
-        return {.refusal = rejection(400, {errc::request_invalid,
-                                           "this port has no TLS: use http://, not https://"})};
-    if (ec)
-        return {.refusal = rejection(400, {errc::request_invalid,
-                                           "the request is not valid HTTP/1.1: " + ec.message()})};
+        return {.refusal = bad_request("this port has no TLS: use http://, not https://")};
+    if (ec) return {.refusal = bad_request("the request is not valid HTTP/1.1: " + ec.message())};
 
     auto const& request = parser.get();
     auto const copy = [](auto const& text) { return std::string{text.data(), text.size()}; };

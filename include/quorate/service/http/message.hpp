@@ -86,6 +86,10 @@ inline http_response rejection(unsigned status, failure const& why, std::string 
     response.fields = std::move(fields);
     return response;
 }
+/// The rejection of a request that the client must correct.
+inline http_response bad_request(std::string text, unsigned status = 400) {
+    return rejection(status, {errc::request_invalid, std::move(text)});
+}
 inline http_response body_too_large(std::string const& how, std::size_t bytes_max) {
     return rejection(413, {errc::request_too_large,
                            "the body " + how + "; the limit is " + std::to_string(bytes_max) +

@@ -222,10 +222,10 @@ inline http_response no_such_operation(http_head const& head, group_id group,
         known.append(known.empty() ? "" : ", ").append(route_prefix(group)).append(base);
         if (!o.name.empty()) known.append("/").append(o.name);
     }
-    return rejection(
-        404, {errc::request_invalid, in_quotes(head.path) + " is not a route; " +
-                                         (known.empty() ? "this service has no " + base
-                                                        : "the " + base + " are " + known)});
+    return bad_request(
+        in_quotes(head.path) + " is not a route; " +
+            (known.empty() ? "this service has no " + base : "the " + base + " are " + known),
+        404);
 }
 
 /// A browser can neither set `Upgrade` to this protocol nor send a token by itself. It does repeat
@@ -238,9 +238,9 @@ inline std::optional<http_response> refuse_upgrade(http_head const& head) {
                          {errc::not_authenticated, "a stream needs Authorization: Bearer TOKEN"},
                          "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
     if (head.field("Upgrade") == stream_protocol && !head.has_body()) return std::nullopt;
-    return rejection(400, {errc::request_invalid,
-                           "this route is for the C++ client: it needs Upgrade: quorate/1 and no "
-                           "body; a proxy must pass the Upgrade header field on"});
+    return bad_request(
+        "this route is for the C++ client: it needs Upgrade: quorate/1 and no "
+        "body; a proxy must pass the Upgrade header field on");
 }
 
 inline std::optional<http_response> refuse_machine_request(http_head const& head,
@@ -264,8 +264,8 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
     if (route.is == stream) return refuse_upgrade(head);
     if (auto const coding = head.field("Content-Encoding");
         !coding.empty() && !same_word(coding, "identity"))
-        return rejection(415, {errc::request_invalid, "Content-Encoding " + in_quotes(coding) +
-                                                          " is not accepted: send plain JSON"});
+        return bad_request(
+            "Content-Encoding " + in_quotes(coding) + " is not accepted: send plain JSON", 415);
     return std::nullopt;
 }
 
