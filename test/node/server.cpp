@@ -399,7 +399,7 @@ BOOST_AUTO_TEST_CASE(a_write_evaluates_only_the_watches_of_its_keys) {
 }
 
 BOOST_AUTO_TEST_CASE(requests_are_counted_by_route_and_outcome) {
-    served_node s{{.limits = {.watches_max = 1}}};
+    served_node s{{.limits = {.watches_max = 1}, .unknown_status = 424}};
     stream_caller c{s.address};
     c.call(write_frame(1, tally::add{0}));
     c.call(write_frame(2, tally::tick{}));

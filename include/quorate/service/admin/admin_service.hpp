@@ -38,12 +38,10 @@ namespace quorate::inline v1::service {
 /// Routes that share a port with the operator's. The functions run on the port's strand.
 struct more_routes {
     std::string_view list;  ///< see `no_such_route`
-    /// Nothing if the path is not one of these routes.
+    /// Nothing if the path is not one of these routes. Otherwise the verdict has a handler.
     std::function<std::optional<http_verdict>(http_head const&, http_client const&,
                                               http_policy const&)>
         judge;
-    /// False if the path is not one of these routes.
-    std::function<bool(http_request const&, http_client const&, http_responder const&)> run;
     std::function<void()> start;
     std::function<void()> finish;  ///< answers the requests that would wait without a limit
     std::function<void()> close;
@@ -272,7 +270,7 @@ private:
         if (r.head.count(server_field) != 0 &&
             r.head.field(server_field) != std::to_string(id_.value))
             return respond(misdirected_response(id_));
-        if (more_ && more_->run(r, client, respond)) return;
+        if (r.handler) return r.handler(r, respond);
         auto const route = route_of(r.head, owner());
         if (route.is == admin_route::kind::openapi)
             return respond({200, "application/json", admin_openapi::text(owner(), bool{access_})});

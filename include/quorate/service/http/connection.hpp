@@ -223,9 +223,10 @@ private:
 
     void start_metering(port_meter& meter) {
         ++meter.connections;
-        conversation_.on_response = [this, &meter](auto const& head, auto const& response) {
+        conversation_.on_response = [this, &meter](http_response const& response) {
             auto const now = clock::now();
-            meter.answered(head, response, now - std::exchange(asked_at_, {}).value_or(now));
+            meter.answered(conversation_.head(), std::exchange(route_, {}), response,
+                           now - std::exchange(asked_at_, {}).value_or(now));
         };
     }
     bool is_still_admitted() const {
@@ -303,6 +304,7 @@ private:
         bool const refuses_stranger = !is_.known && verdict.answer && verdict.answer->status >= 400;
         verdict.closes = refuses_stranger || (service_.is_stopping && verdict.answer);
         body_bytes_ = 0;
+        route_ = verdict.route;
         return verdict;
     }
     std::optional<http_response> reserve(std::size_t bytes) {
@@ -318,7 +320,10 @@ private:
         if (is_.closed) return;
         end_long_request();
         hold(r.body.size());
-        if (r.status == unknown_outcome_status) r.status = service_.unknown_status;
+        if (r.status == unknown_outcome_status) {
+            r.status = service_.unknown_status;
+            r.error = errc::outcome_unknown;
+        }
         if (service_.is_stopping) conversation_.finish();
         if (conversation_.respond(r)) {
             source_ = std::move(r.source);
@@ -437,6 +442,7 @@ private:
     body_source source_;  ///< of the body that is being sent
     std::uint64_t source_left_ = 0;
     std::optional<clock::time_point> asked_at_;  ///< of the request in progress, if it is metered
+    std::optional<std::size_t> route_;           ///< of that request
     std::size_t body_bytes_ = 0;                 ///< reserved for the body that is arriving
     clock::time_point check_client_at_{};
     clock::time_point deadline_;  ///< for what the connection waits for now

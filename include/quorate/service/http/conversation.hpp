@@ -84,6 +84,9 @@ struct http_verdict {
     std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
     std::string fields{};  ///< header fields for any response to this request, each with "\r\n"
     bool closes = false;   ///< the connection ends after the response
+    // With these two, a service need not find the route again.
+    http_handler handler{};
+    std::optional<std::size_t> route{};  ///< for `port_meter::answered`
 };
 
 enum class http_style : std::uint8_t {
@@ -194,8 +197,8 @@ public:
         if (output_.empty() && output_.capacity() > limits_.head_bytes_max) output_.shrink_to_fit();
     }
 
-    /// Optional. Called for each response that is written, including refusals.
-    std::function<void(http_head const&, http_response const&)> on_response;
+    /// Optional. Called for each response that is written, including refusals. Meanwhile, `head` is that of its request, or empty.
+    std::function<void(http_response const&)> on_response;
 
 private:
     /// True if a head was read.
@@ -245,6 +248,7 @@ private:
         }
         request_.caller = std::move(verdict.caller);
         request_.may = verdict.may;
+        request_.handler = std::move(verdict.handler);
         phase_ = phase::body;
         if (head.is_chunked) chunks_.emplace(bytes_max, limits_.head_bytes_max);
         if (input_.size() < (head.is_chunked ? 1 : head.content_length) && !head.is_http_1_0 &&
@@ -263,7 +267,8 @@ private:
     http_request complete(std::string body) {
         phase_ = phase::answer;
         request_.head.content_length = body.size();
-        return {request_.head, request_.caller, std::move(body), request_.may};
+        return {request_.head, request_.caller, std::move(body), request_.may,
+                std::exchange(request_.handler, {})};
     }
 
     /// After a request for an upgrade, a client or a proxy may send another protocol. But common
@@ -281,7 +286,7 @@ private:
         output_ += head_text(r, continues, std::chrono::system_clock::now(), fields_);
         if (has_body) output_ += r.body;
         ++responses_;
-        if (on_response) on_response(head, r);
+        if (on_response) on_response(r);
         phase_ = continues ? phase::idle : phase::ended;
         return has_body && r.source && r.source_size != 0;
     }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/json/error_names.hpp>
 #include <quorate/service/json/writer.hpp>
@@ -48,12 +49,18 @@ struct http_head {
     bool is_get() const { return method == "GET" || method == "HEAD"; }
 };
 
+struct http_request;
+class http_responder;
+/// Executes a request for the route that was found in its head.
+using http_handler = std::function<void(http_request const&, http_responder const&)>;
+
 /// A request that was admitted, with its whole body.
 struct http_request {
     http_head head;
     std::string caller;  ///< its name in the access file; empty if there is no such file
     std::string body;
     right may = right::none;  ///< of the caller
+    http_handler handler{};   ///< of its verdict; may be null
 };
 
 /// Calls its argument, at once or later, with the next piece of a body; with nothing on an error.
@@ -68,6 +75,7 @@ struct http_response {
     /// If set, the body has `source_size` bytes, and comes from here piece by piece.
     body_source source{};
     std::uint64_t source_size = 0;
+    errc error = errc::ok;  ///< for the metrics, where the status is ambiguous
 };
 
 inline http_response json_response(unsigned status, json_writer& out) {

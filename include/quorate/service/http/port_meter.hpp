@@ -5,8 +5,10 @@
 
 #include <atomic>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <quorate/observers/time_histogram.hpp>
 #include <quorate/service/http/message.hpp>
 
@@ -16,9 +18,9 @@ namespace quorate::inline v1::service {
 struct port_meter {
     std::atomic<std::uint64_t> connections{0};
     observers::counter refused_connections;
-    /// Called for each response, with the time since its request's head was read. The head is empty
-    /// if it was malformed.
-    std::function<void(http_head const&, http_response const&, std::chrono::steady_clock::duration)>
+    /// Called for each response, with the route of its verdict and the time since its request's head was read. The head is empty if it was malformed.
+    std::function<void(http_head const&, std::optional<std::size_t>, http_response const&,
+                       std::chrono::steady_clock::duration)>
         answered;
 };
 

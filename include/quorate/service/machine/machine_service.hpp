@@ -63,8 +63,9 @@ public:
             if (auto const s = weak.lock()) s->changed(change..., std::chrono::steady_clock::now());
         };
         // The port keeps this object as long as it answers.
-        desks_.metrics->port.answered = [this](auto const& head, auto const& response, auto took) {
-            desks_.metrics->count(counted_route_of(head), response, took);
+        desks_.metrics->port.answered = [this](auto const& head, auto route, auto const& r,
+                                               auto took) {
+            desks_.metrics->count(route ? *route : counted_route_of(head), r.status, r.error, took);
         };
     }
 
@@ -72,7 +73,6 @@ public:
         // The port keeps all these functions as long as the first one.
         return {host() ? machine_route_list_of_host : machine_route_list,
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
-                [this](auto const&... all) { return run(all...); },
                 [this] { tick_later(); },
                 [this] { desks_.watches->close(); },
                 [this] { close(); },
@@ -83,14 +83,10 @@ public:
 private:
     machine_operations const& machine() const { return desks_.machine.operations; }
     host_handle const* host() const { return std::get_if<host_handle>(&owner_); }
-    std::optional<machine_route> route_of(http_head const& head) const {
-        return machine_route_of(head.path, machine(), host() != nullptr);
-    }
 
+    /// For a request that is not for the state machine.
     std::size_t counted_route_of(http_head const& head) const {
-        if (head.method == "OPTIONS") return service_metrics::other;  // a browser's preflight
-        if (auto const route = route_of(head))
-            return desks_.metrics->route_of(*route, head.query.starts_with("unlike="));
+        if (head.method == "OPTIONS") return service_metrics::other;
         switch (service::route_of(head, host() ? port_owner::host : port_owner::node).is) {
             case admin_route::kind::unknown: return service_metrics::other;
             case admin_route::kind::ready: return service_metrics::ready;
@@ -121,35 +117,37 @@ private:
     }
 
     std::optional<http_verdict> judge(http_head const& head, http_client const& client,
-                                      http_policy policy) const {
-        auto const route = route_of(head);
+                                      http_policy policy) {
+        auto const route = machine_route_of(head.path, machine(), host() != nullptr);
         if (!route) return std::nullopt;
         // Web pages never administer (rule: browsers-only-read).
         if (route->needs() != right::admin) policy.origins = origins_;
         auto verdict = judge_machine_request(head, *route, machine(), client, policy);
         if (route->operation) verdict.body_bytes_max = desks_.limits.body_bytes_max;
+        verdict.route = desks_.metrics->route_of(*route, head);
+        verdict.handler = [this, found = *route, is_local = is_loopback(client.from)](
+                              auto const& r, auto const& respond) {
+            run(found, r, is_local, respond);
+        };
         return verdict;
     }
-    bool run(http_request const& r, http_client const& client, http_responder const& respond) {
-        auto const route = route_of(r.head);
-        if (!route) return false;
-        bool const is_local = is_loopback(client.from);
+    void run(machine_route const& route, http_request const& r, bool is_local,
+             http_responder const& respond) {
         if (desks_.drain->is_draining()) {
             respond(rejection(503, shutting_down()));
-        } else if (route->is == machine_route::kind::stream) {
+        } else if (route.is == machine_route::kind::stream) {
             if (auto const full = respond.begin(long_request::stream))
                 respond(rejection(503, full));
             else std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
-        } else if (route->is == machine_route::kind::openapi) {
+        } else if (route.is == machine_route::kind::openapi) {
             if (openapi_.empty())
                 openapi_ =
                     openapi_text(machine(), needs_credentials_, host() != nullptr, unknown_status_);
             respond({200, "application/json", openapi_});
-        } else if (auto const bad = submit(*route, r, is_local, respond)) {
+        } else if (auto const bad = submit(route, r, is_local, respond)) {
             respond(refusal_response(bad.code, bad.text));
         }
         if (body_.size() > memory_share::free_bytes) body_ = {};
-        return true;
     }
 
     /// Nothing reaches the node unless the whole request is well-formed.
@@ -294,12 +292,11 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
                      .head_time = o.limits.head_time,
                      .idle_time = o.limits.idle_time,
                      .strangers_max = o.limits.new_connections_max};
-    if (http.idle_time.count() <= 0 || o.limits.request_time.count() <= 0)
-        return {errc::option_invalid, "server_limits: idle_time and request_time must be positive"};
-    if (http.head_time.count() <= 0 || http.head_bytes_max == 0 || http.strangers_max == 0)
-        return {
-            errc::option_invalid,
-            "server_limits: head_time, head_bytes_max and new_connections_max must be positive"};
+    if (std::min({http.idle_time, http.head_time, o.limits.request_time}).count() <= 0 ||
+        http.head_bytes_max == 0 || http.strangers_max == 0)
+        return {errc::option_invalid,
+                "server_limits: head_time, head_bytes_max, new_connections_max, idle_time and "
+                "request_time must be positive"};
     for (auto const& origin : o.origins)
         if (auto bad = refuse_origin(origin); !bad.empty())
             return {errc::option_invalid, "server_options::origins: " + bad};

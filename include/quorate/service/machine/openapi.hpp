@@ -123,7 +123,7 @@ private:
     static constexpr std::string_view null_schema = R"({"type":"null"})";
 
     void write_command(machine_operation const& command) {
-        begin_post(route("commands", command), "commands", id_of("command", command),
+        begin_post(command.path("commands"), "commands", id_of("command", command),
                    "Proposes a command. Needs the right `write`, unless the state machine asks "
                    "for another.");
         out_.key("parameters").begin_array();
@@ -144,7 +144,7 @@ private:
     }
 
     void write_query(machine_operation const& query) {
-        begin_post(route("queries", query), "queries", id_of("query", query),
+        begin_post(query.path("queries"), "queries", id_of("query", query),
                    "Reads the state, linearizably unless one of the query parameters is given. "
                    "They exclude each other. Needs the right `read`.");
         out_.key("parameters").begin_array();
@@ -349,9 +349,6 @@ private:
         return R"({"type":"string","pattern":"^[0-9a-f]{32}-(0|[1-9][0-9]{0,19})$"})";
     }
 
-    static std::string route(std::string_view prefix, machine_operation const& operation) {
-        return codecs::concat({prefix, operation.name.empty() ? "" : "/", operation.name});
-    }
     /// "command_add". Generators make function names of these, so they are identifiers in ASCII.
     std::string id_of(std::string stem, machine_operation const& operation) {
         if (!operation.name.empty()) stem += '_';

@@ -25,6 +25,11 @@ struct machine_operation {
     failure (*encode)(std::string_view json, json_limits const&, writer& out) = nullptr;
     /// The JSON of an encoded `output`; empty if the bytes are none.
     std::string (*to_json)(bytes_view, json_integers) = nullptr;
+
+    /// "commands/add" for the base "commands".
+    std::string path(std::string base) const {
+        return name.empty() ? base : base.append("/").append(name);
+    }
 };
 
 /// What the routes of a service, and their description, are made from.

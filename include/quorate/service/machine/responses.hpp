@@ -53,7 +53,9 @@ inline http_response refusal_response(machine_refusal const& r, std::string_view
     out.field("error", error_name(r.error)).field("text", r.text);
     if (!r.session.empty()) out.field("session", r.session);
     if (!leader.empty()) out.field("leader_address", leader);
-    return json_response(r.status, out.end_object());
+    auto response = json_response(r.status, out.end_object());
+    response.error = r.error;
+    return response;
 }
 inline http_response refusal_response(errc error, std::string_view text,
                                       std::string_view leader = {}) {

@@ -218,10 +218,8 @@ inline http_response no_such_operation(http_head const& head, group_id group,
                                        std::string const& base,
                                        std::span<machine_operation const> all) {
     std::string known;
-    for (auto const& o : all) {
-        known.append(known.empty() ? "" : ", ").append(route_prefix(group)).append(base);
-        if (!o.name.empty()) known.append("/").append(o.name);
-    }
+    for (auto const& o : all)
+        known.append(known.empty() ? "" : ", ").append(o.path(route_prefix(group) + base));
     return bad_request(
         in_quotes(head.path) + " is not a route; " +
             (known.empty() ? "this service has no " + base : "the " + base + " are " + known),

@@ -11,7 +11,6 @@
 #include <deque>
 #include <functional>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/service/http/port_meter.hpp>
 #include <quorate/service/machine/operation.hpp>
@@ -43,14 +42,15 @@ public:
         for (auto const* name :
              {"other", "admin", "ready", "metrics", "sessions", "sessions/close"})
             routes_.emplace_back().name = name;
-        for (auto const& c : machine.commands) add_route("commands", c);
-        for (auto const& q : machine.queries) add_route("queries", q);
-        for (auto const& q : machine.queries) add_route("watches", q);
+        for (auto const& c : machine.commands) routes_.emplace_back().name = c.path("commands");
+        for (auto const& q : machine.queries) routes_.emplace_back().name = q.path("queries");
+        for (auto const& q : machine.queries) routes_.emplace_back().name = q.path("watches");
     }
 
     /// The route of an HTTP request.
-    std::size_t route_of(machine_route const& route, bool is_watch) const {
+    std::size_t route_of(machine_route const& route, http_head const& head) const {
         using enum machine_route::kind;
+        if (head.method == "OPTIONS") return other;  // a browser's preflight
         if (route.is == open_session) return open;
         if (route.is == close_session) return close;
         if (route.is == set_session_limit) return admin;
@@ -58,7 +58,7 @@ public:
         auto const all = route.is == command ? machine_.commands : machine_.queries;
         auto const index = static_cast<std::size_t>(route.operation - all.data());
         if (route.is == command) return first_command + index;
-        return (is_watch ? first_watch() : first_query()) + index;
+        return (head.query.starts_with("unlike=") ? first_watch() : first_query()) + index;
     }
     /// The route of a request on the stream.
     std::size_t route_of(write_message const& m) const {
@@ -76,14 +76,26 @@ public:
         return Kind == frame_kind::open_session ? open : other;
     }
 
-    void count(std::size_t route, http_response const& r, clock::duration took) {
-        auto const has = [&](std::string_view field) { return r.body.find(field) != r.body.npos; };
-        if (r.status < 400 || (is_watch(route) && has(R"("error":"cancelled")")))
-            return add(route, outcome::ok, took);
-        add(route, has(R"("outcome":"unknown")") ? outcome::unknown : outcome_of(r.status), took);
+    /// Counts a response. `error` may be `ok` unless it is outcome_unknown or cancelled.
+    void count(std::size_t route, unsigned status, errc error, clock::duration took) {
+        bool const is_watch = first_watch() <= route;
+        // A client ends a watch at its deadline by cancelling it.
+        auto const is = status < 400 || (is_watch && error == errc::cancelled) ? outcome::ok
+                        : error == errc::outcome_unknown                       ? outcome::unknown
+                        : status < 500                                         ? outcome::invalid
+                                                                               : outcome::rejected;
+        routes_[route].requests[static_cast<std::size_t>(is)].add();
+        if (!is_watch) routes_[route].latency.add(took);
     }
+    /// Counts a reply on the stream like the response that HTTP would send.
     void count(std::size_t route, reply_message const& r, clock::duration took) {
-        add(route, outcome_of(route, r), took);
+        using enum session_outcome;
+        if (r.error != errc::ok) return count(route, http_status_of(r.error), r.error, took);
+        if (r.outcome == executed || r.outcome == opened || r.outcome == given_up ||
+            (r.outcome == ended && route == close))
+            return count(route, 200, errc::ok, took);
+        auto const refusal = session_refusal(r.outcome);
+        count(route, refusal.status, refusal.error, took);
     }
 
     std::string text() const {
@@ -139,12 +151,8 @@ private:
         auto const now = std::chrono::system_clock::now().time_since_epoch();
         return static_cast<std::uint64_t>(std::chrono::floor<std::chrono::seconds>(now).count());
     }
-    void add_route(std::string_view base, machine_operation const& o) {
-        routes_.emplace_back().name = codecs::concat({base, o.name.empty() ? "" : "/", o.name});
-    }
     std::size_t first_query() const { return first_command + machine_.commands.size(); }
     std::size_t first_watch() const { return first_query() + machine_.queries.size(); }
-    bool is_watch(std::size_t route) const { return first_watch() <= route; }
     /// An encoded variant has the number of its alternative after the codec's version.
     static std::size_t route_in(operations all, std::size_t first, bytes_view encoded) {
         if (encoded.empty() || all.empty()) return other;
@@ -152,26 +160,6 @@ private:
         auto const index =
             encoded.size() < 2 ? all.size() : std::to_integer<std::size_t>(encoded[1]);
         return index < all.size() ? first + index : std::size_t{other};
-    }
-
-    static outcome outcome_of(unsigned status) {
-        return status < 500 ? outcome::invalid : outcome::rejected;
-    }
-    outcome outcome_of(std::size_t route, reply_message const& r) const {
-        using enum session_outcome;
-        // A client ends a watch at its deadline by cancelling it.
-        if (r.error == errc::cancelled && is_watch(route)) return outcome::ok;
-        if (r.error == errc::outcome_unknown) return outcome::unknown;
-        if (r.error != errc::ok) return outcome_of(http_status_of(r.error));
-        if (r.outcome == executed || r.outcome == opened || r.outcome == given_up ||
-            (r.outcome == ended && route == close))
-            return outcome::ok;
-        if (r.outcome == ended || r.outcome == passed) return outcome::unknown;
-        return r.outcome == busy ? outcome::rejected : outcome::invalid;
-    }
-    void add(std::size_t route, outcome o, clock::duration took) {
-        routes_[route].requests[static_cast<std::size_t>(o)].add();
-        if (!is_watch(route)) routes_[route].latency.add(took);
     }
     void put_requests(observers::exposition& out) const {
         out.begin("counter", "quorate_service_requests_total",
