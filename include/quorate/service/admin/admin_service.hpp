@@ -113,7 +113,8 @@ public:
                 drainer(),
                 [self](stop_options const& o, callback<> const& stop) {
                     self->stop_on_signal(o, stop);
-                }};
+                },
+                options_.more_metrics};
     }
 
 private:

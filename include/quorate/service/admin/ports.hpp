@@ -28,7 +28,7 @@ struct opened_port {
     port_drainer drain{};
     /// See `server::stop_on_signal`. The callback stops the node or the host.
     std::function<void(stop_options, callback<>)> stop_on_signal{};
-    /// Only for a `server`: the port's own metrics, in the text format of Prometheus.
+    /// The port's `more_metrics`. For a `server`, they begin with those of the service.
     std::function<std::string()> metrics{};
 };
 

@@ -346,7 +346,6 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
         o.unknown_status, admin->hooks());
     if (auto bad = admin->open(service->routes())) return bad;
     out = admin->controls();
-    out.metrics = [metrics] { return metrics->text(); };
     return {};
 }
 template <class>

@@ -109,9 +109,7 @@ private:
             return out.take() + (own ? own() : "");
         };
         auto const status = [engine = node_.engine] { return engine->status(); };
-        auto const all_metrics = [this, more = options.more_metrics] {
-            return (port_.metrics ? port_.metrics() : "") + more();
-        };
+        auto const all_metrics = [this] { return port_.metrics(); };
         if (auto bad =
                 monitors_.open_for_monitors(process_, network_.get_executor(), status, all_metrics))
             return bad;
