@@ -16,6 +16,7 @@
 #include <quorate/service/json/value_writer.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/service/machine/operation.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,37 +25,42 @@
 /// Describes the routes of a service's clients (doc/http.md) in OpenAPI 3.1.
 namespace quorate::inline v1::service {
 
+/// The kinds of routes. Each can fail with all statuses of those before it.
+enum class openapi_route : std::uint8_t { ready, query, write, command };
+
 /// A status that is not a success.
 struct openapi_error {
-    enum class scope : std::uint8_t { all, posts, credentials, operations, commands, writes };
-    std::string_view status;
-    scope of;
+    unsigned status;
+    openapi_route from;  ///< the first kind of route that has it
     std::string_view description;
 };
 
 inline constexpr auto openapi_errors = [] {
-    using enum openapi_error::scope;
+    using enum openapi_route;
     return std::to_array<openapi_error>({
-        {"400", all, "Rejected: the request is malformed. The text names the field."},
-        {"401", credentials, "Rejected: the token or certificate is missing or not known."},
-        {"403", all,
+        {400, ready, "Rejected: the request is malformed. Correct the field that `text` names."},
+        {401, query, "Rejected: send a token or certificate that is in the server's access file."},
+        {403, ready,
          "Rejected: the caller lacks the right or does not own the session, or the request has a "
-         "Host or an Origin that the server does not allow."},
-        {"404", posts, "Rejected: this server has no such route."},
-        {"405", all, "Rejected: the route takes another method."},
-        {"408", all, "Rejected: the request did not arrive in time."},
-        {"409", posts,
-         "Rejected: the position or session does not belong to this cluster's history, the number "
-         "is out of order, or the command needs an upgrade of the cluster."},
-        {"411", all, "Rejected: send either a Content-Length or Transfer-Encoding: chunked."},
-        {"413", all, "Rejected: the body, or the value that it describes, is too large."},
-        {"415", posts, "Rejected: send uncompressed application/json."},
-        {"422", commands, "Rejected: the service considers this command invalid."},
-        {"431", all, "Rejected: the header fields are too large."},
-        {"500", operations, "Rejected: the program has thrown an exception."},
-        {"503", posts, "Rejected for now: try again, here or at another server."},
-        {"507", writes, "Rejected: a disk or host is full, until an operator makes room."},
-        {"520", writes,
+         "Host or an Origin that the server does not allow. `text` says which."},
+        {404, query, "Rejected: this server has no such route. Check the path."},
+        {405, ready, "Rejected: use a method that the header Allow names."},
+        {408, ready, "Rejected: the request did not arrive in time. Send it again."},
+        {409, query,
+         "Rejected: the position or session does not belong to this cluster's history, "
+         "Quorate-Number is out of order, or the command needs `quoratectl upgrade`. `text` says "
+         "which."},
+        {411, ready, "Rejected: send either a Content-Length or Transfer-Encoding: chunked."},
+        {412, query, "Rejected: this route has no ETag. Remove the header If-Match."},
+        {413, ready, "Rejected: the body, or the value that it describes, is too large."},
+        {415, query, "Rejected: send uncompressed application/json."},
+        {421, ready, "Rejected: the header Target-Node-ID names another server than this one."},
+        {422, command, "Rejected: the service considers this command invalid. Check its values."},
+        {431, ready, "Rejected: the header fields are too large. Send fewer or shorter ones."},
+        {500, query, "Rejected: the service has thrown an exception. Report it to its developers."},
+        {503, query, "Rejected for now: try again, here or at another server."},
+        {507, write, "Rejected: a disk or host is full, until an operator makes room."},
+        {unknown_outcome_status, write,
          "Unknown: the write may have been applied, or may be applied later. Repeat it only with "
          "the same session and number."},
     });
@@ -73,11 +79,11 @@ class openapi_writer {
 public:
     /// `machine` must outlive this.
     openapi_writer(machine_operations const& machine, bool needs_credentials, bool is_host,
-                   unsigned unknown_status = unknown_outcome_status)
+                   unsigned unknown_status)
         : machine_{machine},
           needs_credentials_{needs_credentials},
           is_host_{is_host},
-          unknown_status_{std::to_string(unknown_status)} {}
+          unknown_status_{unknown_status} {}
 
     /// Call it once.
     std::string write() {
@@ -108,123 +114,134 @@ public:
     }
 
 private:
-    using enum openapi_error::scope;
     struct property {
         std::string_view name;
-        std::string schema;
+        std::string_view schema;
         bool is_required = true;
     };
     struct parameter {
         std::string_view name;
         std::string_view in;
-        std::string schema;
+        std::string_view schema;
         std::string_view description;
+        bool is_required = false;
     };
-    static constexpr std::string_view null_schema = R"({"type":"null"})";
+    struct post_route {
+        openapi_route is;
+        std::string path;  ///< below /v1/ or a group; its first segment is the route's tag
+        std::string id;
+        std::string_view description;
+        std::span<parameter const> parameters;
+        std::string body;
+        std::string result;
+    };
+
+    static constexpr char const* null_schema = R"({"type":"null"})";
+    static constexpr char const* text_schema = R"({"type":"string"})";
+    static constexpr char const* empty_schema = R"({"type":"object","additionalProperties":false})";
+    static constexpr char const* tag_schema = R"({"type":"string","pattern":"^[0-9a-f]{16}$"})";
+    /// A position or a session: a cluster and a number.
+    static constexpr char const* id_schema =
+        R"({"type":"string","pattern":"^[0-9a-f]{32}-(0|[1-9][0-9]{0,19})$"})";
+
+    static constexpr parameter group_number{
+        "group", "path", R"({"type":"integer","minimum":1,"maximum":18446744073709551614})",
+        "The number of the group.", true};
+    static constexpr parameter integers_field{
+        "Quorate-Integers", "header",
+        R"({"type":"string","enum":["numbers","text"],"default":"numbers"})",
+        "`text` writes the 64-bit integers of the result as strings, for JavaScript.", false};
 
     void write_command(machine_operation const& command) {
-        begin_post(command.path("commands"), "commands", id_of("command", command),
-                   "Proposes a command. Needs the right `write`, unless the state machine asks "
-                   "for another.");
-        out_.key("parameters").begin_array();
-        if (machine_.has_sessions) {
-            write_parameter(session_field(), false);
-            write_parameter(
-                {"Quorate-Number", "header",
-                 R"({"type":"integer","minimum":1,"maximum":18446744073709551615})",
-                 "Needed with Quorate-Session: 1 for the first write, and then one more "
-                 "after each applied write. A repeated write has the same number, and "
-                 "gets the first result."},
-                false);
-        }
-        write_integers_field();
-        out_.end_array();
-        write_body(*command.input);
-        write_applied(result_schema(command.output), {commands, operations, writes});
+        parameter const all[] = {
+            {"Quorate-Session", "header", id_schema, "A session that this caller has opened."},
+            {"Quorate-Number", "header",
+             R"({"type":"integer","minimum":1,"maximum":18446744073709551615})",
+             "Needed with Quorate-Session: 1 for the first write, and then one more after each "
+             "applied write. A repeated write has the same number, and gets the first result."},
+            integers_field};
+        write_post({openapi_route::command, command.path("commands"), id_of("command", command),
+                    "Proposes a command. Needs the right `write`, unless the state machine asks "
+                    "for another.",
+                    std::span{all}.subspan(machine_.has_sessions ? 0 : 2),
+                    schemas_.schema(*command.input, json_schema_for::input),
+                    result_schema(command.output)});
     }
 
     void write_query(machine_operation const& query) {
-        begin_post(query.path("queries"), "queries", id_of("query", query),
-                   "Reads the state, linearizably unless one of the query parameters is given. "
-                   "They exclude each other. Needs the right `read`.");
-        out_.key("parameters").begin_array();
-        write_parameter({"at_least", "query", id_schema(),
-                         "A position of an earlier answer. The server reads its own state as soon "
-                         "as that is at least as new."},
-                        false);
-        write_parameter(
+        parameter const all[] = {
+            {"at_least", "query", id_schema,
+             "The `position` of an earlier response. The server reads its own state as soon as "
+             "that is at least as new."},
             {"within", "query", R"({"type":"integer","minimum":0,"maximum":4294967295})",
              "The answer may be this many milliseconds old."},
-            false);
-        write_parameter({"unlike", "query", tag_schema(),
-                         "A tag of an earlier answer. The server waits until the answer has "
-                         "another tag, or until the time limit of `Prefer` has passed."},
-                        false);
-        write_parameter({"Prefer", "header", R"({"type":"string","default":"wait=25"})",
-                         "`wait=SECONDS` is the time limit of a query with `unlike`. After that "
-                         "time, the answer may have the same tag."},
-                        false);
-        write_integers_field();
-        out_.end_array();
-        write_body(*query.input);
-        end_post("The answer.",
-                 object({{"result", result_schema(query.output)},
-                         {"position", id_schema()},
-                         {"tag", tag_schema()}}),
-                 {operations});
+            {"unlike", "query", tag_schema,
+             "The `tag` of an earlier response. The server waits until the answer has changed, or "
+             "until the time limit of `Prefer` has passed."},
+            {"Prefer", "header", R"({"type":"string","default":"wait=25"})",
+             "`wait=SECONDS` is the time limit of a query with `unlike`. After that time, the "
+             "answer may be unchanged."},
+            integers_field};
+        write_post({openapi_route::query, query.path("queries"), id_of("query", query),
+                    "Reads the state, linearizably unless one of the query parameters is given. "
+                    "They exclude each other. Needs the right `read`.",
+                    all, schemas_.schema(*query.input, json_schema_for::input),
+                    result_schema(query.output)});
     }
 
     void write_session_routes() {
-        begin_post("sessions", "sessions", "open_session",
-                   "Opens a session, in which each write is applied at most once. Needs the right "
-                   "`write`.");
-        write_empty_body();
-        write_applied(object({{"session", id_schema()}}), {writes});
-        begin_post("sessions/close", "sessions", "close_session",
-                   "Closes a session. Needs the right `write`.");
-        out_.key("parameters").begin_array();
-        write_parameter(session_field(), true);
-        out_.end_array();
-        write_empty_body();
-        write_applied(std::string{null_schema}, {writes});
-        begin_post("sessions/limit", "sessions", "limit_sessions",
-                   "Sets the maximum number of sessions. Needs the right `admin`.");
-        write_body(R"({"type":"object","required":["limit"],"additionalProperties":false,)"
-                   R"("properties":{"limit":{"type":"integer","minimum":1,"maximum":1048576}}})");
-        write_applied(std::string{null_schema}, {writes});
+        parameter const closed[] = {
+            {"Quorate-Session", "header", id_schema, "The session to close.", true}};
+        write_post({openapi_route::write,
+                    "sessions",
+                    "open_session",
+                    "Opens a session, in which each write is applied at most once. Needs the right "
+                    "`write`.",
+                    {},
+                    empty_schema,
+                    object({{"session", id_schema}})});
+        write_post({openapi_route::write, "sessions/close", "close_session",
+                    "Closes a session. Needs the right `write`.", closed, empty_schema,
+                    null_schema});
+        write_post({openapi_route::write,
+                    "sessions/limit",
+                    "limit_sessions",
+                    "Sets the maximum number of sessions. Needs the right `admin`.",
+                    {},
+                    R"({"type":"object","required":["limit"],"additionalProperties":false,)"
+                    R"("properties":{"limit":{"type":"integer","minimum":1,"maximum":1048576}}})",
+                    null_schema});
     }
 
     void write_ready() {
         out_.key("/ready").begin_object().key("get").begin_object().field("operationId", "ready");
         out_.field("description", "Reports whether this server takes requests.");
         out_.key("security").literal("[]").key("responses").begin_object();
-        write_response("200", "The server is ready.", "text/plain", R"({"type":"string"})");
+        write_response("200", "The server is ready.", "text/plain", text_schema);
         write_response("503", "The server is not ready. The text gives the reason.", "text/plain",
-                       R"({"type":"string"})");
-        write_errors({all});
+                       text_schema);
+        write_errors(openapi_route::ready);
         out_.end_object().end_object().end_object();
     }
 
     void write_components() {
-        auto const text = R"({"type":"string"})";
         auto const error = [&](std::string_view outcome, std::string_view sessions) {
             return schemas_.add(outcome, object({{"outcome", constant(outcome)},
-                                                 {"error", text},
-                                                 {"text", text},
-                                                 {"session", std::string{sessions}, false},
-                                                 {"leader_address", text, false}}));
+                                                 {"error", text_schema},
+                                                 {"text", text_schema},
+                                                 {"session", sessions, false},
+                                                 {"leader_address", text_schema, false}}));
         };
         auto const rejected =
             error("rejected", R"({"type":"string","enum":["busy","too_early","other_command",)"
                               R"("given_up","not_owner"]})");
         auto unknown = error("unknown", R"({"type":"string","enum":["ended","passed"]})");
-        if (unknown_status_ == "500")  // rejections have this status too
-            unknown = codecs::concat({R"({"anyOf":[)", unknown, ",", rejected, "]}"});
+        if (unknown_status_ == 500) unknown = any_of(unknown, rejected);  // rejections have it too
         out_.key("components").begin_object().key("responses").begin_object();
         for (auto const& e : openapi_errors)
             if (applies(e))
                 write_response(name_of(e), description_of(e), "application/json",
-                               e.status == "520" ? unknown : rejected);
+                               e.status == unknown_outcome_status ? unknown : rejected);
         out_.end_object();
         if (needs_credentials_)
             out_.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
@@ -232,57 +249,52 @@ private:
         out_.end_object();
     }
 
-    bool applies(openapi_error const& e) const { return e.of != credentials || needs_credentials_; }
-    std::string_view status_of(openapi_error const& e) const {
-        return e.status == "520" ? unknown_status_ : e.status;
+    bool applies(openapi_error const& e) const { return e.status != 401 || needs_credentials_; }
+    unsigned status_of(openapi_error const& e) const {
+        return e.status == unknown_outcome_status ? unknown_status_ : e.status;
     }
     std::string name_of(openapi_error const& e) const {
-        return codecs::concat({"status-", status_of(e) == e.status ? e.status : "unknown"});
+        return status_of(e) == e.status ? codecs::concat({"status-", e.status}) : "status-unknown";
     }
     std::string_view description_of(openapi_error const& e) const {
-        return is_host_ && e.status == "404" ? "Rejected: this host has no replica of the group "
-                                               "(`wrong_group`), or no such route."
-                                             : e.description;
+        return is_host_ && e.status == 404
+                   ? "Rejected: this host has no replica of the group (`wrong_group`), so ask "
+                     "another host; or it has no such route."
+                   : e.description;
     }
 
-    void begin_post(std::string const& path, std::string_view tag, std::string const& id,
-                    std::string_view description) {
-        out_.key((is_host_ ? "/v1/groups/{group}/" : "/v1/") + path).begin_object();
-        if (is_host_) {
-            out_.key("parameters").begin_array();
-            write_parameter({"group", "path",
-                             R"({"type":"integer","minimum":1,"maximum":18446744073709551614})",
-                             "The number of the group."},
-                            true);
-            out_.end_array();
-        }
-        out_.key("post").begin_object().field("operationId", id);
-        out_.key("tags").begin_array().value(tag).end_array().field("description", description);
-    }
-    void end_post(std::string_view description, std::string const& schema,
-                  std::initializer_list<openapi_error::scope> errors) {
-        out_.key("responses").begin_object();
-        write_response("200", description, "application/json", schema);
-        write_errors({all, posts});
-        write_errors({credentials});
-        write_errors(errors);
+    void write_post(post_route const& r) {
+        out_.key((is_host_ ? "/v1/groups/{group}/" : "/v1/") + r.path).begin_object();
+        if (is_host_) write_parameters({&group_number, 1});
+        out_.key("post").begin_object().field("operationId", r.id);
+        out_.key("tags").begin_array().value(r.path.substr(0, r.path.find('/'))).end_array();
+        out_.field("description", r.description);
+        if (!r.parameters.empty()) write_parameters(r.parameters);
+        // An empty body counts as {}. It is still required, because clients that send no body send
+        // no Content-Type either.
+        out_.key("requestBody").begin_object().field("required", true);
+        write_content("application/json", r.body);
+        out_.end_object().key("responses").begin_object();
+        if (r.is == openapi_route::query)
+            write_response(
+                "200", "The answer to the query.", "application/json",
+                object({{"result", r.result}, {"position", id_schema}, {"tag", tag_schema}}));
+        else
+            write_response("200", "The write was applied, and `result` is what it returned.",
+                           "application/json",
+                           object({{"outcome", constant("applied")},
+                                   {"result", r.result},
+                                   {"position", id_schema}}));
+        write_errors(r.is);
         out_.end_object().end_object().end_object();
     }
-    void write_applied(std::string result, std::initializer_list<openapi_error::scope> errors) {
-        end_post("Applied, whatever the result is.",
-                 object({{"outcome", constant("applied")},
-                         {"result", std::move(result)},
-                         {"position", id_schema()}}),
-                 errors);
-    }
-    void write_errors(std::initializer_list<openapi_error::scope> scopes) {
+    void write_errors(openapi_route route) {
         for (auto const& e : openapi_errors) {
-            if (std::ranges::count(scopes, e.of) == 0 || !applies(e)) continue;
-            bool const is_replaced = e.status == "500" && e.status == unknown_status_;
-            if (is_replaced && std::ranges::count(scopes, writes) != 0) continue;
-            out_.key(status_of(e)).begin_object();
-            out_.field("$ref", "#/components/responses/" + name_of(e));
-            out_.end_object();
+            bool const is_replaced =
+                e.status == 500 && unknown_status_ == 500 && openapi_route::write <= route;
+            if (route < e.from || !applies(e) || is_replaced) continue;
+            out_.key(std::to_string(status_of(e))).begin_object();
+            out_.field("$ref", "#/components/responses/" + name_of(e)).end_object();
         }
     }
     void write_response(std::string_view key, std::string_view description, std::string_view media,
@@ -295,40 +307,26 @@ private:
         out_.key("content").begin_object().key(media).begin_object().key("schema").literal(schema);
         out_.end_object().end_object();
     }
-    /// An empty body counts as {}. It is still required, because clients that send no body send no
-    /// Content-Type either.
-    void write_body(std::string_view schema) {
-        out_.key("requestBody").begin_object().field("required", true);
-        write_content("application/json", schema);
-        out_.end_object();
-    }
-    void write_body(json_type const& type) {
-        write_body(schemas_.schema(type, json_schema_for::input));
-    }
-    void write_empty_body() { write_body(R"({"type":"object","additionalProperties":false})"); }
-
-    void write_parameter(parameter const& p, bool is_required) {
-        out_.begin_object().field("name", p.name).field("in", p.in).field("required", is_required);
-        out_.field("description", p.description).key("schema").literal(p.schema).end_object();
-    }
-    void write_integers_field() {
-        write_parameter({"Quorate-Integers", "header",
-                         R"({"type":"string","enum":["numbers","text"],"default":"numbers"})",
-                         "`text` writes the 64-bit integers of the result as strings, for "
-                         "JavaScript."},
-                        false);
-    }
-    static parameter session_field() {
-        return {"Quorate-Session", "header", id_schema(), "A session that this caller has opened."};
+    void write_parameters(std::span<parameter const> all) {
+        out_.key("parameters").begin_array();
+        for (auto const& p : all) {
+            out_.begin_object()
+                .field("name", p.name)
+                .field("in", p.in)
+                .field("required", p.is_required);
+            out_.field("description", p.description).key("schema").literal(p.schema).end_object();
+        }
+        out_.end_array();
     }
 
     std::string result_schema(json_type const* type) {
-        if (!type) return std::string{null_schema};
+        if (!type) return null_schema;
         auto numbers = schemas_.schema(*type, json_schema_for::output);
         if (!has_wide_integers(*type)) return numbers;
-        return codecs::concat({R"({"anyOf":[)", numbers, ",",
-                               schemas_.schema(*type, json_schema_for::output_text_integers),
-                               "]}"});
+        return any_of(numbers, schemas_.schema(*type, json_schema_for::output_text_integers));
+    }
+    static std::string any_of(std::string_view a, std::string_view b) {
+        return codecs::concat({R"({"anyOf":[)", a, ",", b, "]}"});
     }
     /// Further fields are allowed, so that a generated client can read a later server's answers.
     static std::string object(std::initializer_list<property> properties) {
@@ -342,11 +340,6 @@ private:
     }
     static std::string constant(std::string_view word) {
         return codecs::concat({R"({"type":"string","enum":[")", word, R"("]})"});
-    }
-    static std::string tag_schema() { return R"({"type":"string","pattern":"^[0-9a-f]{16}$"})"; }
-    /// A position or a session: a cluster and a number.
-    static std::string id_schema() {
-        return R"({"type":"string","pattern":"^[0-9a-f]{32}-(0|[1-9][0-9]{0,19})$"})";
     }
 
     /// "command_add". Generators make function names of these, so they are identifiers in ASCII.
@@ -363,7 +356,7 @@ private:
     machine_operations const& machine_;
     bool needs_credentials_;
     bool is_host_;
-    std::string unknown_status_;
+    unsigned unknown_status_;
     json_writer out_;
     json_components schemas_{"#/components/schemas/"};
     std::vector<std::string> ids_;

@@ -10,6 +10,7 @@
 #include <initializer_list>
 #include <quorate/service/json/type_of.hpp>
 #include <quorate/service/machine/openapi.hpp>
+#include <quorate/service/machine/responses.hpp>
 #include <quorate/service/machine/routes.hpp>
 #include <string>
 #include <string_view>
@@ -83,14 +84,40 @@ BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
     auto const all = described({"shop", commands, queries, true}, true);
     auto const& write = at(all, {"paths", "/v1/commands/a-b", "post"});
     auto const& read = at(all, {"paths", "/v1/queries/a-b", "post"});
-    std::string const common = "200 400 403 404 405 408 409 411 413 415 431 503 401 ";
-    BOOST_TEST(keys(write.at("responses")) == common + "422 500 507 520 ");
-    BOOST_TEST(keys(read.at("responses")) == common + "500 ");
+    std::string const common = "200 400 401 403 404 405 408 409 411 412 413 415 421 ";
+    BOOST_TEST(keys(write.at("responses")) == common + "422 431 500 503 507 520 ");
+    BOOST_TEST(keys(read.at("responses")) == common + "431 500 503 ");
+    BOOST_TEST(keys(at(all, {"paths", "/v1/sessions", "post", "responses"})) ==
+               common + "431 500 503 507 520 ");
+    BOOST_TEST(keys(at(all, {"paths", "/ready", "get", "responses"})) ==
+               "200 503 400 403 405 408 411 413 421 431 ");
     BOOST_TEST(parameters(write) == "Quorate-Session Quorate-Number Quorate-Integers ");
     BOOST_TEST(parameters(read) == "at_least within unlike Prefer Quorate-Integers ");
     BOOST_TEST(parameters(at(all, {"paths", "/v1/sessions/close", "post"})) == "Quorate-Session! ");
     BOOST_TEST(at(all, {"components", "securitySchemes", "bearer", "scheme"}) == "bearer");
     BOOST_TEST(at(all, {"paths", "/ready", "get", "security"}).as_array().empty());
+}
+
+BOOST_AUTO_TEST_CASE(the_status_of_each_refusal_is_described) {
+    using namespace quorate::service;
+    machine_operations const machine{"shop", commands, queries, true};
+    auto const all = described(machine, true);
+    auto const is_described = [&](unsigned status) {
+        return at(all, {"paths", "/v1/commands/a-b", "post", "responses"})
+            .as_object()
+            .contains(std::to_string(status));
+    };
+    for (std::size_t e = 1; e < error_names.size(); ++e)
+        BOOST_TEST(is_described(http_status_of(quorate::errc(e))), e);
+    for (auto const* name : {"Origin", "If-Match", "Content-Encoding"}) {
+        http_head const head{
+            .method = "POST",
+            .path = "/v1/commands/a-b",
+            .fields = {{"Host", "localhost"}, {"Content-Type", "application/json"}, {name, "x"}}};
+        auto const verdict = judge_machine_request(
+            head, machine_route_of(head.path, machine).value(), machine, {}, {});
+        BOOST_TEST(is_described(verdict.answer.value().status), name);
+    }
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_outcome_has_the_chosen_status) {
@@ -100,7 +127,8 @@ BOOST_AUTO_TEST_CASE(an_unknown_outcome_has_the_chosen_status) {
         BOOST_TEST(text.find("520") == std::string::npos);
         auto const all = boost::json::parse(text);
         auto const& write = at(all, {"paths", "/v1/commands/a-b", "post", "responses"});
-        BOOST_TEST(keys(write).ends_with(status == 500 ? "422 507 500 " : "422 500 507 504 "));
+        BOOST_TEST(
+            keys(write).ends_with(status == 500 ? "431 503 507 500 " : "431 500 503 507 504 "));
         BOOST_TEST(write.at(std::to_string(status)).at("$ref") ==
                    "#/components/responses/status-unknown");
         auto const& schema = at(all, {"components", "responses", "status-unknown", "content",
