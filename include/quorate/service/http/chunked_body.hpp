@@ -40,7 +40,8 @@ public:
             auto const end = input.find('\n');
             if (std::min(end, input.size()) > extra_bytes_left_ + digits_max + 1) return too_long();
             if (end == std::string_view::npos) break;
-            if (end == 0 || input[end - 1] != '\r') return malformed("a line lacks its CR");
+            if (end == 0 || input[end - 1] != '\r')
+                return malformed("a line does not end with CRLF");
             if (auto refusal = read_line(input.substr(0, end - 1))) return refusal;
             input.remove_prefix(end + 1);
             if (missing_ == 0) continue;

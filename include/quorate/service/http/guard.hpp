@@ -60,13 +60,13 @@ inline access_entry const* identify(http_head const& head, http_client const& cl
         auto const& names = client.certificate_names;
         why_not = names.empty()
                       ? "this port needs a token: send Authorization: Bearer TOKEN"
-                      : "the access file has no line for the certificate of " +
+                      : "the server's access file has no line for the certificate of " +
                             in_quotes(names.front()) + ": have one added, or send a token";
         return access.find_certificate(names);
     }
     auto const scheme = given.substr(0, given.find(' '));
     auto const secret = trimmed(given.substr(scheme.size()));
-    why_not = "the access file has no such token: check the token, or have it added";
+    why_not = "the server's access file has no such token: check the token, or have it added";
     if (same_word(scheme, "Bearer")) return access.find_token(secret);
     // A browser repeats a password by itself, also for requests that other sites cause
     // (rule: browsers-only-read).

@@ -102,7 +102,9 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
     if (ec == http::error::bad_transfer_encoding) return {.refusal = length_required()};
     if (ec && input.starts_with('\x16'))
         return {.refusal = bad_request("this port has no TLS: use http://, not https://")};
-    if (ec) return {.refusal = bad_request("the request is not valid HTTP/1.1: " + ec.message())};
+    if (ec)
+        return {.refusal = bad_request("the request is not valid HTTP/1.1: " + ec.message() +
+                                       "; check the client and the port number")};
 
     auto const& request = parser.get();
     auto const copy = [](auto const& text) { return std::string{text.data(), text.size()}; };

@@ -46,8 +46,9 @@ using hooked_list = boost::intrusive::list<T, boost::intrusive::base_hook<list_h
 
 /// Precondition: an exception is being handled.
 inline failure machine_threw(std::string const& when) {
-    return {errc::machine_failed,
-            "the program threw an exception while " + when + ": " + driver::what_was_thrown()};
+    return {errc::machine_failed, "the program threw an exception while " + when + ": " +
+                                      driver::what_was_thrown() +
+                                      "; report this to the service's developers"};
 }
 
 enum class request_kind : std::uint8_t { write, read, watch, session_count };

@@ -75,13 +75,15 @@ consteval bool check_interface() {
         typename M::command;
         typename M::result;
     };
-    static_assert(has_types, "service: declare `using command = ...;` and `using result = ...;`");
+    static_assert(
+        has_types,
+        "service: the state machine must declare `using command = ...;` and `using result = ...;`");
     constexpr bool has_answers = []<class... Q>(codecs::type_list<Q...>) {
         return (answers<M, Q> && ...);
     }(typename query_list<M>::type{});
     static_assert(has_answers,
                   "service: each type of `query` needs a member `Answer answer(Query const&) "
-                  "const`, which is const and does not return void");
+                  "const` in the state machine, which is public and does not return void");
     if constexpr (has_answers)
         static_assert(has_codable_answers<M>(typename query_list<M>::type{}),
                       "service: the return type of an `answer` cannot be encoded; return a type of "

@@ -37,7 +37,8 @@ public:
     failure find(group_id group, node_calls& out) {
         if (!group)
             return {errc::wrong_group,
-                    "this server is a host of many groups: the request must name a group"};
+                    "this server is a host of many groups: the request must name a group; use "
+                    "client::for_group"};
         std::lock_guard const lock{guard_};
         if (!find_) return shutting_down();
         auto node = find_(group);

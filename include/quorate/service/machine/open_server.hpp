@@ -64,7 +64,8 @@ failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine
     auto handle = service::make_handle(engine, options.hints);
     auto find = [engine, own = handle.group](group_id group, node_calls& found) -> failure {
         if (group && group != own)
-            return {errc::wrong_group, "this node has only " + group_name(own)};
+            return {errc::wrong_group,
+                    "this node has only " + group_name(own) + ": check the group and the address"};
         found = service::calls_of(engine);
         return {};
     };

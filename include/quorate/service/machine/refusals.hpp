@@ -34,7 +34,8 @@ inline failure refuse_write(client_write const& w, bool has_sessions) {
         return {errc::request_invalid,
                 "the write has the number 0: number the writes of a session from 1"};
     if (w.is == client_write::kind::close_session && !w.session)
-        return {errc::request_invalid, "the request does not name the session to close"};
+        return {errc::request_invalid,
+                "the request does not name the session to close: this is a bug in the client"};
     return {};
 }
 

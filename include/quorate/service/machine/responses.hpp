@@ -93,7 +93,9 @@ inline machine_refusal session_refusal(session_outcome outcome) {
                     "other_command"};
         case session_outcome::given_up:
             return {409, errc::request_invalid,
-                    "Quorate-Number: this number was abandoned; open a new session", "given_up"};
+                    "Quorate-Number: the client abandoned the write with this number earlier, so "
+                    "it is not executed; open a new session",
+                    "given_up"};
         default:
             return {403, errc::access_denied, "another user owns this session: open a new session",
                     "not_owner"};

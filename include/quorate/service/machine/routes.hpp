@@ -198,7 +198,8 @@ inline failure read_parameters(http_head const& head, machine_route const& route
                 "header field " + in_quotes(name),
                 "is unknown; the known fields are Quorate-Session, Quorate-Number and "
                 "Quorate-Integers");
-        if (head.count(name) > 1) return invalid_parameter(name, "is given twice");
+        if (head.count(name) > 1)
+            return invalid_parameter(name, "is given twice; send this header once");
         if (!same_word(name, "Quorate-Integers") || value == "numbers") continue;
         if (value != "text") return invalid_parameter(name, "must be text or numbers");
         out.integers = json_integers::text;
@@ -208,7 +209,8 @@ inline failure read_parameters(http_head const& head, machine_route const& route
         return bad || !out.unlike ? bad : read_wait(head, out);
     }
     if (!head.query.empty())
-        return invalid_parameter("the query string", "this route takes no parameters");
+        return invalid_parameter("the query string",
+                                 "this route takes no parameters, so remove it");
     if (route.is == command || route.is == close_session)
         return read_session_fields(head, route.is, out);
     return {};
@@ -230,11 +232,15 @@ inline http_response no_such_operation(http_head const& head, group_id group,
 /// a password and a certificate, and then names the page in `Origin` (rule: browsers-only-read).
 inline std::optional<http_response> refuse_upgrade(http_head const& head) {
     if (head.count("Origin") != 0)
-        return rejection(403, {errc::access_denied, "a web page may not open a stream"});
+        return rejection(403, {errc::access_denied,
+                               "/v1/stream is for the C++ client, and rejects requests with an "
+                               "Origin header: from a web page, use /v1/commands and /v1/queries"});
     if (same_word(head.field("Authorization").substr(0, 5), "Basic"))
-        return rejection(401,
-                         {errc::not_authenticated, "a stream needs Authorization: Bearer TOKEN"},
-                         "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
+        return rejection(
+            401,
+            {errc::not_authenticated,
+             "/v1/stream does not accept Basic authentication: send Authorization: Bearer TOKEN"},
+            "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
     if (head.field("Upgrade") == stream_protocol && !head.has_body()) return std::nullopt;
     return bad_request(
         "this route is for the C++ client: it needs Upgrade: quorate/1 and no "

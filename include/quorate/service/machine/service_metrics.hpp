@@ -101,23 +101,28 @@ public:
     std::string text() const {
         observers::exposition out;
         put_requests(out);
-        out.gauge("quorate_service_connections", "Open connections.", port.connections);
-        out.gauge("quorate_service_connections_limit", "The maximum number of connections.",
-                  connections_limit);
+        out.gauge("quorate_service_connections", "Open connections at the client port.",
+                  port.connections);
+        out.gauge("quorate_service_connections_limit",
+                  "Maximum number of connections at the client port.", connections_limit);
         out.counter("quorate_service_refused_connections_total",
-                    "Connections that were refused because the port was full.",
+                    "Connections that were refused because the client port was at its limit.",
                     port.refused_connections.value());
-        out.gauge("quorate_service_watches", "Watches that are waiting.", watches);
-        out.gauge("quorate_service_watches_limit", "The maximum number of watches.", watches_limit);
-        out.gauge("quorate_service_sessions", "Open sessions; on a host, of its fullest group.",
+        out.gauge("quorate_service_watches",
+                  "Watches: queries that wait for their answer to change.", watches);
+        out.gauge("quorate_service_watches_limit", "Maximum number of watches at this server.",
+                  watches_limit);
+        out.gauge("quorate_service_sessions",
+                  "Open client sessions. A host reports the group that is closest to its limit.",
                   sessions);
-        out.gauge("quorate_service_sessions_limit", "The maximum number of those sessions.",
+        out.gauge("quorate_service_sessions_limit",
+                  "Maximum number of client sessions; on a host, for the group closest to it.",
                   sessions_limit);
         out.counter("quorate_service_refused_sessions_total",
                     "New sessions that were refused because their limit was reached.",
                     refused_sessions.value());
-        out.gauge("quorate_service_start_time_seconds", "When the port was opened, in Unix time.",
-                  started_);
+        out.gauge("quorate_service_start_time_seconds",
+                  "When the client port was opened, in Unix time.", started_);
         out.gauge("quorate_service_time_seconds", "This server's clock, in Unix time.",
                   unix_time());
         put_port_certificate(out, "client", certificate ? certificate() : certificate_status{});

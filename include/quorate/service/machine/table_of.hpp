@@ -70,9 +70,10 @@ struct needs_name {
                          "send reserved commands; it must be static quorate::right needs(command "
                          "const&), or have such an overload for each alternative");
         else if constexpr (Fault == machines::guard_fault::takes_any_type)
-            QUORATE_WARN(M,
-                         "service: the template needs gets the whole command, not its alternative; "
-                         "declare it with command const&, or constrain it to the alternatives");
+            QUORATE_WARN(
+                M,
+                "service: the function template needs gets the whole command, not its alternative; "
+                "declare it with command const&, or constrain it to the alternatives");
         else if constexpr (Fault == machines::guard_fault::not_callable)
             QUORATE_WARN_IF_DECLARED(
                 M, needs,

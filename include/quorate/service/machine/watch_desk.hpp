@@ -51,12 +51,14 @@ public:
         if (auto bad = calls_->nodes().find(label.group, node)) return bad;
         if (watches_.size() >= limits_.watches_max)
             return {errc::queue_full, "this server has " + std::to_string(watches_.size()) +
-                                          " watches, which is its limit: use another server"};
+                                          " watches, which is its limit: use another server, or "
+                                          "have the limit raised (--max-watches)"};
         if (query_bytes_ + m.query.size() > limits_.memory_bytes_max / 4) return lack_of_memory();
         auto const id = ++last_id_;
         if (!ids_.try_emplace({to.get(), label.number}, id).second)
             return {errc::request_invalid,
-                    "another watch of this connection has this request number"};
+                    "another watch of this connection has this request number: this is a bug in "
+                    "the client"};
         query_bytes_ += m.query.size();
         auto& at = nodes_[node.identity()];
         if (!at) at = std::make_shared<watched_node>(std::move(node));
@@ -76,7 +78,8 @@ public:
             auto const at = ids_.lower_bound({&of, number.value_or(0)});
             if (at == ids_.end() || at->first.first != &of) return;
             if (number && at->first.second != *number) return;
-            remove(at->second, error_reply(errc::cancelled, "the watch was cancelled"));
+            remove(at->second,
+                   error_reply(errc::cancelled, "the watch was cancelled by its client"));
         }
     }
     std::size_t size() const { return watches_.size(); }
@@ -103,7 +106,9 @@ public:
             auto const& to = *at->second.to;
             bool const has_gone = to.is_waiting && !to.is_waiting();
             if (has_gone)
-                end(swept_, error_reply(errc::cancelled, "the client closed the connection"));
+                end(swept_, error_reply(errc::cancelled,
+                                        "the watch ended because the client closed the connection: "
+                                        "keep it open until the response arrives"));
             at = has_gone ? watches_.upper_bound(swept_) : std::next(at);
         }
         if (at == watches_.end()) swept_ = 0;

@@ -101,9 +101,9 @@ private:
     static std::string refuse_credential(access_entry const& e) {
         auto const& text = e.credential;
         if (auto const odd = name_odd_character(text); !odd.empty() && e.is_token)
-            return "the token contains " + odd;
+            return "the token contains " + odd + ": remove that character";
         if (text.starts_with('"') || text.starts_with('\'') || text.starts_with("\xE2\x80"))
-            return "the last part begins with a quote: remove the quotes";
+            return "the token or certificate name begins with a quote: remove the quotes";
         bool const is_token = token_size_min <= text.size() && text.size() <= token_size_max &&
                               is_printable_word(text);
         if (is_token || !e.is_token) return "";

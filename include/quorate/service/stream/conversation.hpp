@@ -125,10 +125,11 @@ private:
         using enum frame_kind;
         if (is_greeted_ == (head.kind == hello))
             return {errc::request_invalid,
-                    "protocol error: a stream must have exactly one hello, as its first frame"};
+                    "protocol error: the client must send exactly one hello, as its first frame; "
+                    "this is a bug in the client"};
         if (head.kind < hello || cancel < head.kind)
             return {errc::request_invalid,
-                    "this server does not know this kind of frame: upgrade the server"};
+                    "this server does not know this kind of request: upgrade the server"};
         bool const writes =
             head.kind == write || head.kind == open_session || head.kind == close_session;
         if (writes && may_ < right::write) return lack_of_right(may_, right::write);
@@ -169,11 +170,11 @@ private:
                                   : !agree(m->queries, types_.queries) ? "queries or answers"
                                                                        : "";
         if (!other.empty())
-            return refuse(head,
-                          {errc::wrong_policies,
-                           "the " + other +
-                               " of this server have other types than the client's: check the "
-                               "address, and change a variant only by appending alternatives"});
+            return refuse(head, {errc::wrong_policies,
+                                 "the " + other +
+                                     " of this server have other types than the client's: check "
+                                     "the address, and that both programs declare the same types; "
+                                     "a newer one may only append alternatives to a variant"});
         is_greeted_ = true;
         ++requests_;
         return stream_request{label_of(head), ping_message{}};
@@ -181,7 +182,8 @@ private:
     static request_label label_of(frame_head const& head) { return {head.request, {head.group}}; }
     static failure malformed() {
         return {errc::request_invalid,
-                "the server received a malformed frame: check the client's version"};
+                "the server received a request that it cannot decode: check that the client's "
+                "version of quorate is not newer than the server's"};
     }
     std::nullopt_t refuse(frame_head const& head, failure const& why) {
         frames_.append(output_, head.request, error_reply(why.code, why.text), head.group);
