@@ -4,8 +4,9 @@
 """Measures a server's CPU time for each write, while watches wait for other keys.
 
 BIN has stock and bench_keyed_stock, which is the same service with watch keys. Three servers run
-side by side, and get ten writes a second in turns. The time includes all that a server does
-meanwhile. Fails unless a write beside keyed watches takes less than 1 ms. Needs Linux."""
+side by side, and get ten writes a second in turns. The time is that of all threads of the
+server, in the kernel too, and includes its timers. Their part is measured without writes, and shown
+separately. Fails unless a write beside keyed watches takes less than 1 ms in all. Needs Linux."""
 import argparse
 import contextlib
 import functools
@@ -22,6 +23,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "stock"))
 from servers import Server, receive, until  # noqa: E402
 
 WRITES = 30  # in a round
+PAUSE = 0.1  # seconds after each write
 
 
 def cpu_seconds(server: Server) -> float:
@@ -41,8 +43,18 @@ def milliseconds_per_write(server: Server) -> float:
             connection.request("POST", "/v1/commands/add", b'{"article": "other", "count": 1}',
                                {"Content-Type": "application/json"})
             assert b'"applied"' in connection.getresponse().read()
-            time.sleep(0.1)
+            time.sleep(PAUSE)
     return (cpu_seconds(server) - before) * 1000 / WRITES
+
+
+def milliseconds_per_pause(servers: list[Server]) -> list[float]:
+    before = [cpu_seconds(server) for server in servers]
+    time.sleep(WRITES * PAUSE)
+    return [(cpu_seconds(s) - b) * 1000 / WRITES for s, b in zip(servers, before, strict=True)]
+
+
+def medians(rounds: list[list[float]]) -> list[float]:
+    return [statistics.median(column) for column in zip(*rounds, strict=True)]
 
 
 def main() -> None:
@@ -71,14 +83,15 @@ def main() -> None:
                 if i == count - 1:
                     last_watches.append((server, watch))
             until("all watches wait", functools.partial(has_watches, server, count))
-        rounds = [[milliseconds_per_write(s) for s in servers] for _ in range(o.rounds)]
+        totals = medians([[milliseconds_per_write(s) for s in servers] for _ in range(o.rounds)])
+        timers = medians([milliseconds_per_pause(servers) for _ in range(o.rounds)])
         for server, watch in last_watches:  # they must still notice their own keys
             server.ask("commands/add", {"article": str(o.watches - 1), "count": 7})
             assert receive(watch)[1]["result"] == 7
-    medians = [statistics.median(column) for column in zip(*rounds, strict=True)]
-    for (name, _, _), median in zip(loads, medians, strict=True):
-        print(f"{name:28} {median:7.2f} ms of CPU for each write, {median - medians[0]:+.2f}")
-    sys.exit(0 if medians[-1] < 1 else "a write beside keyed watches must take less than 1 ms")
+    print(f"{'ms of CPU for each write':28} {'in all':>8} {'timers':>8} {'the write':>10}")
+    for (name, _, _), total, idle in zip(loads, totals, timers, strict=True):
+        print(f"{name:28} {total:8.2f} {idle:8.2f} {total - idle:10.2f}")
+    sys.exit(0 if totals[-1] < 1 else "a write beside keyed watches must take less than 1 ms")
 
 
 if __name__ == "__main__":
