@@ -62,7 +62,7 @@ struct catch_all : base {
 };
 // warning: the template admissible gets the whole command
 auto const catch_all_admits = quorate::machines::is_admissible<catch_all>({});
-// warning: the template needs gets the whole command
+// warning: the function template needs gets the whole command
 auto const catch_all_needs = quorate::service::right_for<catch_all>({});
 
 struct frees_on_object : base {

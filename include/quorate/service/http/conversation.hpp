@@ -197,7 +197,8 @@ public:
         if (output_.empty() && output_.capacity() > limits_.head_bytes_max) output_.shrink_to_fit();
     }
 
-    /// Optional. Called for each response that is written, including refusals. Meanwhile, `head` is that of its request, or empty.
+    /// Optional. Called for each response that is written, including refusals. Meanwhile, `head` is
+    /// that of its request, or empty.
     std::function<void(http_response const&)> on_response;
 
 private:

@@ -18,7 +18,8 @@ namespace quorate::inline v1::service {
 struct port_meter {
     std::atomic<std::uint64_t> connections{0};
     observers::counter refused_connections;
-    /// Called for each response, with the route of its verdict and the time since its request's head was read. The head is empty if it was malformed.
+    /// Called for each response, with the route of its verdict and the time since its request's
+    /// head was read. The head is empty if it was malformed.
     std::function<void(http_head const&, std::optional<std::size_t>, http_response const&,
                        std::chrono::steady_clock::duration)>
         answered;

@@ -93,7 +93,10 @@ public:
     /// Where it listens, with the port that the system chose for port 0.
     std::string address() const { return host_ + ":" + std::to_string(port_); }
     std::uint16_t port() const { return port_; }
-    /// Prepares `close`: ignores new connections, but completes the handshakes in progress. Closing would reset those, and their clients could not tell whether a request had arrived. An ignored client tries again after a second, and is refused then. Does nothing except on Linux.
+    /// Prepares `close`: ignores new connections, but completes the handshakes in progress. Closing
+    /// would reset those, and their clients could not tell whether a request had arrived. An
+    /// ignored client tries again after a second, and is refused then. Does nothing except on
+    /// Linux.
     void stop_handshakes() {
 #if defined(__linux__) && defined(SO_ATTACH_FILTER)
         // The layouts of <linux/filter.h>, whose macros would conflict with those of libpcap.

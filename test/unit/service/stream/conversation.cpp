@@ -142,12 +142,12 @@ BOOST_AUTO_TEST_CASE(answers_and_refusals_repeat_the_group) {
     c.server.answer(c.server.next([](std::size_t) { return true; }).value().label, view_message{});
     BOOST_TEST(c.output() == frame(1, view_message{}, 7));
     c.send(frame(2, empty_message<frame_kind::write>{}, 8));
-    BOOST_TEST(
-        c.output() ==
-        frame(2,
-              error_reply(errc::request_invalid,
-                          "the server received a malformed frame: check the client's version"),
-              8));
+    BOOST_TEST(c.output() ==
+               frame(2,
+                     error_reply(errc::request_invalid,
+                                 "the server received a request that it cannot decode: check that "
+                                 "the client's version of quorate is not newer than the server's"),
+                     8));
 }
 
 BOOST_AUTO_TEST_CASE(unanswered_requests_and_unread_answers_stop_the_input_but_watches_do_not) {
