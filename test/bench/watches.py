@@ -53,8 +53,9 @@ def milliseconds_per_pause(servers: list[Server]) -> list[float]:
     return [(cpu_seconds(s) - b) * 1000 / WRITES for s, b in zip(servers, before, strict=True)]
 
 
-def medians(rounds: list[list[float]]) -> list[float]:
-    return [statistics.median(column) for column in zip(*rounds, strict=True)]
+def means(rounds: list[list[float]]) -> list[float]:
+    """A median would hide the work that a server does only every few rounds."""
+    return [statistics.mean(column) for column in zip(*rounds, strict=True)]
 
 
 def main() -> None:
@@ -83,8 +84,8 @@ def main() -> None:
                 if i == count - 1:
                     last_watches.append((server, watch))
             until("all watches wait", functools.partial(has_watches, server, count))
-        totals = medians([[milliseconds_per_write(s) for s in servers] for _ in range(o.rounds)])
-        timers = medians([milliseconds_per_pause(servers) for _ in range(o.rounds)])
+        totals = means([[milliseconds_per_write(s) for s in servers] for _ in range(o.rounds)])
+        timers = means([milliseconds_per_pause(servers) for _ in range(o.rounds)])
         for server, watch in last_watches:  # they must still notice their own keys
             server.ask("commands/add", {"article": str(o.watches - 1), "count": 7})
             assert receive(watch)[1]["result"] == 7
