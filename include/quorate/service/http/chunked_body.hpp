@@ -8,7 +8,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/errc.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
@@ -41,7 +40,8 @@ public:
             auto const end = input.find('\n');
             if (std::min(end, input.size()) > extra_bytes_left_ + digits_max + 1) return too_long();
             if (end == std::string_view::npos) break;
-            if (end == 0 || input[end - 1] != '\r') return malformed("a line lacks its CR");
+            if (end == 0 || input[end - 1] != '\r')
+                return malformed("a line does not end with CRLF");
             if (auto refusal = read_line(input.substr(0, end - 1))) return refusal;
             input.remove_prefix(end + 1);
             if (missing_ == 0) continue;
@@ -90,8 +90,8 @@ private:
     }
     static http_response too_long() { return malformed("a line or the trailers are too long"); }
     static http_response malformed(std::string const& why) {
-        return rejection(400, {errc::request_invalid, "the chunked body is invalid: " + why +
-                                                          "; send it with a Content-Length"});
+        return bad_request("the chunked body is invalid: " + why +
+                           "; send it with a Content-Length");
     }
 
     std::size_t bytes_max_;

@@ -23,7 +23,6 @@
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/http/options.hpp>
 #include <quorate/service/http/port_meter.hpp>
-#include <quorate/service/http/upgrade.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/client_stream.hpp>
@@ -44,6 +43,23 @@ using port_executor = boost::asio::strand<boost::asio::any_io_executor>;
 using port_socket = boost::asio::basic_stream_socket<boost::asio::ip::tcp, port_executor>;
 
 class http_connection;
+
+struct upgrade_state {
+    bool wants_input = false;
+    bool is_busy = false;    ///< the client waits for an answer, and need not send anything
+    bool has_ended = false;  ///< the connection is closed once the output is written
+};
+
+/// A protocol that continues a connection after an HTTP upgrade. The port keeps the socket, its
+/// TLS and its limits, and calls these functions on its strand.
+struct upgraded_protocol {
+    std::function<void(std::string_view)> receive;
+    /// Moves output to the string, until that has so many bytes.
+    std::function<void(std::string&, std::size_t)> take;
+    std::function<upgrade_state()> state;
+    std::function<void()> finish;  ///< take no further request
+    std::function<void()> close;   ///< the connection is gone; this is the last call
+};
 
 /// A request that may keep its connection for as long as the client likes.
 enum class long_request : std::uint8_t { watch, stream };
@@ -207,9 +223,10 @@ private:
 
     void start_metering(port_meter& meter) {
         ++meter.connections;
-        conversation_.on_response = [this, &meter](auto const& head, auto const& response) {
+        conversation_.on_response = [this, &meter](http_response const& response) {
             auto const now = clock::now();
-            meter.answered(head, response, now - std::exchange(asked_at_, {}).value_or(now));
+            meter.answered(conversation_.head(), std::exchange(route_, {}), response,
+                           now - std::exchange(asked_at_, {}).value_or(now));
         };
     }
     bool is_still_admitted() const {
@@ -287,6 +304,7 @@ private:
         bool const refuses_stranger = !is_.known && verdict.answer && verdict.answer->status >= 400;
         verdict.closes = refuses_stranger || (service_.is_stopping && verdict.answer);
         body_bytes_ = 0;
+        route_ = verdict.route;
         return verdict;
     }
     std::optional<http_response> reserve(std::size_t bytes) {
@@ -302,7 +320,10 @@ private:
         if (is_.closed) return;
         end_long_request();
         hold(r.body.size());
-        if (r.status == unknown_outcome_status) r.status = service_.unknown_status;
+        if (r.status == unknown_outcome_status) {
+            r.status = service_.unknown_status;
+            r.error = errc::outcome_unknown;
+        }
         if (service_.is_stopping) conversation_.finish();
         if (conversation_.respond(r)) {
             source_ = std::move(r.source);
@@ -372,8 +393,7 @@ private:
             !stream_.received(size).starts_with(tls_handshake)) {
             stream_.drop_tls();
             conversation_.refuse(
-                rejection(400, {errc::request_invalid,
-                                "this port needs TLS: use https://, or give quoratectl --cacert"}));
+                bad_request("this port needs TLS: use https://, or give quoratectl --cacert"));
         } else if (ec || !take_input(size)) {
             is_.input_ended = true;
         }
@@ -422,6 +442,7 @@ private:
     body_source source_;  ///< of the body that is being sent
     std::uint64_t source_left_ = 0;
     std::optional<clock::time_point> asked_at_;  ///< of the request in progress, if it is metered
+    std::optional<std::size_t> route_;           ///< of that request
     std::size_t body_bytes_ = 0;                 ///< reserved for the body that is arriving
     clock::time_point check_client_at_{};
     clock::time_point deadline_;  ///< for what the connection waits for now

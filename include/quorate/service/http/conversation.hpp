@@ -4,17 +4,18 @@
 #define QUORATE_SERVICE_HTTP_CONVERSATION_HPP
 
 #include <algorithm>
+#include <boost/beast/http/status.hpp>
 #include <cassert>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <quorate/errc.hpp>
 #include <quorate/service/http/chunked_body.hpp>
 #include <quorate/service/http/head_parser.hpp>
 #include <quorate/service/http/limits.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/http/options.hpp>
 #include <quorate/service/port/right.hpp>
 #include <string>
 #include <string_view>
@@ -25,6 +26,55 @@
 
 namespace quorate::inline v1::service {
 
+inline std::string_view reason_phrase(unsigned status) {
+    if (status == 413) return "Content Too Large";  // Beast has older names for these two
+    if (status == 422) return "Unprocessable Content";
+    if (status == unknown_outcome_status) return "Outcome Unknown";
+    auto const known = obsolete_reason(boost::beast::http::int_to_status(status));
+    return {known.data(), known.size()};
+}
+
+/// Appends a time of the years 1970 to 9999, as in "Sun, 06 Nov 1994 08:49:37 GMT".
+inline void append_http_date(std::string& out, std::chrono::system_clock::time_point time) {
+    constexpr std::string_view weekdays = "SunMonTueWedThuFriSat";
+    constexpr std::string_view months = "JanFebMarAprMayJunJulAugSepOctNovDec";
+    auto const day = std::chrono::floor<std::chrono::days>(time);
+    std::chrono::year_month_day const date{day};
+    auto const second = std::chrono::floor<std::chrono::seconds>(time - day).count();
+    auto const number = [&out](char before, std::int64_t n) {
+        out.append(1, before).append(n < 10 ? 1U : 0U, '0').append(std::to_string(n));
+    };
+    out.append(weekdays, std::size_t{3} * std::chrono::weekday{day}.c_encoding(), 3).append(",");
+    number(' ', unsigned{date.day()});
+    out.append(" ").append(months, std::size_t{3} * (unsigned{date.month()} - 1), 3);
+    number(' ', int{date.year()});
+    number(' ', second / 3600);
+    number(':', second / 60 % 60);
+    number(':', second % 60);
+    out.append(" GMT");
+}
+
+/// The status line and the header fields, with the empty line that ends them.
+inline std::string head_text(http_response const& r, bool keep_alive,
+                             std::chrono::system_clock::time_point now,
+                             std::string_view more_fields = {}) {
+    std::string out;
+    out.reserve(320 + r.fields.size() + more_fields.size());
+    out.append("HTTP/1.1 ").append(std::to_string(r.status)).append(" ");
+    out.append(reason_phrase(r.status));
+    if (r.status != 204 && r.status != 304) {
+        out.append("\r\nContent-Length: ");
+        out.append(std::to_string(r.source ? r.source_size : r.body.size()));
+        out.append("\r\nContent-Type: ").append(r.content_type);
+    }
+    append_http_date(out.append("\r\nDate: "), now);
+    out.append(keep_alive ? "\r\n" : "\r\nConnection: close\r\n").append(more_fields);
+    // A browser must not store an answer, guess its type, or let another site embed it.
+    out.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n");
+    out.append("Cross-Origin-Resource-Policy: same-origin\r\n").append(r.fields).append("\r\n");
+    return out;
+}
+
 /// What a server decides from the head of a request.
 struct http_verdict {
     /// If set, this is the whole answer, and the body is not read.
@@ -34,10 +84,9 @@ struct http_verdict {
     std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
     std::string fields{};  ///< header fields for any response to this request, each with "\r\n"
     bool closes = false;   ///< the connection ends after the response
-};
-
-struct unlimited_memory {
-    std::optional<http_response> operator()(std::size_t) const { return std::nullopt; }
+    // With these two, a service need not find the route again.
+    http_handler handler{};
+    std::optional<std::size_t> route{};  ///< for `port_meter::answered`
 };
 
 enum class http_style : std::uint8_t {
@@ -79,19 +128,18 @@ public:
     /// on each request before its body is read (rule: each-request-is-checked). Returns a request
     /// that needs `respond`. If it returns nothing and there is no output, more input is needed.
     /// `reserve(bytes)` returns a refusal if there is no memory for so many more bytes of a body.
-    template <class Judge, class Reserve = unlimited_memory>
-    std::optional<http_request> advance(Judge judge, Reserve reserve = {}) {
+    template <class Judge, class Reserve>
+    std::optional<http_request> advance(Judge judge, Reserve reserve) {
         if ((phase_ == phase::idle || phase_ == phase::head) && read_head())
             admit(judge(request_.head), reserve);
         if (phase_ == phase::body && chunks_) return read_chunks(reserve);
         if (phase_ != phase::body || input_.size() < request_.head.content_length)
             return std::nullopt;
         auto const size = static_cast<std::size_t>(request_.head.content_length);
-        http_request whole{request_.head, request_.caller, input_.substr(0, size), request_.may};
+        auto body = input_.substr(0, size);
         input_.erase(0, size);
         if (size > limits_.head_bytes_max) input_.shrink_to_fit();
-        phase_ = phase::answer;
-        return whole;
+        return complete(std::move(body));
     }
 
     /// Writes the response. True if its `source` has to supply the body, by `append_body`.
@@ -121,9 +169,9 @@ public:
         bool const has_begun = phase_ == phase::body || !input_.empty();
         auto const limit = phase_ == phase::body ? limits_.idle_time : limits_.head_time;
         if (has_begun && phase_ != phase::ended)
-            refuse(rejection(408, {errc::request_invalid,
-                                   "the server did not receive the whole request within " +
-                                       std::to_string(limit.count()) + " ms: send it again"}));
+            refuse(bad_request("the server did not receive the whole request within " +
+                                   std::to_string(limit.count()) + " ms: send it again",
+                               408));
         phase_ = phase::ended;
     }
     /// Ends the conversation with this answer to whatever the client has sent.
@@ -149,8 +197,9 @@ public:
         if (output_.empty() && output_.capacity() > limits_.head_bytes_max) output_.shrink_to_fit();
     }
 
-    /// Optional. Called for each response that is written, including refusals.
-    std::function<void(http_head const&, http_response const&)> on_response;
+    /// Optional. Called for each response that is written, including refusals. Meanwhile, `head` is
+    /// that of its request, or empty.
+    std::function<void(http_response const&)> on_response;
 
 private:
     /// True if a head was read.
@@ -200,6 +249,7 @@ private:
         }
         request_.caller = std::move(verdict.caller);
         request_.may = verdict.may;
+        request_.handler = std::move(verdict.handler);
         phase_ = phase::body;
         if (head.is_chunked) chunks_.emplace(bytes_max, limits_.head_bytes_max);
         if (input_.size() < (head.is_chunked ? 1 : head.content_length) && !head.is_http_1_0 &&
@@ -213,11 +263,13 @@ private:
         input_.erase(0, input_.size() - rest.size());
         if (refusal) write(*refusal, false);
         if (refusal || !chunks_->is_complete()) return std::nullopt;
-        http_request whole{request_.head, request_.caller, chunks_->take(), request_.may};
-        whole.head.content_length = whole.body.size();
-        chunks_.reset();
+        return complete(std::exchange(chunks_, std::nullopt)->take());
+    }
+    http_request complete(std::string body) {
         phase_ = phase::answer;
-        return whole;
+        request_.head.content_length = body.size();
+        return {request_.head, request_.caller, std::move(body), request_.may,
+                std::exchange(request_.handler, {})};
     }
 
     /// After a request for an upgrade, a client or a proxy may send another protocol. But common
@@ -235,7 +287,7 @@ private:
         output_ += head_text(r, continues, std::chrono::system_clock::now(), fields_);
         if (has_body) output_ += r.body;
         ++responses_;
-        if (on_response) on_response(head, r);
+        if (on_response) on_response(r);
         phase_ = continues ? phase::idle : phase::ended;
         return has_body && r.source && r.source_size != 0;
     }

@@ -60,13 +60,13 @@ inline access_entry const* identify(http_head const& head, http_client const& cl
         auto const& names = client.certificate_names;
         why_not = names.empty()
                       ? "this port needs a token: send Authorization: Bearer TOKEN"
-                      : "the access file has no line for the certificate of " +
+                      : "the server's access file has no line for the certificate of " +
                             in_quotes(names.front()) + ": have one added, or send a token";
         return access.find_certificate(names);
     }
     auto const scheme = given.substr(0, given.find(' '));
     auto const secret = trimmed(given.substr(scheme.size()));
-    why_not = "the access file has no such token: check the token, or have it added";
+    why_not = "the server's access file has no such token: check the token, or have it added";
     if (same_word(scheme, "Bearer")) return access.find_token(secret);
     // A browser repeats a password by itself, also for requests that other sites cause
     // (rule: browsers-only-read).
@@ -85,8 +85,7 @@ inline std::optional<http_response> refuse_foreign_host(http_head const& head, r
                                                         std::span<std::string const> names) {
     // Load balancers probe without a Host, which no browser does.
     if (head.count("Host") == 0 && needed == right::none) return std::nullopt;
-    if (head.count("Host") == 0)
-        return rejection(400, {errc::request_invalid, "the request has no Host header: add one"});
+    if (head.count("Host") == 0) return bad_request("the request has no Host header: add one");
     for (auto const host : {head.field("Host"), std::string_view{head.authority}})
         if (!host.empty() && !is_own_host(host, names))
             return rejection(403, {errc::access_denied,
@@ -138,14 +137,11 @@ inline http_verdict authorize(http_head const& head, right needed, http_client c
         verdict.may = caller->may;
     }
     if (head.method == "POST" && !has_json_body(head))
-        return {rejection(
-            415,
-            {errc::request_invalid,
-             "a POST needs the header Content-Type: application/json; with curl, use --json"})};
+        return {bad_request(
+            "a POST needs the header Content-Type: application/json; with curl, use --json", 415)};
     // The client expects a conditional write, and must not get an unconditional one.
     if (head.method == "POST" && head.count("If-Match") != 0 && head.field("If-Match") != "*")
-        verdict.answer = rejection(
-            412, {errc::request_invalid, "this route has no ETag: remove the header If-Match"});
+        verdict.answer = bad_request("this route has no ETag: remove the header If-Match", 412);
     return verdict;
 }
 

@@ -53,7 +53,9 @@ inline http_response refusal_response(machine_refusal const& r, std::string_view
     out.field("error", error_name(r.error)).field("text", r.text);
     if (!r.session.empty()) out.field("session", r.session);
     if (!leader.empty()) out.field("leader_address", leader);
-    return json_response(r.status, out.end_object());
+    auto response = json_response(r.status, out.end_object());
+    response.error = r.error;
+    return response;
 }
 inline http_response refusal_response(errc error, std::string_view text,
                                       std::string_view leader = {}) {
@@ -91,7 +93,9 @@ inline machine_refusal session_refusal(session_outcome outcome) {
                     "other_command"};
         case session_outcome::given_up:
             return {409, errc::request_invalid,
-                    "Quorate-Number: this number was abandoned; open a new session", "given_up"};
+                    "Quorate-Number: the client abandoned the write with this number earlier, so "
+                    "it is not executed; open a new session",
+                    "given_up"};
         default:
             return {403, errc::access_denied, "another user owns this session: open a new session",
                     "not_owner"};

@@ -198,7 +198,8 @@ inline failure read_parameters(http_head const& head, machine_route const& route
                 "header field " + in_quotes(name),
                 "is unknown; the known fields are Quorate-Session, Quorate-Number and "
                 "Quorate-Integers");
-        if (head.count(name) > 1) return invalid_parameter(name, "is given twice");
+        if (head.count(name) > 1)
+            return invalid_parameter(name, "is given twice; send this header once");
         if (!same_word(name, "Quorate-Integers") || value == "numbers") continue;
         if (value != "text") return invalid_parameter(name, "must be text or numbers");
         out.integers = json_integers::text;
@@ -208,7 +209,8 @@ inline failure read_parameters(http_head const& head, machine_route const& route
         return bad || !out.unlike ? bad : read_wait(head, out);
     }
     if (!head.query.empty())
-        return invalid_parameter("the query string", "this route takes no parameters");
+        return invalid_parameter("the query string",
+                                 "this route takes no parameters, so remove it");
     if (route.is == command || route.is == close_session)
         return read_session_fields(head, route.is, out);
     return {};
@@ -218,29 +220,31 @@ inline http_response no_such_operation(http_head const& head, group_id group,
                                        std::string const& base,
                                        std::span<machine_operation const> all) {
     std::string known;
-    for (auto const& o : all) {
-        known.append(known.empty() ? "" : ", ").append(route_prefix(group)).append(base);
-        if (!o.name.empty()) known.append("/").append(o.name);
-    }
-    return rejection(
-        404, {errc::request_invalid, in_quotes(head.path) + " is not a route; " +
-                                         (known.empty() ? "this service has no " + base
-                                                        : "the " + base + " are " + known)});
+    for (auto const& o : all)
+        known.append(known.empty() ? "" : ", ").append(o.path(route_prefix(group) + base));
+    return bad_request(
+        in_quotes(head.path) + " is not a route; " +
+            (known.empty() ? "this service has no " + base : "the " + base + " are " + known),
+        404);
 }
 
 /// A browser can neither set `Upgrade` to this protocol nor send a token by itself. It does repeat
 /// a password and a certificate, and then names the page in `Origin` (rule: browsers-only-read).
 inline std::optional<http_response> refuse_upgrade(http_head const& head) {
     if (head.count("Origin") != 0)
-        return rejection(403, {errc::access_denied, "a web page may not open a stream"});
+        return rejection(403, {errc::access_denied,
+                               "/v1/stream is for the C++ client, and rejects requests with an "
+                               "Origin header: from a web page, use /v1/commands and /v1/queries"});
     if (same_word(head.field("Authorization").substr(0, 5), "Basic"))
-        return rejection(401,
-                         {errc::not_authenticated, "a stream needs Authorization: Bearer TOKEN"},
-                         "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
+        return rejection(
+            401,
+            {errc::not_authenticated,
+             "/v1/stream does not accept Basic authentication: send Authorization: Bearer TOKEN"},
+            "WWW-Authenticate: Bearer realm=\"quorate\"\r\n");
     if (head.field("Upgrade") == stream_protocol && !head.has_body()) return std::nullopt;
-    return rejection(400, {errc::request_invalid,
-                           "this route is for the C++ client: it needs Upgrade: quorate/1 and no "
-                           "body; a proxy must pass the Upgrade header field on"});
+    return bad_request(
+        "this route is for the C++ client: it needs Upgrade: quorate/1 and no "
+        "body; a proxy must pass the Upgrade header field on");
 }
 
 inline std::optional<http_response> refuse_machine_request(http_head const& head,
@@ -264,8 +268,8 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
     if (route.is == stream) return refuse_upgrade(head);
     if (auto const coding = head.field("Content-Encoding");
         !coding.empty() && !same_word(coding, "identity"))
-        return rejection(415, {errc::request_invalid, "Content-Encoding " + in_quotes(coding) +
-                                                          " is not accepted: send plain JSON"});
+        return bad_request(
+            "Content-Encoding " + in_quotes(coding) + " is not accepted: send plain JSON", 415);
     return std::nullopt;
 }
 
