@@ -27,7 +27,7 @@ struct http_answer {
     unsigned status = 0;    ///< 0 if no complete answer came
     std::string body{};
     std::vector<service::json_token> tokens{};  ///< empty if the body is not JSON
-    messages::answer fields{};                  ///< as far as the body has them
+    payloads::answer fields{};                  ///< as far as the body has them
 
     service::request_outcome outcome() const { return service::outcome_of(status, fields.outcome); }
     std::string text() const { return fields.text.value_or(""); }
@@ -152,7 +152,7 @@ private:
         if (is_download && a.status / 100 == 2) return a;
         if (a.status == 0 || !connection_->read_rest(a.body, body_bytes_max)) return {true};
         a.tokens = parse_body(a.body);
-        a.fields = read_response<messages::answer>(a.tokens).value_or(messages::answer{});
+        a.fields = read_response<payloads::answer>(a.tokens).value_or(payloads::answer{});
         if (auto const view = path.ends_with("/members") ? read_members(a.tokens) : std::nullopt)
             a.fields.id = view->asked.value;
         return a;

@@ -36,13 +36,13 @@ public:
             return refused_backup{{quorate::errc::not_running, name_ + " belongs to no cluster"},
                                   true};
         auto const a =
-            client_.post("/v1/backups", body_of(messages::request{.resume = resume_key}));
+            client_.post("/v1/backups", body_of(payloads::request{.resume = resume_key}));
         is_cut_off_ = a.status == 0;
         if (a.outcome() != service::request_outcome::applied)
             return refused_backup{{quorate::errc::not_running, client_.complaint(a)},
                                   a.outcome() == service::request_outcome::try_again};
         // The path is made from the parsed name, so that no text of the server goes into a request.
-        auto const result = read_response<messages::backup_result>(result_of(a.tokens));
+        auto const result = read_response<payloads::backup_result>(result_of(a.tokens));
         auto const id = format::parse_file_name(result ? result->name : "");
         id_ = id.value_or(quorate::snapshot_id{});
         if (auto bad = id ? read_head() : damaged("no name")) return refused_backup{std::move(bad)};

@@ -23,7 +23,7 @@ namespace quoratectl {
 
 /// The samples that `top` needs, from a group's status: the metrics are those of the whole host.
 inline std::string metrics_of_group(json_tokens body) {
-    auto const m = read_response<messages::status>(body).value_or(messages::status{});
+    auto const m = read_response<payloads::status>(body).value_or(payloads::status{});
     return "quorate_applied_index " + std::to_string(m.applied) + "\nquorate_pending_writes " +
            std::to_string(m.pending_writes) + "\nquorate_pending_reads " +
            std::to_string(m.pending_reads) + "\n";

@@ -25,7 +25,7 @@
 /// The bodies of the admin port's requests and answers (doc/admin_http.md). Pure.
 namespace quoratectl {
 
-namespace messages = service::messages;
+namespace payloads = service::payloads;
 using service::json_tokens;
 using service::read_response;
 using token_kind = service::json_token::kind;
@@ -88,15 +88,15 @@ inline void copy_fields(service::json_writer& out, json_tokens object) {
 }
 
 /// GET /v1/status. Nothing if this is not the status of a host.
-inline std::optional<messages::host_status> read_host_status(json_tokens body) {
-    auto m = read_response<messages::host_status>(body);
+inline std::optional<payloads::host_status> read_host_status(json_tokens body) {
+    auto m = read_response<payloads::host_status>(body);
     if (!m || !m->host || m->id == 0) return std::nullopt;
     return m;
 }
 
 /// GET /v1/status. Nothing if this is not the status of a node.
 inline std::optional<seen_server> read_status(json_tokens body) {
-    auto const m = read_response<messages::status>(body);
+    auto const m = read_response<payloads::status>(body);
     if (!m || m->id == 0 || m->state.empty()) return std::nullopt;
     seen_server s{
         .id = {m->id},
@@ -118,7 +118,7 @@ inline std::optional<seen_server> read_status(json_tokens body) {
     return s;
 }
 
-inline service::member_view read_member(messages::member const& m) {
+inline service::member_view read_member(payloads::member const& m) {
     using quorate::reachability;
     service::member_view v{.id = {m.id},
                            .address = m.address,
@@ -142,7 +142,7 @@ inline service::member_view read_member(messages::member const& m) {
 
 /// GET /v1/members, as far as the commands use it. Nothing if this is another body.
 inline std::optional<service::cluster_view> read_members(json_tokens body) {
-    auto const m = read_response<messages::member_list>(body);
+    auto const m = read_response<payloads::member_list>(body);
     if (!m || m->asked == 0 || m->members.size() > service::address_book::learned_max)
         return std::nullopt;
     service::cluster_view view{.asked = {m->asked},
@@ -164,14 +164,14 @@ inline std::string path_of(service::cluster_verb verb) {
 }
 
 /// Empty fields are left out: a route refuses those of others, and older servers refuse null.
-inline std::string body_of(messages::request const& m) {
+inline std::string body_of(payloads::request const& m) {
     service::json_writer out;
     return service::write_fields(out.begin_object(), m, service::omit_nulls).end_object().take();
 }
 
 /// The body of a change or a transfer.
 inline std::string body_of(service::cluster_request const& r) {
-    messages::request m{.id = service::number_or_null(r.id.value),
+    payloads::request m{.id = service::number_or_null(r.id.value),
                         .to = service::number_or_null(r.to.value),
                         .address = service::text_or_null(r.address),
                         .system = service::text_or_null(r.system),

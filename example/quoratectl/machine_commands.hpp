@@ -36,7 +36,7 @@ enum class repetition : std::uint8_t {
 
 /// The fields of a service's answers (doc/http.md) that the operators' answers lack.
 struct service_answer {
-    messages::text position{}, tag{}, session{};
+    payloads::text position{}, tag{}, session{};
 };
 inline service_answer service_fields(json_tokens object) {
     return read_response<service_answer>(object).value_or(service_answer{});

@@ -36,7 +36,7 @@ inline void add_rows(std::vector<table_row>& rows, std::string const& name, json
 }
 
 /// Adds a row for each link of a host, and for each of its worst troubles.
-inline void add_host_rows(std::vector<table_row>& rows, messages::host_status const& status) {
+inline void add_host_rows(std::vector<table_row>& rows, payloads::host_status const& status) {
     for (auto const& l : status.links)
         rows.push_back({"link to host " + std::to_string(l.id),
                         l.address.value_or("") + (l.up ? " up" : " DOWN " + l.why.value_or(""))});

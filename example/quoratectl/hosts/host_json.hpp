@@ -40,7 +40,7 @@ inline std::optional<seen_host> read_host(json_tokens body) {
     return h;
 }
 
-inline seen_replica read_replica(messages::replica const& m, node_id host) {
+inline seen_replica read_replica(payloads::replica const& m, node_id host) {
     seen_replica r{.host = host,
                    .cluster = parse_uuid<quorate::cluster_id>(m.cluster.value_or("")),
                    .state = m.state.value_or(""),
@@ -74,7 +74,7 @@ struct replica_page {
 
 /// GET /v1/groups. Nothing unless the groups ascend from `first`, so that paging always ends.
 inline std::optional<replica_page> read_page(json_tokens body, node_id host, group_id first) {
-    auto const m = read_response<messages::replica_page>(body);
+    auto const m = read_response<payloads::replica_page>(body);
     if (!m || !m->groups) return std::nullopt;
     replica_page page{.last = {first.value - 1}, .has_more = m->next.has_value()};
     for (auto const& each : *m->groups) {
@@ -99,7 +99,7 @@ inline char const* path_of(step_kind kind) {
 
 /// Precondition: the step was planned from `seen`.
 inline std::string body_of(step const& s, survey const& seen, bool is_dry_run) {
-    messages::request m;
+    payloads::request m;
     if (s.kind == step_kind::create) {
         auto& members = m.members.emplace();
         for (auto const id : s.to) members.push_back({id.value, seen.hosts.at(id).address, 0});

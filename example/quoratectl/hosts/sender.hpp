@@ -85,7 +85,7 @@ private:
         auto const a = client.get("/v1/status");
         if (a.status == 0) round_.note_silence(host, client.complaint(a));
         if (a.status != 200) return {answer::kind::try_again, client.reason(a)};
-        auto const now = read_response<messages::status>(a.tokens);
+        auto const now = read_response<payloads::status>(a.tokens);
         if (!now || now->leader || now->commit != s.outdated.at(host))
             return {answer::kind::try_again, host_name(host) + " has heard from a leader again"};
         s.force = true;

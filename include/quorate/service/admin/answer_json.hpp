@@ -28,10 +28,10 @@
 namespace quorate::inline v1::service {
 
 template <class Uuid>
-messages::text uuid_or_null(Uuid const& id) {
+payloads::text uuid_or_null(Uuid const& id) {
     return text_or_null(id ? to_text(id) : "");
 }
-inline messages::text role_or_null(node_status const& s) {
+inline payloads::text role_or_null(node_status const& s) {
     return text_or_null(s.state == run_state::running ? to_string(s.role) : "");
 }
 
@@ -42,9 +42,9 @@ http_response message_response(Message const& m) {
 }
 /// The response to a POST that was applied.
 template <class Result>
-http_response result_response(messages::text text, Result const& result) {
+http_response result_response(payloads::text text, Result const& result) {
     json_writer out;
-    write_fields(out.begin_object(), messages::answer{"applied", {}, std::move(text)}, omit_nulls);
+    write_fields(out.begin_object(), payloads::answer{"applied", {}, std::move(text)}, omit_nulls);
     return json_response(200, write_object(out.key("result"), result).end_object());
 }
 
@@ -52,7 +52,7 @@ http_response result_response(messages::text text, Result const& result) {
 inline http_response status_response(node_status const& s, bool of_group = false) {
     auto const why_not = why_not_ready(s);
     auto const& saved = s.snapshots;
-    messages::status const m{
+    payloads::status const m{
         .id = s.id.value,
         .version = QUORATE_VERSION_STRING,
         .store = uuid_or_null(s.store),
@@ -78,10 +78,10 @@ inline http_response status_response(node_status const& s, bool of_group = false
         .stalled = text_or_null(s.stalled.disk      ? "disk"
                                 : s.stalled.machine ? "machine"
                                                     : ""),
-        .resting = of_group ? messages::flag{s.resting} : std::nullopt,
+        .resting = of_group ? payloads::flag{s.resting} : std::nullopt,
         .disk = text_or_null(of_group ? "" : to_string(s.disk.level)),
         .snapshot = {saved.newest.value, saved.bytes, saved.saved, number_or_null(saved.from.value),
-                     saved.from ? messages::number{percent_of(saved.done, saved.of)} : std::nullopt,
+                     saved.from ? payloads::number{percent_of(saved.done, saved.of)} : std::nullopt,
                      text_or_null(saved.failure.text)},
         .certificate_warning = text_or_null(s.certificate.warning),
         .failure = text_or_null(s.failure.text),
@@ -94,8 +94,8 @@ inline http_response status_response(node_status const& s, bool of_group = false
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());
 }
 
-inline messages::member to_message(member_view const& m, bool is_old) {
-    messages::member out{.id = m.id.value,
+inline payloads::member to_message(member_view const& m, bool is_old) {
+    payloads::member out{.id = m.id.value,
                          .address = m.address,
                          .store = to_text(m.store),
                          .votes = m.votes,
@@ -119,8 +119,8 @@ inline messages::member to_message(member_view const& m, bool is_old) {
 }
 
 /// GET /v1/members
-inline messages::member_list to_message(cluster_view const& v) {
-    messages::member_list out{
+inline payloads::member_list to_message(cluster_view const& v) {
+    payloads::member_list out{
         .asked = v.asked.value,
         .leader = number_or_null(v.leader.value),
         .system = v.system,
@@ -161,7 +161,7 @@ inline char const* outcome_name(answer_kind kind) {
 
 /// The response to a change or a transfer, or to a read of the members that failed.
 inline http_response answer_response(cluster_answer const& a) {
-    messages::answer m{outcome_name(a.kind), {}, a.text};
+    payloads::answer m{outcome_name(a.kind), {}, a.text};
     if (a.error != errc::ok) m.error = error_name(a.error);
     if (a.kind == answer_kind::planned && a.view) m.based_on = configuration_id_text(a.view->at);
     auto const* const leader = a.view ? a.view->find(a.view->leader) : nullptr;
@@ -175,13 +175,13 @@ inline http_response answer_response(cluster_answer const& a) {
     json_writer out;
     write_fields(out.begin_object(), m,
                  [&](std::string_view name) { return name != "leader_address" || !m.leader; });
-    if (a.index) write_object(out.key("result"), messages::change_result{a.index.value});
+    if (a.index) write_object(out.key("result"), payloads::change_result{a.index.value});
     return json_response(http_status_of(a), out.end_object());
 }
 
 /// The response to a request whose `server_field` names another server than `own`.
 inline http_response misdirected_response(node_id own) {
-    messages::answer const m{
+    payloads::answer const m{
         .outcome = "rejected",
         .error = std::string{error_name(errc::wrong_identity)},
         .text = "this server's ID is " + std::to_string(own.value) + ", but the header " +
@@ -207,7 +207,7 @@ inline http_response storage_rejection(failure const& why) {
 inline http_response snapshot_response(snapshot_report const& r) {
     return result_response("saved a snapshot at index " + std::to_string(r.at.index.value) + ": " +
                                std::to_string(r.bytes) + " bytes",
-                           messages::snapshot_result{r.at.index.value, r.bytes});
+                           payloads::snapshot_result{r.at.index.value, r.bytes});
 }
 
 }  // namespace quorate::inline v1::service

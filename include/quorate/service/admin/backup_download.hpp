@@ -124,7 +124,7 @@ private:
 inline http_response backup_response(held_backup const& b, std::string const& prefix) {
     return result_response(
         {},
-        messages::backup_result{b.name, prefix + "backups/" + b.name, backup_image{b.from}.size(),
+        payloads::backup_result{b.name, prefix + "backups/" + b.name, backup_image{b.from}.size(),
                                 b.from.id.at.index.value, to_text(b.from.head.cluster),
                                 b.from.head.taken_at, b.resume_key()});
 }

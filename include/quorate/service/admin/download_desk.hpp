@@ -26,7 +26,7 @@ public:
         : hooks_{std::move(hooks)}, backups_{std::move(source), strand}, timer_{strand} {}
 
     void take(admin_call const& call) {
-        messages::request asked;
+        payloads::request asked;
         if (auto bad = read_request(call.request.body, backup_fields(), asked))
             return call.respond(rejection(400, bad));
         // `backups_` is a member, and drops its callbacks when the port closes.

@@ -64,7 +64,7 @@ inline request_fields removal_fields(bool takes_force) {
 
 /// The body of POST /v1/groups/ID/create.
 inline failure read_creation_request(std::string_view body, creation_request& r) {
-    messages::request m;
+    payloads::request m;
     request_check check{read_request(body, creation_fields(), m)};
     if (check.bad || !m.members) return check.bad;
     r = {{}, with_plain_blanks(m.system.value_or("")), m.plan.value_or(false)};
@@ -91,7 +91,7 @@ inline std::string to_text(creation_request const& r) {
 
 /// The body of POST /v1/groups/ID/destroy or drop.
 inline failure read_removal_request(std::string_view body, bool takes_force, removal_request& r) {
-    messages::request m;
+    payloads::request m;
     auto bad = read_request(body, removal_fields(takes_force), m);
     r = {m.plan.value_or(false), m.force.value_or(false)};
     return bad;

@@ -19,10 +19,10 @@
 namespace quorate::inline v1::service {
 
 /// GET /v1/status
-inline messages::host_status to_message(host_status const& s, std::string const& name,
+inline payloads::host_status to_message(host_status const& s, std::string const& name,
                                         std::size_t groups_max) {
     auto const why_not = why_not_ready(s);
-    messages::host_status m{.host = true,
+    payloads::host_status m{.host = true,
                             .id = s.id.value,
                             .name = name,
                             .state = to_string(s.state),
@@ -57,8 +57,8 @@ inline messages::host_status to_message(host_status const& s, std::string const&
 }
 
 /// `view` is empty if the node has reported no membership, as after its stop.
-inline messages::replica to_message(node_status const& s, std::optional<cluster_view> const& view) {
-    messages::replica m{.cluster = uuid_or_null(s.cluster),
+inline payloads::replica to_message(node_status const& s, std::optional<cluster_view> const& view) {
+    payloads::replica m{.cluster = uuid_or_null(s.cluster),
                         .state = to_string(s.state),
                         .role = role_or_null(s),
                         .term = s.term.value,
@@ -85,7 +85,7 @@ inline messages::replica to_message(node_status const& s, std::optional<cluster_
 inline void write_replica(json_writer& out, hosting::replica_status const& r,
                           std::optional<cluster_view> const& view,
                           std::span<link_status const> links) {
-    auto m = r.node ? to_message(*r.node, view) : messages::replica{.text = "it is starting"};
+    auto m = r.node ? to_message(*r.node, view) : payloads::replica{.text = "it is starting"};
     m.group = r.group.value;
     if (auto const found = hosting::trouble_of(r, links)) {
         m.trouble = to_string(found->what);

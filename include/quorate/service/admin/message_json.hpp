@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/service/admin/messages.hpp>
+#include <quorate/service/admin/payloads.hpp>
 #include <quorate/service/json/options.hpp>
 #include <quorate/service/json/type_of.hpp>
 #include <quorate/service/json/value_reader.hpp>
@@ -16,7 +16,7 @@
 #include <string>
 #include <string_view>
 
-/// Writes and reads the structs of messages.hpp, with the code of `to_json` and `from_json`. Pure.
+/// Writes and reads the structs of payloads.hpp, with the code of `to_json` and `from_json`. Pure.
 namespace quorate::inline v1::service {
 
 using json_tokens = std::span<json_token const>;
@@ -61,12 +61,12 @@ std::optional<Message> read_response(json_tokens tokens) {
     return m;
 }
 
-inline messages::text text_or_null(std::string_view text) {
-    return text.empty() ? std::nullopt : messages::text{text};
+inline payloads::text text_or_null(std::string_view text) {
+    return text.empty() ? std::nullopt : payloads::text{text};
 }
 /// Null for an id or a count that is zero.
-inline messages::number number_or_null(std::uint64_t n) {
-    return n == 0 ? std::nullopt : messages::number{n};
+inline payloads::number number_or_null(std::uint64_t n) {
+    return n == 0 ? std::nullopt : payloads::number{n};
 }
 
 }  // namespace quorate::inline v1::service

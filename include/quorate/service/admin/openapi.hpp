@@ -36,9 +36,9 @@ public:
 private:
     /// Also sets the prefix of the routes of a group.
     void write_host_routes() {
-        get("status", "host_status", "The host's status.", json_type_of<messages::host_status>);
+        get("status", "host_status", "The host's status.", json_type_of<payloads::host_status>);
         get("groups", "groups", "Up to 1,000 replicas. `next` is the next page's `after`.",
-            json_type_of<messages::replica_page>);
+            json_type_of<payloads::replica_page>);
         prefix_ = "/v1/groups/{group}/";
         post("create", "Creates the group.", creation_fields());
         post("destroy", "Deletes all replicas; leader only.", removal_fields(false));
@@ -46,12 +46,12 @@ private:
         post_change(cluster_verb::move);
     }
     void write_node_routes() {
-        get("status", "status", "The node's status.", json_type_of<messages::status>);
-        get("members", "members", "The members.", json_type_of<messages::member_list>);
+        get("status", "status", "The node's status.", json_type_of<payloads::status>);
+        get("members", "members", "The members.", json_type_of<payloads::member_list>);
         for (auto const verb : membership_verbs) post_change(verb);
         post("leader", "Transfers leadership; leader only.", fields_of(cluster_verb::transfer));
-        post("snapshots", "Takes a snapshot.", {}, &json_type_of<messages::snapshot_result>);
-        post("backups", "Takes a backup.", backup_fields(), &json_type_of<messages::backup_result>);
+        post("snapshots", "Takes a snapshot.", {}, &json_type_of<payloads::snapshot_result>);
+        post("backups", "Takes a backup.", backup_fields(), &json_type_of<payloads::backup_result>);
         begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
         end("application/octet-stream", "{}");
     }
@@ -63,14 +63,14 @@ private:
     void post_change(cluster_verb verb) {
         post(std::string{"members/"} + to_string(verb),
              "Changes the membership, as quoratectl does; leader only, unless `plan` is true.",
-             fields_of(verb), &json_type_of<messages::change_result>);
+             fields_of(verb), &json_type_of<payloads::change_result>);
     }
     void post(std::string const& path, char const* summary, request_fields const& fields,
               json_type const* result = nullptr) {
         begin(path, "post", path.substr(path.find('/') + 1), summary);
         out_.key("requestBody").begin_object().field("required", true);
         write_content("application/json", request_schema(fields));
-        end("application/json", describe(json_type_of<messages::answer>, result));
+        end("application/json", describe(json_type_of<payloads::answer>, result));
     }
 
     void begin(std::string const& path, char const* method, std::string const& id,
@@ -90,7 +90,7 @@ private:
         write_content(media, schema);
         out_.key("default").begin_object();
         out_.field("description", "Rejected, or the outcome is unknown: see `outcome` and `text`.");
-        write_content("application/json", describe(json_type_of<messages::answer>));
+        write_content("application/json", describe(json_type_of<payloads::answer>));
         out_.end_object().end_object().end_object();
     }
     void write_parameter(char const* name, std::string_view in, char const* type) {
@@ -104,7 +104,7 @@ private:
     }
 
     std::string request_schema(request_fields const& fields) {
-        auto const& type = json_type_of<messages::request>;
+        auto const& type = json_type_of<payloads::request>;
         json_writer out;
         out.begin_object().field("type", "object").key("properties").begin_object();
         for (std::size_t k = 0; k < fields.names.size(); ++k)

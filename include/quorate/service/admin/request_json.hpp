@@ -23,7 +23,7 @@
 /// so that a mistyped "plan" cannot make a change. Pure.
 namespace quorate::inline v1::service {
 
-/// The fields of `messages::request` that a route takes; the first `required` must be given.
+/// The fields of `payloads::request` that a route takes; the first `required` must be given.
 struct request_fields {
     std::vector<std::string_view> names{};
     std::size_t required = 0;
@@ -71,7 +71,7 @@ struct request_check {
 
 /// An empty body counts as an empty object. Errors: request_invalid, naming the field.
 inline failure read_request(std::string_view body, request_fields const& fields,
-                            messages::request& m) {
+                            payloads::request& m) {
     std::vector<json_token> tokens;
     if (auto bad = parse_json(trimmed(body).empty() ? "{}" : body, tokens)) return bad;
     request_check check;
@@ -86,7 +86,7 @@ inline failure read_request(std::string_view body, request_fields const& fields,
     });
     if (check.bad) return check.bad;
     check.bad = json_value_reader{tokens, json_limits{}.value_bytes_max}.read_whole(
-        json_type_of<messages::request>, &m);
+        json_type_of<payloads::request>, &m);
     for (std::size_t i = 0; i < fields.required; ++i)
         if (std::ranges::count(given, fields.names[i]) == 0)
             check.refuse(fields.names[i], "is missing");
@@ -95,7 +95,7 @@ inline failure read_request(std::string_view body, request_fields const& fields,
 
 /// The body of a route that has no fields. Errors: request_invalid.
 inline failure read_empty_request(std::string_view body) {
-    messages::request none;
+    payloads::request none;
     return read_request(body, {}, none);
 }
 
@@ -113,7 +113,7 @@ inline named_zone read_zone(std::string const& name, std::vector<std::uint64_t> 
 
 /// Errors: request_invalid, with a text that names the field.
 inline failure read_cluster_request(cluster_verb verb, std::string_view body, cluster_request& r) {
-    messages::request m;
+    payloads::request m;
     request_check check{read_request(body, fields_of(verb), m)};
     if (check.bad) return check.bad;
     r = {.verb = verb,

@@ -100,8 +100,8 @@ BOOST_AUTO_TEST_CASE(the_bodies_of_other_releases_are_read) {
     auto const read = [](std::string_view body) {
         std::vector<json_token> tokens;
         BOOST_REQUIRE(!parse_json(body, tokens));
-        return read_response<quorate::service::messages::status>(tokens)
-            .value_or(quorate::service::messages::status{})
+        return read_response<quorate::service::payloads::status>(tokens)
+            .value_or(quorate::service::payloads::status{})
             .id;
     };
     BOOST_TEST(read(R"({"later":{"id":[1,{}]},"id":4,"snapshot":{"later":null}})") == 4U);

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_ADMIN_MESSAGES_HPP
-#define QUORATE_SERVICE_ADMIN_MESSAGES_HPP
+#ifndef QUORATE_SERVICE_ADMIN_PAYLOADS_HPP
+#define QUORATE_SERVICE_ADMIN_PAYLOADS_HPP
 
 #include <cstdint>
 #include <map>
@@ -11,7 +11,7 @@
 
 /// The bodies of the operators' routes (doc/admin_http.md), for servers and for quoratectl. The
 /// names and types of the fields are the released JSON, so fields are only ever added.
-namespace quorate::inline v1::service::messages {
+namespace quorate::inline v1::service::payloads {
 
 using text = std::optional<std::string>;
 using number = std::optional<std::uint64_t>;
@@ -176,6 +176,6 @@ struct replica_page {
     number next{};
 };
 
-}  // namespace quorate::inline v1::service::messages
+}  // namespace quorate::inline v1::service::payloads
 
 #endif
