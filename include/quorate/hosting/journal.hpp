@@ -169,7 +169,7 @@ public:
     /// The bytes of all entries in this run, which a cut does not lower.
     std::uint64_t written() const { return written_; }
 
-    /// `syncs` is left zero.
+    /// The counts of syncs are left zero.
     log_figures figures() const { return {here().offset - first_.entry_offset, live_, moved_}; }
 
 private:

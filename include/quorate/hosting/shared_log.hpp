@@ -452,7 +452,7 @@ private:
         if (a.what == disk_call::close) return on_closed();
         if (a.bad) fail(std::move(a.bad));
         else if (a.what == disk_call::open) on_opened(a.log);
-        else if (a.what == disk_call::sync) on_synced(now);
+        else if (a.what == disk_call::sync) on_synced(now, now - a.since);
         // The groups stage more first: the round that begins the next sync comes after them.
         schedule();
         waiters_.resume();
@@ -466,7 +466,7 @@ private:
         callers_.emplace_back(journal_.last(), std::exchange(on_open_, {}));
         opened_at_ = journal_.last();
     }
-    void on_synced(instant now) {
+    void on_synced(instant now, duration took) {
         bool const is_mark = waiters_.taken() == waiters_.durable();
         if constexpr (requires { wal_type::mark_bytes; })
             if (is_mark) journal_.count_overhead(wal_type::mark_bytes);
@@ -475,8 +475,11 @@ private:
         {
             std::lock_guard const lock{figures_guard_};
             auto const syncs = figures_.syncs + (is_mark ? 0 : 1);
+            bool const is_slow = !is_mark && took > std::chrono::milliseconds{100};
+            auto const slow_syncs = figures_.slow_syncs + (is_slow ? 1 : 0);
             figures_ = journal_.figures();
             figures_.syncs = syncs;
+            figures_.slow_syncs = slow_syncs;
         }
         if constexpr (requires { disk_.store().last_sync_path(); })
             if (auto const path = disk_.store().last_sync_path();

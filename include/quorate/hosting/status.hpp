@@ -100,7 +100,10 @@ struct host_status {
     std::size_t lagging = 0;
     /// Its replicas have not all caught up since it was opened, or cut off from all other hosts.
     bool is_catching_up = false;
-    std::string program_version{};  ///< see `node_status`
+    std::string program_version{};        ///< see `node_status`
+    std::size_t repairing = 0;            ///< replicas that cannot vote until their log is repaired
+    std::size_t snapshots_failing = 0;    ///< replicas that have a `snapshot_status::failure`
+    std::uint64_t state_differences = 0;  ///< the sum of their `snapshot_status::differences`
 };
 
 }  // namespace quorate::inline v1
@@ -217,6 +220,9 @@ inline void count_replica(host_status& all, replica_status const& r) {
     ++all.groups;
     if (r.node && r.node->is_leader()) ++all.leading;
     if (r.node && r.node->resting && r.node->state == run_state::running) ++all.resting;
+    if (r.node && r.node->repairs) ++all.repairing;
+    if (r.node && r.node->snapshots.failure) ++all.snapshots_failing;
+    if (r.node) all.state_differences += r.node->snapshots.differences;
     diagnose(r, all.links,
              [&](trouble what, auto text) { count_trouble(all, r.group, what, text); });
 }

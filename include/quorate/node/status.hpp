@@ -66,6 +66,8 @@ struct snapshot_status {
     /// since.
     quorate::failure failure;
     instant next_try;  ///< when it is tried again then, by the node's clock
+    /// How often this node, as the leader, has found that the members' snapshots differ.
+    std::uint64_t differences = 0;
     friend bool operator==(snapshot_status const&, snapshot_status const&) = default;
 };
 

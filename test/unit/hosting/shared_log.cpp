@@ -322,6 +322,27 @@ BOOST_AUTO_TEST_CASE(a_group_waits_for_the_sync_that_has_its_records_and_no_othe
     BOOST_TEST(static_cast<bool>(late.sync()), "nothing is promised without when_durable");
 }
 
+BOOST_AUTO_TEST_CASE(syncs_of_more_than_100_ms_count_as_slow) {
+    crash_disk disk;
+    open_rig r{disk};
+    auto& store = r.store_of(1);
+    BOOST_TEST(!r.settle());
+    std::uint64_t joined = 0;
+    auto const slow_after = [&](duration took) {
+        store.save_joined({++joined});
+        auto const changes = disk.changes;
+        BOOST_REQUIRE(r.begin_sync(store));
+        r.io.restart();
+        while (disk.changes == changes) BOOST_REQUIRE(r.io.poll_one() == 1U);
+        r.pass(took);
+        BOOST_TEST(!store.sync());
+        return r.log->figures().slow_syncs;
+    };
+    BOOST_TEST(slow_after(100ms) == 0U);
+    BOOST_TEST(slow_after(101ms) == 1U);
+    BOOST_TEST(slow_after(1ms) == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(a_quiet_log_writes_one_mark_and_then_has_no_timer) {
     crash_disk disk;
     open_rig r{disk};

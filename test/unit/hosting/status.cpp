@@ -105,4 +105,18 @@ BOOST_AUTO_TEST_CASE(a_replica_whose_group_has_an_old_address_of_its_host_is_deg
         text.npos);
 }
 
+BOOST_AUTO_TEST_CASE(repairs_failed_snapshots_and_different_states_are_summed) {
+    host_status all;
+    auto s = member_of_two();
+    hosting::count_replica(all, {{1}, s});
+    s.repairs = true;
+    s.snapshots.differences = 2;
+    hosting::count_replica(all, {{2}, s});
+    s.snapshots.failure = {errc::store_full, "no space"};
+    hosting::count_replica(all, {{3}, s});
+    BOOST_TEST(all.repairing == 2U);
+    BOOST_TEST(all.snapshots_failing == 1U);
+    BOOST_TEST(all.state_differences == 4U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

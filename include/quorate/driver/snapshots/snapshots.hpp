@@ -307,6 +307,7 @@ private:
     void compare(node_id who, messages::state_report const& what) {
         auto const text = states_.add(who, what);
         if (text.empty()) return;
+        ++differences_;
         says_.tell(events::states_differ{what.at, text});
         says_.notice(text);
     }
@@ -338,6 +339,7 @@ private:
         now.of = r ? 2 * r->what.digest.bytes : 0;
         now.failure = failure_;
         now.next_try = next_try_;
+        now.differences = differences_;
         if (sender_)
             for (auto const& p : sender_->queue().places())
                 now.sends.push_back(
@@ -511,6 +513,7 @@ private:
     state_comparison states_;             ///< while this node leads
     failure failure_;                     ///< see snapshot_status
     instant next_try_;
+    std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
