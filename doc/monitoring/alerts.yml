@@ -61,10 +61,12 @@ groups:
       - alert: QuorateSlowDisk
         expr: >
           histogram_quantile(0.99, rate(quorate_disk_call_seconds_bucket{call="sync"}[5m])) > 0.1
+          or on (job, instance) rate(quorate_host_log_slow_syncs_total[5m])
+          > 0.01 * rate(quorate_host_log_syncs_total[5m])
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }}: the 99th percentile of disk syncs is {{ $value | humanizeDuration }}"
+          summary: "{{ $labels.instance }}: over 1% of disk syncs take more than 100 ms; check the disk"
       - alert: QuorateNodeLags
         expr: >
           max by (job) (quorate_commit_index) - on (job) group_right () quorate_applied_index
@@ -74,13 +76,16 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} entries behind"
       - alert: QuorateRepairs
-        expr: quorate_repairs == 1
+        expr: quorate_repairs == 1 or quorate_host_groups_repairing > 0
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} is repairing its log, and cannot vote"
+          summary: "{{ $labels.instance }} is repairing a log, and cannot vote; stop no other server"
       - alert: QuorateStatesDiffer
-        expr: increase(quorate_states_differ_total[1h]) > 0
+        # A host's number is a gauge, because it falls when a replica leaves.
+        expr: >
+          increase(quorate_states_differ_total[1h]) > 0
+          or quorate_host_state_differences > min_over_time(quorate_host_state_differences[1h])
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} found members with different states; see its log"
@@ -97,7 +102,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is running out of disk space"
       - alert: QuorateSnapshotFails
-        expr: quorate_snapshot_failing == 1
+        expr: quorate_snapshot_failing == 1 or quorate_host_groups_snapshot_failing > 0
         for: 15m
         labels: {severity: ticket}
         annotations:

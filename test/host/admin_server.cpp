@@ -147,6 +147,20 @@ BOOST_FIXTURE_TEST_CASE(it_answers_before_the_host_opens_and_closes_when_it_stop
     ports.clear();
 }
 
+BOOST_FIXTURE_TEST_CASE(different_states_are_counted_without_an_observer, operated) {
+    configure = [](auto& o) { o.node.snapshot_log_bytes = 1000; };
+    first_state = [](std::uint64_t id) { return std::set<std::uint64_t>{1'000'000 + id}; };
+    start_all(2);
+    create_group(7, {1, 2});
+    auto const is_quiet = [&](std::uint64_t id) {
+        return get(id, "/metrics").has("\nquorate_host_state_differences 0\n");
+    };
+    BOOST_TEST((is_quiet(1) && is_quiet(2)));
+    std::uint64_t number = 0;
+    BOOST_TEST(
+        eventually([&] { return write(1, {7}, ++number) && !(is_quiet(1) && is_quiet(2)); }));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_closed_server_leaves_no_work_beside_an_idle_host, operated) {
     make_with_port(1);
     BOOST_TEST(get(1, "/ready").status == 503);

@@ -111,9 +111,10 @@ struct fleet {
         for (auto const& [other, h] : hosts)
             if (h.status().state == run_state::running) o.addresses[{other}] = h.local_address();
         configure(o);
-        auto const machine = [id, declines = declines](group_id group) -> std::optional<Machine> {
+        auto const machine = [id, declines = declines,
+                              first = first_state(id)](group_id group) -> std::optional<Machine> {
             if (declines(id, group)) return std::nullopt;
-            if constexpr (std::is_same_v<Machine, numbers>) return numbers{group};
+            if constexpr (std::is_same_v<Machine, numbers>) return numbers{group, first};
             else return Machine{};
         };
         return hosts.try_emplace(id, context.get_executor(), std::move(o), machine).first->second;
@@ -192,6 +193,10 @@ struct fleet {
 
     std::function<void(host_options<Policies>&)> configure = [](auto&) {};
     std::function<bool(std::uint64_t, group_id)> declines = [](auto, auto) { return false; };
+    /// The numbers with which the machines of a host begin.
+    std::function<std::set<std::uint64_t>(std::uint64_t)> first_state = [](auto) {
+        return std::set<std::uint64_t>{};
+    };
     wal_test::temporary_directory directory;
     std::map<std::uint64_t, host_type> hosts;  // they outlive the context
     boost::asio::io_context context;

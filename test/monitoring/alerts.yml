@@ -27,6 +27,11 @@ tests:
       - {series: 'quorate_elections_won_total{job="quorate", instance="b"}', values: '0x9 1 2 3 4 5x17'}
       - {series: 'quorate_elections_won_total{job="quorate-hosts"}', values: '0x9 1000x20'}
       - {series: 'quorate_host_groups{job="quorate-hosts"}', values: '3000x30'}
+      - {series: 'quorate_host_log_syncs_total{instance="h"}', values: '0+6000x30'}
+      - {series: 'quorate_host_log_slow_syncs_total{instance="h"}', values: '0+50x30'}
+      - {series: 'quorate_host_groups_repairing{instance="h"}', values: '9x9 0x20'}
+      - {series: 'quorate_host_groups_snapshot_failing{instance="h"}', values: '9x9 0x20'}
+      - {series: 'quorate_host_state_differences{instance="h"}', values: '3x9 1x20'}
       - series: 'quorate_disk_call_seconds_bucket{instance="a", call="sync", le="0.01"}'
         values: '0+6000x30'
       - series: 'quorate_disk_call_seconds_bucket{instance="a", call="sync", le="+Inf"}'
@@ -104,6 +109,11 @@ tests:
         values: '0+100x30'
       - series: 'quorate_disk_call_seconds_bucket{instance="i", call="sync", le="+Inf"}'
         values: '0+100x30'
+      - {series: 'quorate_host_log_syncs_total{instance="u"}', values: '0+6000x30'}
+      - {series: 'quorate_host_log_slow_syncs_total{instance="u"}', values: '0+70x30'}
+      - {series: 'quorate_host_groups_repairing{instance="u"}', values: '2x30'}
+      - {series: 'quorate_host_groups_snapshot_failing{instance="u"}', values: '2x30'}
+      - {series: 'quorate_host_state_differences{instance="u"}', values: '3x5 0x3 1x20'}
       - {series: 'quorate_commit_index{job="quorate", instance="j"}', values: '200005x30'}
       - {series: 'quorate_applied_index{job="quorate", instance="k"}', values: '5x30'}
       - {series: 'quorate_repairs{job="quorate", instance="l"}', values: '1x30'}
@@ -194,7 +204,11 @@ tests:
         alertname: QuorateSlowDisk
         exp_alerts:
           - exp_labels: {instance: i, call: sync, severity: ticket}
-            exp_annotations: {summary: "i: the 99th percentile of disk syncs is 296ms"}
+            exp_annotations:
+              summary: "i: over 1% of disk syncs take more than 100 ms; check the disk"
+          - exp_labels: {instance: u, severity: ticket}
+            exp_annotations:
+              summary: "u: over 1% of disk syncs take more than 100 ms; check the disk"
       - eval_time: 29m
         alertname: QuorateNodeLags
         exp_alerts:
@@ -204,13 +218,20 @@ tests:
         alertname: QuorateRepairs
         exp_alerts:
           - exp_labels: {job: quorate, instance: l, severity: ticket}
-            exp_annotations: {summary: "l is repairing its log, and cannot vote"}
+            exp_annotations:
+              summary: "l is repairing a log, and cannot vote; stop no other server"
+          - exp_labels: {instance: u, severity: ticket}
+            exp_annotations:
+              summary: "u is repairing a log, and cannot vote; stop no other server"
       - eval_time: 29m
         alertname: QuorateStatesDiffer
         exp_alerts:
           - exp_labels: {job: quorate, instance: l, severity: page}
             exp_annotations:
               summary: "l found members with different states; see its log"
+          - exp_labels: {instance: u, severity: page}
+            exp_annotations:
+              summary: "u found members with different states; see its log"
       - eval_time: 29m
         alertname: QuorateCertificateExpires
         exp_alerts:
@@ -226,6 +247,8 @@ tests:
         exp_alerts:
           - exp_labels: {job: quorate, instance: m, severity: ticket}
             exp_annotations: {summary: "m cannot save or receive a snapshot, so its log grows"}
+          - exp_labels: {instance: u, severity: ticket}
+            exp_annotations: {summary: "u cannot save or receive a snapshot, so its log grows"}
       - eval_time: 29m
         alertname: QuorateClientsRefused
         exp_alerts:

@@ -36,6 +36,14 @@ inline void put_host(exposition& out, host_status const& now) {
     out.sample(now.leaderless, {{"trouble", to_string(trouble::leaderless)}});
     out.sample(now.degraded, {{"trouble", to_string(trouble::degraded)}});
     out.sample(now.lagging, {{"trouble", to_string(trouble::lagging)}});
+    out.gauge("quorate_host_groups_repairing",
+              "Number of replicas that are repairing their log and cannot vote.", now.repairing);
+    out.gauge("quorate_host_groups_snapshot_failing",
+              "Number of replicas that failed to save or receive their last snapshot.",
+              now.snapshots_failing);
+    out.gauge("quorate_host_state_differences",
+              "Number of times that leaders on this host found members with different states.",
+              now.state_differences);
     out.begin("gauge", "quorate_host_link_up", "1 if the connection to the peer host is up.");
     for (link_status const& l : now.links)
         out.sample(l.is_up, {{"peer", std::to_string(l.id.value)}});
@@ -45,6 +53,8 @@ inline void put_host(exposition& out, host_status const& now) {
     out.counter("quorate_host_log_moved_bytes_total", "Bytes rewritten to clean the shared log.",
                 now.log.moved_bytes);
     out.counter("quorate_host_log_syncs_total", "Disk syncs of the shared log.", now.log.syncs);
+    out.counter("quorate_host_log_slow_syncs_total",
+                "Disk syncs of the shared log that took more than 100 ms.", now.log.slow_syncs);
 }
 
 /// All metrics of a host in the text format of Prometheus, version 0.0.4. The counters are those of
