@@ -276,9 +276,7 @@ private:
         auto const route = route_of(r.head, owner());
         if (route.is == admin_route::kind::openapi)
             return respond({200, "application/json", admin_openapi::text(owner(), bool{access_})});
-        if (route.is_post && drain_->is_draining())
-            return respond(rejection(
-                503, {errc::not_running, "this server is shutting down: use another one"}));
+        if (route.is_post && drain_->is_draining()) return respond(rejection(503, shutting_down()));
         admin_call const call{route, r, client, respond};
         if (!host_) {
             if (!route.group || route.group == node_->group) return run_at(*node_, call);

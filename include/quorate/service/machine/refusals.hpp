@@ -7,6 +7,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/machine/table.hpp>
+#include <quorate/service/port/drain.hpp>
 #include <quorate/service/port/right.hpp>
 #include <string>
 
@@ -77,10 +78,6 @@ inline failure too_late(errc code, std::chrono::milliseconds limit) {
     return {code, text + (code == errc::outcome_unknown
                               ? "; it may still take effect, so repeat it only in a session"
                               : ": try again, perhaps at another server")};
-}
-
-inline failure shutting_down() {
-    return {errc::not_running, "this server is shutting down: use another one"};
 }
 
 }  // namespace quorate::inline v1::service

@@ -6,6 +6,8 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
 
 namespace quorate::inline v1::service {
 
@@ -15,6 +17,11 @@ enum class stop_stage : std::uint8_t {
     unready,   ///< /ready fails, but requests are still served
     draining,  ///< new requests are rejected, and watches have ended
 };
+
+/// Why a port that drains rejects a request.
+inline failure shutting_down() {
+    return {errc::not_running, "this server is shutting down: use another one"};
+}
 
 /// Moves a port to a stage, and calls back, from any thread, with `drain_progress::is_complete`.
 using port_drainer = std::function<void(stop_stage, std::function<void(bool)>)>;
