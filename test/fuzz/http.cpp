@@ -37,9 +37,7 @@ void check_json(http_response const& r) {
     require(r.body.find('\x1B') == std::string::npos, "a refusal has a control character");
 }
 
-port_owner owner_for(http_head const& head) {
-    return head.path.starts_with("/v1/groups") ? port_owner::host : port_owner::node;
-}
+bool is_for_host(http_head const& head) { return head.path.starts_with("/v1/groups"); }
 
 void read_host_request(http_request const& r) {
     group_paging paging;
@@ -53,7 +51,7 @@ void read_host_request(http_request const& r) {
 }
 
 void execute(http_request const& r, bool has_access_file) {
-    auto const route = route_of(r.head, owner_for(r.head));
+    auto const route = route_of(r.head, is_for_host(r.head));
     require(r.body.size() == r.head.content_length && r.body.size() <= http_limits{}.body_bytes_max,
             "a body has another size than its head says, or exceeds the limit");
     require(r.head.count("Transfer-Encoding") == 0 ||
@@ -70,7 +68,7 @@ void execute(http_request const& r, bool has_access_file) {
         request_parameters p;
         if (auto const bad = read_parameters(r.head, *own, p)) check_json(rejection(400, bad));
     }
-    if (owner_for(r.head) == port_owner::host) read_host_request(r);
+    if (is_for_host(r.head)) read_host_request(r);
     if (!route.is_post) return;
     require(r.head.method == "POST" && r.head.count("Origin") == 0, "a web page can make a change");
     cluster_request request;
@@ -85,7 +83,7 @@ std::vector<std::string> serve(std::string_view stream, access_list const* acces
     auto const judge = [&](http_head const& head) {
         auto const own = machine_route_of(head.path, machine);
         auto verdict = own ? judge_machine_request(head, *own, machine, {}, {access})
-                           : judge_admin_request(head, {}, {access}, {}, owner_for(head));
+                           : judge_admin_request(head, {}, {access}, {}, is_for_host(head));
         if (verdict.answer) check_json(*verdict.answer);
         return verdict;
     };

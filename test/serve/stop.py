@@ -132,6 +132,9 @@ def the_delay_serves_requests(c: Cluster) -> None:
     until("/ready fails", lambda: ask(c.ports[1], "/ready")[0] == 503)
     assert "shutting down" in c.status(1)["why_not_ready"]
     assert writer(c, 1)() == "applied"
+    if c.kind == "shard_server":
+        status, answer = ask(c.ports[1], "/v1/groups/1/drop", {"plan": True, "force": True})
+        assert status == 200, answer
     c.processes[1].send_signal(signal.SIGINT)
     c.await_exit(1)
     assert "second signal" in c.log(1).read_text()

@@ -14,11 +14,10 @@
 #include <quorate/service/admin/desk.hpp>
 #include <quorate/service/admin/download_desk.hpp>
 #include <quorate/service/admin/host_desk.hpp>
-#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_desk.hpp>
-#include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/admin/openapi.hpp>
 #include <quorate/service/admin/options.hpp>
+#include <quorate/service/admin/port_owner.hpp>
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/admin/program_hooks.hpp>
 #include <quorate/service/admin/routes.hpp>
@@ -55,18 +54,10 @@ struct more_routes {
 /// the desk that executes its route. It runs on the port's strand, except where noted.
 class admin_service : public std::enable_shared_from_this<admin_service> {
 public:
-    admin_service(node_handle node, admin_options options)
-        : admin_service{node.executor, "node ", node.status().id, node, std::move(options)} {
-        when_stopped_ = node.when_stopped;
-        node_ = std::move(node);
-    }
-    admin_service(host_handle host, admin_options options)
-        : admin_service{host.executor, "host ", host.status().id, backup_source{host},
-                        std::move(options)} {
-        when_stopped_ = host.when_stopped;
-        host.status = showing_stop(std::move(host.status));
-        host_ = std::make_shared<host_desk>(std::move(host), nodes_, hooks_, bool{options_.tls});
-    }
+    admin_service(port_owner owner, admin_options options)
+        : owner_{std::move(owner)},
+          options_{std::move(options)},
+          id_{owner_.host ? owner_.host->status().id : owner_.node.value().status().id} {}
 
     /// Reads the files and listens. Called once, before anything runs on the strand.
     failure open(std::optional<more_routes> more = {}) {
@@ -119,16 +110,7 @@ public:
     }
 
 private:
-    admin_service(boost::asio::any_io_executor const& executor, std::string const& kind, node_id id,
-                  backup_source const& backups, admin_options options)
-        : options_{std::move(options)},
-          id_{id},
-          strand_{executor},
-          hooks_{std::make_shared<program_hooks>(kind + std::to_string(id.value), options_)},
-          nodes_{std::make_shared<node_desk>(strand_, hooks_, bool{options_.tls})},
-          downloads_{std::make_shared<download_desk>(strand_, hooks_, backups)} {}
-
-    port_owner owner() const { return host_ ? port_owner::host : port_owner::node; }
+    bool is_host() const { return owner_.host.has_value(); }
 
     /// From any thread. The program's functions and numbers are not used after this returns.
     void close() {
@@ -151,20 +133,17 @@ private:
     }
 
     port_drainer drainer() {
-        return on_strand<stop_stage, callback<bool>>(
-            *this, [](admin_service& s, stop_stage stage, callback<bool> const& done) {
-                done(s.enter(stage));
-            });
+        return on_strand<stop_stage, callback<bool>>(*this, &admin_service::enter);
     }
-    /// Returns whether the port is drained.
-    bool enter(stop_stage stage) {
-        auto const port = port_.lock();
-        if (!port) return true;
+    /// See `port_drainer`.
+    static void enter(admin_service& s, stop_stage stage, callback<bool> const& done) {
+        auto const port = s.port_.lock();
+        if (!port) return done(true);
         auto const now = std::chrono::steady_clock::now();
-        drain_->enter(stage, now);
+        s.drain_->enter(stage, now);
         port->begin_stop();
-        if (more_ && drain_->is_draining()) more_->finish();
-        return drain_->is_complete(port->owes_answers(), now);
+        if (s.more_ && s.drain_->is_draining()) s.more_->finish();
+        done(s.drain_->is_complete(port->owes_answers(), now));
     }
     /// From any thread. The signals are caught when this returns.
     void stop_on_signal(stop_options const& o, callback<> const& stop) {
@@ -177,15 +156,6 @@ private:
             self->planned_stop_ = plan;
             if (!self->port_.expired()) plan->await_signal();
         });
-    }
-    /// The node or host runs until the port is drained, but monitors must see the stop before that.
-    template <class Report>
-    std::function<Report()> showing_stop(std::function<Report()> status) const {
-        return [drain = drain_, status = std::move(status)] {
-            auto s = status();
-            if (drain->has_begun() && s.state < run_state::stopping) s.state = run_state::stopping;
-            return s;
-        };
     }
 
     /// Reads the access file and the files of TLS, each whatever is wrong with the other.
@@ -210,7 +180,7 @@ private:
         port.start();
         if (more_) more_->start();
         if (options_.outlive_node) return;
-        stop_waiting_ = when_stopped_(on_strand<>(*this, [](admin_service& s) {
+        stop_waiting_ = owner_.when_stopped(on_strand<>(*this, [](admin_service& s) {
             if (s.more_ || s.host_) s.finish([] {});
             else s.close_port();
         }));
@@ -242,29 +212,28 @@ private:
     }
 
     http_verdict judge(http_head const& head, http_client const& client) const {
-        if (access_) return judge_by({&*access_}, head, client);
+        http_policy policy{access_ ? &*access_ : nullptr, options_.hosts};
+        std::vector<std::string> hosts;
         // Most requests name an IP address, and need no copy of the node's status.
-        if (head.authority.empty() && is_own_host(head.field("Host"), options_.hosts))
-            return judge_by({nullptr, options_.hosts}, head, client);
-        auto hosts = options_.hosts;
-        for (auto const& own : own_addresses())
-            if (auto parts = parse_strict_address(own)) hosts.push_back(std::move(parts->host));
-        return judge_by({nullptr, hosts}, head, client);
+        if (!access_ &&
+            !(head.authority.empty() && is_own_host(head.field("Host"), policy.hosts))) {
+            hosts = options_.hosts;
+            for (auto const& own : own_addresses())
+                if (auto parts = parse_strict_address(own)) hosts.push_back(std::move(parts->host));
+            policy.hosts = hosts;
+        }
+        if (more_)
+            if (auto verdict = more_->judge(head, client, policy)) return std::move(*verdict);
+        return judge_admin_request(head, client, policy, more_ ? more_->list : "", is_host());
     }
     std::vector<std::string> own_addresses() const {
-        std::vector<std::string> all{options_.listen, options_.advertise};
-        if (host_) return all.push_back(host_->host().status().address), all;
-        auto const status = node_->status();
-        all.push_back(status.address);
+        if (owner_.host)
+            return {options_.listen, options_.advertise, owner_.host->status().address};
+        auto const status = owner_.node.value().status();
+        std::vector<std::string> all{options_.listen, options_.advertise, status.address};
         for (auto const& m : status.members)
             if (m.who.id == status.id) all.push_back(m.address);
         return all;
-    }
-    http_verdict judge_by(http_policy const& policy, http_head const& head,
-                          http_client const& client) const {
-        if (!more_) return judge_admin_request(head, client, policy, {}, owner());
-        if (auto verdict = more_->judge(head, client, policy)) return std::move(*verdict);
-        return judge_admin_request(head, client, policy, more_->list, owner());
     }
 
     void run(http_request const& r, http_client const& client, http_responder const& respond) {
@@ -273,55 +242,34 @@ private:
             r.head.field(server_field) != std::to_string(id_.value))
             return respond(misdirected_response(id_));
         if (more_ && more_->run(r, client, respond)) return;
-        auto const route = route_of(r.head, owner());
+        auto const route = route_of(r.head, is_host());
         if (route.is == admin_route::kind::openapi)
-            return respond({200, "application/json", admin_openapi::text(owner(), bool{access_})});
+            return respond(
+                {200, "application/json", admin_openapi::text(is_host(), bool{access_})});
         if (route.is_post && drain_->is_draining()) return respond(rejection(503, shutting_down()));
-        admin_call const call{route, r, client, respond};
-        if (!host_) {
-            if (!route.group || route.group == node_->group) return run_at(*node_, call);
-            return respond(missing_group_response(
-                {errc::wrong_group, "this node has only " + group_name(node_->group)}));
-        }
-        if (host_->run(call)) return;
-        if (auto const node = host_->host().find(route.group)) return run_at(*node, call);
-        respond(missing_group_response(host_->host().why_missing(route.group)));
-    }
-    void run_at(node_handle const& node, admin_call const& call) {
-        if (!drain_->has_begun() || call.route.is == admin_route::kind::metrics)
-            return run_route(node, call);
-        auto stopping = node;
-        stopping.status = showing_stop(node.status);
-        run_route(stopping, call);
-    }
-    void run_route(node_handle const& node, admin_call const& call) {
-        using enum admin_route::kind;
-        switch (call.route.is) {
-            case ready: return call.respond(readiness_response(why_not_ready(node.status())));
-            case metrics: return nodes_->show_metrics(node, call);
-            case status: return nodes_->show_status(node, call);
-            case page: return nodes_->show_page(node, call);
-            case members: return nodes_->show_members(node, call);
-            case cluster_request: return nodes_->change(node, call);
-            case snapshot: return nodes_->take_snapshot(node, call);
-            case take_backup: return downloads_->take(call);
-            case fetch_backup: return downloads_->send(call);
-            default: return call.respond(no_such_route(call.request.head));
-        }
+        admin_call const call{
+            route, r, client, respond, hooks_, bool{options_.tls}, drain_->has_begun()};
+        if (host_ && host_->run(call)) return;
+        auto const node = owner_.find(route.group);
+        if (!node) return respond(missing_group_response(owner_.why_missing(route.group)));
+        if (route.is == admin_route::kind::take_backup) return downloads_->take(call);
+        if (route.is == admin_route::kind::fetch_backup) return downloads_->send(call);
+        nodes_->run(*node, call);
     }
 
     /// Shares the node's engine, which owns the context of a `threaded_node`. It comes first, so
     /// that the strand and the timers are destroyed before that context.
-    std::function<callback<>(callback<>)> when_stopped_;
+    port_owner owner_;
     admin_options options_;
     node_id id_;
-    port_executor strand_;
-    std::shared_ptr<program_hooks> hooks_;
-    std::shared_ptr<node_desk> nodes_;
-    std::shared_ptr<download_desk> downloads_;
-    // Exactly one of these two is set.
-    std::optional<node_handle> node_;
-    std::shared_ptr<host_desk> host_;
+    port_executor strand_{owner_.executor};
+    std::shared_ptr<program_hooks> hooks_ = std::make_shared<program_hooks>(
+        (is_host() ? "host " : "node ") + std::to_string(id_.value), options_);
+    std::shared_ptr<node_desk> nodes_ = std::make_shared<node_desk>(strand_);
+    std::shared_ptr<download_desk> downloads_ =
+        std::make_shared<download_desk>(strand_, hooks_, owner_);
+    std::shared_ptr<host_desk> host_ =
+        owner_.host ? std::make_shared<host_desk>(*owner_.host, nodes_) : nullptr;
     std::optional<more_routes> more_;
     std::vector<callback<>> finished_;   ///< who waits for the last answers to be sent
     std::optional<access_list> access_;  ///< empty if there is no access file
@@ -333,18 +281,19 @@ private:
     std::shared_ptr<planned_stop> planned_stop_;  ///< null unless `stop_on_signal` was called
 };
 
-inline failure open_alone(std::shared_ptr<admin_service> const& service, opened_port& out) {
+inline failure open_alone(port_owner owner, admin_options options, opened_port& out) {
+    auto const service = std::make_shared<admin_service>(std::move(owner), std::move(options));
     if (auto bad = service->open()) return bad;
     out = service->controls();
     return {};
 }
 template <class>
 failure open_admin_port(node_handle node, admin_options options, opened_port& out) {
-    return open_alone(std::make_shared<admin_service>(std::move(node), std::move(options)), out);
+    return open_alone(std::move(node), std::move(options), out);
 }
 template <class>
 failure open_admin_port(host_handle host, admin_options options, opened_port& out) {
-    return open_alone(std::make_shared<admin_service>(std::move(host), std::move(options)), out);
+    return open_alone(std::move(host), std::move(options), out);
 }
 
 }  // namespace quorate::inline v1::service

@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <ctime>
 #include <deque>
-#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -18,8 +17,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/held_backups.hpp>
-#include <quorate/service/admin/host_handle.hpp>
-#include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/admin/port_owner.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -33,23 +31,6 @@ struct backup_chunk {
     std::string bytes;
 };
 
-/// Where backups come from: a node, or the replicas of a host.
-struct backup_source {
-    // NOLINTNEXTLINE(google-explicit-constructor): a node is a source
-    backup_source(node_handle const& node)
-        : take{[take = node.take_backup](group_id, auto done) { take(std::move(done)); }},
-          run_blocking{node.run_blocking} {}
-    explicit backup_source(host_handle const& host)
-        : take{[find = host.find, why = host.why_missing](group_id group, auto done) {
-              if (auto const node = find(group)) return node->take_backup(std::move(done));
-              done(why(group).code, {});
-          }},
-          run_blocking{host.run_blocking} {}
-
-    std::function<void(group_id, callback<error_code, open_backup>)> take;
-    std::function<void(callback<>)> run_blocking;
-};
-
 /// Takes the backups that clients fetch, and reads their chunks where blocking is allowed. The
 /// client asks for each chunk, so it sets the pace, and it can resume after a broken connection. On
 /// a host, each function also gets the group, and the limits are those of all groups together.
@@ -59,7 +40,7 @@ struct backup_source {
 /// destroyed with this object, which must be destroyed before the execution context.
 class backup_desk {
 public:
-    backup_desk(backup_source source, boost::asio::any_io_executor const& executor)
+    backup_desk(port_owner source, boost::asio::any_io_executor const& executor)
         : source_{std::move(source)}, timer_{executor} {
         inbox_->desk = this;
     }
@@ -147,7 +128,9 @@ private:
                 group,
                 {errc::queue_full, "this server is busy with other backups; try again later"},
                 nullptr);
-        source_.take(group, [to = inbox_, group](error_code ec, open_backup from) {
+        auto const node = source_.find(group);
+        if (!node) return taken(group, source_.why_missing(group).code, {});
+        node->take_backup([to = inbox_, group](error_code ec, open_backup from) {
             deliver(to, [group, ec, from = std::move(from)](backup_desk& desk) {
                 desk.taken(group, ec, from);
             });
@@ -195,11 +178,12 @@ private:
         // The file was intact when it was opened. Taking a backup reads the node's snapshot again,
         // so the node finds the damage and makes a new snapshot before the next client asks.
         if (why && why.code != errc::store_shortage && held_.remove(read.backup))
-            source_.take(read.backup->group, [](error_code, open_backup const&) {});
+            if (auto const node = source_.find(read.backup->group))
+                node->take_backup([](error_code, open_backup const&) {});
         read.done(why, std::move(chunk));
     }
 
-    backup_source source_;
+    port_owner source_;
     boost::asio::steady_timer timer_;
     inbox_pointer inbox_ = std::make_shared<inbox>();
     held_backups held_;

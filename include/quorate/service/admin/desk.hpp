@@ -37,6 +37,9 @@ struct admin_call {
     http_request const& request;
     http_client const& client;
     http_responder const& respond;
+    std::shared_ptr<program_hooks> const& hooks;
+    bool has_tls;
+    bool is_stopping;  ///< a planned stop has begun at the port
 
     /// The start of a log line: the caller, the group, and `what`.
     std::string subject(std::string const& what) const {
@@ -45,14 +48,21 @@ struct admin_call {
     }
 };
 
+/// The node or host runs until the port is drained, but monitors must see the stop before that.
+template <class Status>
+Status showing_stop(Status s, bool is_stopping) {
+    if (is_stopping && s.state < run_state::stopping) s.state = run_state::stopping;
+    return s;
+}
+
 /// Logs the request for a change, unless it is a plan. Returns the function that logs the outcome
 /// and responds.
-inline callback<cluster_answer const&> begin_change(std::shared_ptr<program_hooks> const& hooks,
-                                                    admin_call const& call, bool is_plan,
+inline callback<cluster_answer const&> begin_change(admin_call const& call, bool is_plan,
                                                     std::string const& what) {
     auto subject = is_plan ? "" : call.subject(what);
-    if (!is_plan) hooks->log(subject);
-    return [hooks, subject = std::move(subject), respond = call.respond](cluster_answer const& a) {
+    if (!is_plan) call.hooks->log(subject);
+    return [hooks = call.hooks, subject = std::move(subject),
+            respond = call.respond](cluster_answer const& a) {
         if (!subject.empty()) hooks->log(subject + ": " + outcome_name(a.kind) + ": " + a.text);
         respond(answer_response(a));
     };

@@ -22,7 +22,7 @@ namespace quorate::inline v1::service {
 class download_desk : public std::enable_shared_from_this<download_desk> {
 public:
     download_desk(port_executor const& strand, std::shared_ptr<program_hooks> hooks,
-                  backup_source source)
+                  port_owner source)
         : hooks_{std::move(hooks)}, backups_{std::move(source), strand}, timer_{strand} {}
 
     void take(admin_call const& call) {
@@ -52,7 +52,7 @@ public:
                 rejection(409, {errc::request_invalid,
                                 "no download of this backup has begun, so the file that this "
                                 "request continues is another backup: download to a new file"}));
-        auto const d = std::make_shared<download>(name, b->group, backup_image{b->from});
+        auto const d = std::make_shared<download>(download{name, b->group, backup_image{b->from}});
         auto response = download_response(call.request.head, *b, d->image.size(), d->left);
         if (response.source_size == 0) return call.respond(std::move(response));
         log(b->group, caller_text(call.request, call.client),
@@ -72,13 +72,10 @@ public:
 
 private:
     struct download {
-        download(std::string n, group_id g, backup_image i)
-            : name{std::move(n)}, group{g}, image{std::move(i)} {}
-
         std::string name;  ///< another request may replace the backup by an equal one
         group_id group;
         backup_image image;
-        byte_range left;
+        byte_range left{};
     };
 
     void read(std::shared_ptr<download> const& d,

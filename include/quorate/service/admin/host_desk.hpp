@@ -24,16 +24,12 @@ namespace quorate::inline v1::service {
 /// groups. It runs on the port's strand.
 class host_desk : public std::enable_shared_from_this<host_desk> {
 public:
-    host_desk(host_handle host, std::shared_ptr<node_desk> nodes,
-              std::shared_ptr<program_hooks> hooks, bool has_tls)
+    host_desk(host_handle host, std::shared_ptr<node_desk> nodes)
         : host_{std::move(host)},
           nodes_{std::move(nodes)},
-          hooks_{std::move(hooks)},
-          survey_{std::make_shared<host_survey>(strand(), host_)},
-          has_tls_{has_tls} {}
+          survey_{std::make_shared<host_survey>(strand(), host_)} {}
 
     port_executor const& strand() const { return nodes_->strand(); }
-    host_handle const& host() const { return host_; }
 
     /// False if the route is one of a group's node.
     bool run(admin_call const& call) {
@@ -44,7 +40,8 @@ public:
         else if (call.route.group) return false;
         else if (call.route.is == groups) list(call);
         else if (call.route.is == ready)
-            call.respond(readiness_response(why_not_ready(host_.status())));
+            call.respond(
+                readiness_response(why_not_ready(showing_stop(host_.status(), call.is_stopping))));
         else show(call);
         return true;
     }
@@ -62,20 +59,19 @@ private:
     void show(admin_call const& call) {
         // The survey drops its callbacks when the port closes.
         survey_->count([this, is = call.route.is, is_local = is_loopback(call.client.from),
-                        respond = call.respond](host_status status) {
+                        hooks = call.hooks, has_tls = call.has_tls, is_stopping = call.is_stopping,
+                        respond = call.respond](host_status const& found) {
+            auto status = showing_stop(found, is_stopping);
             hide_unreachable_addresses(status, is_local);
-            respond(response_for(is, status));
-        });
-    }
-    http_response response_for(admin_route::kind is, host_status const& status) const {
-        if (is == admin_route::kind::page)
-            return host_page(status, host_.name, host_.groups_max, has_tls_, hooks_->program());
-        if (is == admin_route::kind::metrics) {
+            if (is == admin_route::kind::page)
+                return respond(
+                    host_page(status, host_.name, host_.groups_max, has_tls, hooks->program()));
+            if (is == admin_route::kind::status)
+                return respond(message_response(to_message(status, host_.name, host_.groups_max)));
             observers::exposition out;
             observers::put_host(out, status);
-            return text_response(200, hooks_->metrics_text(std::move(out)));
-        }
-        return message_response(to_message(status, host_.name, host_.groups_max));
+            respond(text_response(200, hooks->metrics_text(std::move(out))));
+        });
     }
     void list(admin_call const& call) {
         group_paging paging;
@@ -94,8 +90,7 @@ private:
         auto const timer =
             std::make_shared<boost::asio::steady_timer>(strand(), host_.creation_wait);
         creations_.insert(timer);
-        auto ended = [timer = std::weak_ptr{timer},
-                      done = begin_change(hooks_, call, r.plan, to_text(r))](
+        auto ended = [timer = std::weak_ptr{timer}, done = begin_change(call, r.plan, to_text(r))](
                          host_desk& self, cluster_answer const& a) {
             self.creations_.erase(timer.lock());
             done(a);
@@ -115,7 +110,7 @@ private:
         if (!node) return call.respond(missing_group_response(host_.why_missing(group)));
         nodes_->ask(*node, {}, call,
                     [self = shared_from_this(), group, r, status = node->status,
-                     done = begin_change(hooks_, call, r.plan, "destroy")](auto const& members) {
+                     done = begin_change(call, r.plan, "destroy")](auto const& members) {
                         if (auto const a = decide_destruction(group, r, members, status()))
                             return done(*a);
                         auto ended = [=, view = members.view](host_desk&, error_code const& ec) {
@@ -138,7 +133,7 @@ private:
             return call.respond(rejection(503, {errc::not_running, why_not_ready(status)}));
         auto const replica = host_.replica(group);
         if (!replica) return call.respond(missing_group_response(host_.why_missing(group)));
-        auto const done = begin_change(hooks_, call, r.plan, r.force ? "drop force" : "drop");
+        auto const done = begin_change(call, r.plan, r.force ? "drop force" : "drop");
         if (auto const a = decide_drop(r, *replica, status.links)) return done(*a);
         host_.drop(group, on_strand<error_code>(*this, [=](host_desk&, error_code const& ec) {
                        done(drop_answer(group, ec));
@@ -147,10 +142,8 @@ private:
 
     host_handle host_;
     std::shared_ptr<node_desk> nodes_;
-    std::shared_ptr<program_hooks> hooks_;
     std::shared_ptr<host_survey> survey_;
     std::set<std::shared_ptr<boost::asio::steady_timer>> creations_;  ///< bound their waits
-    bool has_tls_;
 };
 
 }  // namespace quorate::inline v1::service

@@ -3,14 +3,12 @@
 #ifndef QUORATE_SERVICE_ADMIN_HOST_HANDLE_HPP
 #define QUORATE_SERVICE_ADMIN_HOST_HANDLE_HPP
 
-#include <boost/asio/any_io_executor.hpp>
 #include <cstddef>
 #include <functional>
 #include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/node/start.hpp>
-#include <quorate/peer_identity.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/time.hpp>
@@ -32,8 +30,7 @@ struct creation_request {
 ///
 /// The functions that return a value use neither the host's strand nor time that grows with the
 /// number of groups, and wake no group.
-struct host_handle {
-    boost::asio::any_io_executor executor;
+struct host_handle : owner_handle {
     std::string name;    ///< `host_options::name`
     cluster_id cluster;  ///< the UUID that follows from the name
     std::size_t groups_max = 0;
@@ -55,13 +52,6 @@ struct host_handle {
     /// `host::async_destroy` and `host::async_drop`.
     std::function<void(group_id, callback<error_code>)> destroy;
     std::function<void(group_id, callback<error_code>)> drop;
-
-    /// Sets what other hosts learn when they connect. Errors: option_invalid.
-    std::function<failure(std::string announced_addresses::*, std::string)> announce;
-    /// Calls back when the host has stopped. The function that it returns cancels the wait.
-    std::function<callback<>(callback<>)> when_stopped;
-    /// Runs a job on `host_options::disk`, or on the host's executor if there is none.
-    std::function<void(callback<>)> run_blocking;
 
     /// Nothing if the host has no replica of the group. Precondition: `group` is not none.
     std::optional<hosting::replica_status> replica(group_id group) const {

@@ -21,49 +21,21 @@ namespace quorate::inline v1::service {
 /// make of its answers. It runs on the port's strand.
 class node_desk : public std::enable_shared_from_this<node_desk> {
 public:
-    node_desk(port_executor strand, std::shared_ptr<program_hooks> hooks, bool has_tls)
-        : strand_{std::move(strand)}, hooks_{std::move(hooks)}, has_tls_{has_tls} {}
+    explicit node_desk(port_executor strand) : strand_{std::move(strand)} {}
 
     port_executor const& strand() const { return strand_; }
 
-    void show_metrics(node_handle const& node, admin_call const& call) const {
-        auto const status = node.status();
-        observers::exposition out;
-        observers::put_node(out, status);
-        observers::put_progress(out, status);
-        call.respond(text_response(200, hooks_->metrics_text(std::move(out))));
-    }
-    void show_status(node_handle const& node, admin_call const& call) const {
-        call.respond(status_response(node.status(), bool{call.route.group}));
-    }
-    void show_page(node_handle const& node, admin_call const& call) {
-        page_place const place{has_tls_, call.route.hosted_group, hooks_->program()};
-        ask(node, {}, call,
-            [place, status = node.status, respond = call.respond](cluster_answer const& a) {
-                respond(status_page(status(), a.view, place));
-            });
-    }
-    void show_members(node_handle const& node, admin_call const& call) {
-        ask(node, {}, call, [respond = call.respond](cluster_answer const& a) {
-            respond(a.view ? message_response(to_message(*a.view)) : answer_response(a));
-        });
-    }
-    void change(node_handle const& node, admin_call const& call) {
-        cluster_request request;
-        if (auto bad = read_cluster_request(call.route.verb, call.request.body, request))
-            return call.respond(rejection(400, bad));
-        ask(node, request, call, begin_change(hooks_, call, request.plan, to_text(request)));
-    }
-    void take_snapshot(node_handle const& node, admin_call const& call) {
-        if (auto bad = read_empty_request(call.request.body))
-            return call.respond(rejection(400, bad));
-        hooks_->log(call.subject("snapshot"));
-        node.take_snapshot(on_strand<error_code, snapshot_report>(
-            *this, [respond = call.respond](node_desk&, error_code const& ec,
-                                            snapshot_report const& report) {
-                respond(ec ? storage_rejection({code_of(ec), message_of(ec)})
-                           : snapshot_response(report));
-            }));
+    /// Precondition: the route is one of a node, and not one of backups.
+    void run(node_handle const& node, admin_call const& call) {
+        using enum admin_route::kind;
+        if (call.route.is == metrics) return show_metrics(node.status(), call);
+        if (call.route.is == page) return show_page(node, call);
+        if (call.route.is == members) return show_members(node, call);
+        if (call.route.is == cluster_request) return change(node, call);
+        if (call.route.is == snapshot) return take_snapshot(node, call);
+        auto const now = showing_stop(node.status(), call.is_stopping);
+        call.respond(call.route.is == ready ? readiness_response(why_not_ready(now))
+                                            : status_response(now, bool{call.route.group}));
     }
 
     /// Asks the node, and calls `done` on the strand, with the addresses that this client can use.
@@ -78,9 +50,44 @@ public:
     }
 
 private:
+    static void show_metrics(node_status const& status, admin_call const& call) {
+        observers::exposition out;
+        observers::put_node(out, status);
+        observers::put_progress(out, status);
+        call.respond(text_response(200, call.hooks->metrics_text(std::move(out))));
+    }
+    void show_page(node_handle const& node, admin_call const& call) {
+        page_place const place{call.has_tls, call.route.hosted_group, call.hooks->program()};
+        ask(node, {}, call,
+            [place, status = node.status, is_stopping = call.is_stopping,
+             respond = call.respond](cluster_answer const& a) {
+                respond(status_page(showing_stop(status(), is_stopping), a.view, place));
+            });
+    }
+    void show_members(node_handle const& node, admin_call const& call) {
+        ask(node, {}, call, [respond = call.respond](cluster_answer const& a) {
+            respond(a.view ? message_response(to_message(*a.view)) : answer_response(a));
+        });
+    }
+    void change(node_handle const& node, admin_call const& call) {
+        cluster_request request;
+        if (auto bad = read_cluster_request(call.route.verb, call.request.body, request))
+            return call.respond(rejection(400, bad));
+        ask(node, request, call, begin_change(call, request.plan, to_text(request)));
+    }
+    void take_snapshot(node_handle const& node, admin_call const& call) {
+        if (auto bad = read_empty_request(call.request.body))
+            return call.respond(rejection(400, bad));
+        call.hooks->log(call.subject("snapshot"));
+        node.take_snapshot(on_strand<error_code, snapshot_report>(
+            *this, [respond = call.respond](node_desk&, error_code const& ec,
+                                            snapshot_report const& report) {
+                respond(ec ? storage_rejection({code_of(ec), message_of(ec)})
+                           : snapshot_response(report));
+            }));
+    }
+
     port_executor strand_;
-    std::shared_ptr<program_hooks> hooks_;
-    bool has_tls_;
 };
 
 }  // namespace quorate::inline v1::service

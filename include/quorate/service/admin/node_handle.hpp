@@ -28,25 +28,29 @@ struct open_backup {
     std::function<failure(std::uint32_t, snapshot_chunk&)> read;
 };
 
+/// What the tables of a node and of a host have in common. See `node_handle` for the rules.
+struct owner_handle {
+    boost::asio::any_io_executor executor;
+    /// Calls back when the node or host has stopped. The function that it returns cancels the wait.
+    std::function<callback<>(callback<>)> when_stopped;
+    /// Runs a job on the `disk` of the options, or on `executor` if there is none.
+    std::function<void(callback<>)> run_blocking;
+    /// Sets what peers learn when they connect. Errors: option_invalid.
+    std::function<failure(std::string announced_addresses::*, std::string)> announce;
+};
+
 /// What an operator can ask of a node, as a table of functions. The ports use a node only through
 /// this table, so they are compiled once for all policies and state machines.
 ///
 /// Every function may be called from any thread. Callbacks run on the node's executor, and never
 /// inside the call. The table shares the node's engine: after the node is destroyed, calls fail
 /// with not_running. It must be destroyed before the node's execution context.
-struct node_handle {
-    boost::asio::any_io_executor executor;
+struct node_handle : owner_handle {
     group_id group;  ///< the node answers below /v1/groups/ID/ for it
     std::function<node_status()> status;
     std::function<void(cluster_request, callback<cluster_answer>)> run;
     std::function<void(callback<error_code, snapshot_report>)> take_snapshot;
     std::function<void(callback<error_code, open_backup>)> take_backup;
-    /// Calls back when the node has stopped. The function that it returns cancels the wait.
-    std::function<callback<>(callback<>)> when_stopped;
-    /// Runs a job on `node_options::disk`, or on the node's executor if there is none.
-    std::function<void(callback<>)> run_blocking;
-    /// Sets what other nodes learn when they connect. Errors: option_invalid.
-    std::function<failure(std::string announced_addresses::*, std::string)> announce{};
 };
 
 }  // namespace quorate::inline v1::service

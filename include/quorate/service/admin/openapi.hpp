@@ -7,7 +7,6 @@
 #include <quorate/service/admin/group_requests.hpp>
 #include <quorate/service/admin/message_json.hpp>
 #include <quorate/service/admin/request_json.hpp>
-#include <quorate/service/admin/routes.hpp>
 #include <quorate/service/json/schema.hpp>
 #include <string>
 #include <string_view>
@@ -18,14 +17,14 @@ namespace quorate::inline v1::service {
 class admin_openapi {
 public:
     /// `needs_token`: the port has an access file.
-    static std::string text(port_owner owner, bool needs_token) {
+    static std::string text(bool is_host, bool needs_token) {
         admin_openapi api;
         auto& out = api.out_;
         out.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out.field("title", "quorate admin API").field("version", "1").end_object();
         if (needs_token) out.key("security").literal(R"([{"bearer":[]}])");
         out.key("paths").begin_object();
-        if (owner == port_owner::host) api.write_host_routes();
+        if (is_host) api.write_host_routes();
         api.write_node_routes();
         out.end_object().key("components").begin_object();
         out.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");

@@ -17,9 +17,6 @@
 /// The operator's routes, and the right that each needs. Pure.
 namespace quorate::inline v1::service {
 
-/// Whose port it is.
-enum class port_owner : std::uint8_t { node, host };
-
 struct admin_route {
     enum class kind : std::uint8_t {
         unknown,
@@ -68,12 +65,12 @@ inline admin_route node_route_of(std::string const& path) {
     return {};
 }
 
-inline admin_route group_route_of(group_path const& path, port_owner owner) {
+inline admin_route group_route_of(group_path const& path, bool is_host) {
     using enum admin_route::kind;
     if (!path.group) return {bad_group};
     if (path.rest == "members/move")
         return {cluster_request, right::admin, true, cluster_verb::move};
-    if (owner == port_owner::host) {
+    if (is_host) {
         if (path.rest == "create") return {create_group, right::admin, true};
         if (path.rest == "destroy") return {destroy_group, right::admin, true};
         if (path.rest == "drop") return {drop_replica, right::admin, true};
@@ -81,28 +78,27 @@ inline admin_route group_route_of(group_path const& path, port_owner owner) {
     return node_route_of(path.node_path());
 }
 
-inline admin_route route_of(http_head const& head, port_owner owner = port_owner::node) {
+inline admin_route route_of(http_head const& head, bool is_host) {
     using enum admin_route::kind;
     if (is_readiness_probe(head) || head.path == "/ready") return {ready, right::none};
     if (head.path == "/v1/admin/openapi.json") return {openapi};
     if (auto const path = split_group_path(head.path)) {
-        auto route = group_route_of(*path, owner);
+        auto route = group_route_of(*path, is_host);
         route.group = path->group;
-        if (owner == port_owner::host) route.hosted_group = path->group;
+        if (is_host) route.hosted_group = path->group;
         return route;
     }
     auto route = node_route_of(head.path);
-    if (owner == port_owner::node) return route;
+    if (!is_host) return route;
     if (head.path == "/v1/groups") return {groups};
     return route.is == page || route.is == metrics || route.is == status ? route : admin_route{};
 }
 
 /// `others` lists the routes that the port has in addition, each followed by ", ".
-inline http_response no_such_route(http_head const& head, std::string_view others = {},
-                                   port_owner owner = port_owner::node) {
+inline http_response no_such_route(http_head const& head, std::string_view others, bool is_host) {
     auto known = std::string{others} + "/, /ready, /metrics, /v1/admin/openapi.json, /v1/status, ";
     known +=
-        owner == port_owner::node
+        !is_host
             ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, and below /v1/members/:"
             : "/v1/groups, below /v1/groups/ID/: create, destroy, drop, status, members, leader, "
               "snapshots, backups, and below /v1/groups/ID/members/: move";
@@ -113,13 +109,13 @@ inline http_response no_such_route(http_head const& head, std::string_view other
 
 /// The verdict on a request to an admin port.
 inline http_verdict judge_admin_request(http_head const& head, http_client const& client,
-                                        http_policy const& policy, std::string_view others = {},
-                                        port_owner owner = port_owner::node) {
-    auto const route = route_of(head, owner);
+                                        http_policy const& policy, std::string_view others,
+                                        bool is_host) {
+    auto const route = route_of(head, is_host);
     auto verdict = check_request(head, route.needs, client, policy);
     if (verdict.answer) return verdict;
     if (route.is == admin_route::kind::unknown) {
-        verdict.answer = no_such_route(head, others, owner);
+        verdict.answer = no_such_route(head, others, is_host);
     } else if (route.is == admin_route::kind::bad_group) {
         verdict.answer = rejection(400, bad_group_id(head.path));
     } else if (route.is_post ? head.method != "POST"

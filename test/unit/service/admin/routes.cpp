@@ -49,13 +49,13 @@ struct port {
         if (head.count("Content-Type") == 0)
             head.fields.emplace_back("content-type", "application/json");
         verdict =
-            judge_admin_request(head, client, {access ? &*access : nullptr, hosts}, {}, owner);
+            judge_admin_request(head, client, {access ? &*access : nullptr, hosts}, {}, is_host);
         return verdict.answer ? verdict.answer->status : 0;
     }
 
     std::optional<access_list> access;
     std::vector<std::string> hosts{"node1.example"};
-    port_owner owner = port_owner::node;
+    bool is_host = false;
     http_client client;
     std::string query;
     std::string authority;
@@ -169,7 +169,7 @@ BOOST_AUTO_TEST_CASE(a_plan_that_is_asked_for_in_the_query_makes_no_change) {
 // (rule: each-request-is-checked) (rule: browsers-only-read)
 BOOST_AUTO_TEST_CASE(the_routes_of_a_host_have_the_same_guards) {
     port p{true};
-    p.owner = port_owner::host;
+    p.is_host = true;
     BOOST_TEST(p.ask("GET", "/ready") == 0U);
     for (auto const* path : {"/", "/metrics", "/v1/status", "/v1/groups", "/v1/groups/7",
                              "/v1/groups/7/status", "/v1/groups/7/members"}) {
