@@ -29,7 +29,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <variant>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -45,9 +44,7 @@ struct session_limit_request {
 /// Executes the routes of a state machine, on the strand of the port that has them.
 class machine_service : public std::enable_shared_from_this<machine_service> {
 public:
-    using owner = std::variant<node_handle, host_handle>;
-
-    machine_service(port_executor const& strand, owner of, machine_desks desks,
+    machine_service(port_executor const& strand, port_owner of, machine_desks desks,
                     bool needs_credentials, std::vector<std::string> origins,
                     unsigned unknown_status, std::shared_ptr<program_hooks> const& hooks)
         : strand_{strand},
@@ -82,7 +79,7 @@ public:
 
 private:
     machine_operations const& machine() const { return desks_.machine.operations; }
-    host_handle const* host() const { return std::get_if<host_handle>(&owner_); }
+    host_handle const* host() const { return owner_.host ? &*owner_.host : nullptr; }
     std::optional<machine_route> route_of(http_head const& head) const {
         return machine_route_of(head.path, machine(), host() != nullptr);
     }
@@ -91,7 +88,7 @@ private:
         if (head.method == "OPTIONS") return service_metrics::other;  // a browser's preflight
         if (auto const route = route_of(head))
             return desks_.metrics->route_of(*route, head.query.starts_with("unlike="));
-        switch (service::route_of(head, host() ? port_owner::host : port_owner::node).is) {
+        switch (service::route_of(head, host() != nullptr).is) {
             case admin_route::kind::unknown: return service_metrics::other;
             case admin_route::kind::ready: return service_metrics::ready;
             case admin_route::kind::metrics: return service_metrics::metrics;
@@ -237,10 +234,10 @@ private:
     failure with_node(group_id group, F f) const {
         node_calls served;
         if (auto bad = desks_.calls->nodes().find(group, served)) return bad;
-        if (!host()) return f(std::get<node_handle>(owner_)), failure{};
-        auto const replica = host()->find(group);
-        if (!replica) return host()->why_missing(group);
-        return f(*replica), failure{};
+        auto const node = owner_.find(group);
+        if (!node) return owner_.why_missing(group);
+        f(*node);
+        return {};
     }
     std::string leader_for(group_id group, bool is_local_client) const {
         std::string address;
@@ -277,7 +274,7 @@ private:
 
     port_executor strand_;
     boost::asio::steady_timer timer_;
-    owner owner_;
+    port_owner owner_;
     machine_desks desks_;
     bool needs_credentials_;
     std::vector<std::string> origins_;
@@ -288,8 +285,8 @@ private:
     std::string openapi_;  ///< made when it is first asked for
 };
 
-inline failure open_machine_port(machine_service::owner owner, served_nodes nodes,
-                                 machine_table const& machine, server_options o, opened_port& out) {
+inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_table const& machine,
+                                 server_options o, opened_port& out) {
     http_limits http{.head_bytes_max = o.limits.head_bytes_max,
                      .head_time = o.limits.head_time,
                      .idle_time = o.limits.idle_time,
@@ -330,11 +327,7 @@ inline failure open_machine_port(machine_service::owner owner, served_nodes node
                           .limits = http,
                           .hints = std::move(o.hints),
                           .unknown_status = o.unknown_status};
-    auto const admin = std::visit(
-        [&](auto const& handle) {
-            return std::make_shared<admin_service>(handle, std::move(options));
-        },
-        owner);
+    auto const admin = std::make_shared<admin_service>(owner, std::move(options));
     auto const& strand = admin->strand();
     auto const desk = std::make_shared<call_desk>(strand, std::move(nodes), machine, o.limits);
     machine_desks desks{machine,
