@@ -10,6 +10,7 @@
 #include <quorate/service/json/schema.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace quorate::inline v1::service {
 
@@ -28,11 +29,18 @@ public:
         api.write_node_routes();
         out.end_object().key("components").begin_object();
         out.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
-        api.schemas_.write(out.key("schemas"));
+        out.key("responses").begin_object();
+        api.write_response(
+            "failed",
+            "The request was rejected, or its outcome is unknown: see `outcome` and `text`.",
+            "application/json", api.describe(json_type_of<payloads::answer>));
+        api.schemas_.write(out.end_object().key("schemas"));
         return out.end_object().end_object().take();
     }
 
 private:
+    static constexpr std::string_view backup_media = "application/octet-stream";
+
     /// Also sets the prefix of the routes of a group.
     void write_host_routes() {
         get("status", "host_status", "The host's status.", json_type_of<payloads::host_status>);
@@ -52,7 +60,7 @@ private:
         post("snapshots", "Takes a snapshot.", {}, &json_type_of<payloads::snapshot_result>);
         post("backups", "Takes a backup.", backup_fields(), &json_type_of<payloads::backup_result>);
         begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
-        end("application/octet-stream", "{}");
+        end(backup_media, "{}", {409, 412, 416});
     }
 
     void get(std::string const& path, char const* id, char const* summary, json_type const& type) {
@@ -69,7 +77,8 @@ private:
         begin(path, "post", path.substr(path.find('/') + 1), summary);
         out_.key("requestBody").begin_object().field("required", true);
         write_content("application/json", request_schema(fields));
-        end("application/json", describe(json_type_of<payloads::answer>, result));
+        end("application/json", describe(json_type_of<payloads::answer>, result),
+            {409, 412, 415, 422, 500});
     }
 
     void begin(std::string const& path, char const* method, std::string const& id,
@@ -83,21 +92,33 @@ private:
         write_parameter(server_field, "header", "integer");
         out_.end_array();
     }
-    void end(char const* media, std::string const& schema) {
+    /// `statuses` are the errors that the route has in addition to those of every route.
+    void end(std::string_view media, std::string const& schema,
+             std::vector<unsigned> statuses = {}) {
         out_.key("responses").begin_object();
-        out_.key("200").begin_object().field("description", "Success, or a dry run's result.");
+        write_response("200", "The request succeeded, or this is a dry run's result.", media,
+                       schema);
+        if (media == backup_media) {
+            write_response("206", "The requested Range of the backup.", media, schema);
+            out_.key("304").literal(R"({"description":"The backup's ETag is in If-None-Match."})");
+        }
+        constexpr auto failed = R"({"$ref":"#/components/responses/failed"})";
+        statuses.insert(statuses.end(), {400, 401, 403, 404, 405, 408, 411, 413, 421, 431, 503});
+        for (auto const status : statuses) out_.key(std::to_string(status)).literal(failed);
+        // The status of an unknown outcome is the operator's choice.
+        out_.key("default").literal(failed).end_object().end_object().end_object();
+    }
+    void write_response(char const* key, char const* description, std::string_view media,
+                        std::string const& schema) {
+        out_.key(key).begin_object().field("description", description);
         write_content(media, schema);
-        out_.key("default").begin_object();
-        out_.field("description", "Rejected, or the outcome is unknown: see `outcome` and `text`.");
-        write_content("application/json", describe(json_type_of<payloads::answer>));
-        out_.end_object().end_object().end_object();
     }
     void write_parameter(char const* name, std::string_view in, char const* type) {
         out_.begin_object().field("name", name).field("in", in).field("required", in == "path");
         out_.key("schema").begin_object().field("type", type).end_object().end_object();
     }
     /// Also ends the object that has the content.
-    void write_content(char const* media, std::string const& schema) {
+    void write_content(std::string_view media, std::string const& schema) {
         out_.key("content").begin_object().key(media).begin_object().key("schema").literal(schema);
         out_.end_object().end_object().end_object();
     }
