@@ -3,8 +3,13 @@
 #ifndef QUORATE_SERVICE_ADMIN_CHANGE_DECISION_HPP
 #define QUORATE_SERVICE_ADMIN_CHANGE_DECISION_HPP
 
+#include <algorithm>
+#include <cstddef>
+#include <quorate/analysis/analyze.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/plan.hpp>
 #include <quorate/membership/survival.hpp>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/node/status.hpp>
@@ -12,13 +17,70 @@
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/service/admin/membership_edit.hpp>
-#include <quorate/service/admin/missed_voters.hpp>
 #include <string>
 #include <variant>
 #include <vector>
 
 /// Decides what a request to change the membership leads to. Pure.
 namespace quorate::inline v1::service {
+
+template <class Quorum>
+std::string decider_text(membership::configuration<Quorum> const& c) {
+    auto const now = membership::rule_text(c.current.quorum);
+    return c.joint ? now + " and " + membership::rule_text(c.target->quorum) : now;
+}
+
+/// The voters that are down, if the step has no quorum without them; otherwise empty. A new member
+/// counts as up, since the change does not begin without its answer.
+template <class Quorum>
+std::vector<node_id> missed_in(membership::configuration<Quorum> const& step,
+                               membership_report<Quorum> const& now, bool unknown_is_down) {
+    membership::deciders const rule{step};
+    slot_set down;
+    std::vector<node_id> missed;
+    std::size_t slot = 0;
+    for (auto who : rule.voters().nodes()) {
+        auto const at =
+            std::ranges::find(now.members, who, [](auto const& m) { return m.what.who; });
+        if (at != now.members.end() && (unknown_is_down ? at->reachable != reachability::yes
+                                                        : at->reachable == reachability::no)) {
+            down.insert(slot);
+            missed.push_back(who.id);
+        }
+        ++slot;
+    }
+    if (survives(rule, down)) missed.clear();
+    return missed;
+}
+
+/// Why the members that answer would not be a quorum in some step of a plan.
+struct missed_members {
+    std::string text{};  ///< empty if they would
+    /// The missed members are new to the leader, which soon knows whether they answer.
+    bool may_come = false;
+};
+
+/// Checks the steps against what the leader knows of the members. Finds nothing at a follower.
+template <class Quorum>
+missed_members missed_by(membership_report<Quorum> const& now,
+                         membership::plan<Quorum> const& plan) {
+    if (!now.leads) return {};
+    // Members that are known to be down are named first.
+    for (bool const may_come : {false, true})
+        for (auto const& step : plan.steps) {
+            auto const missed = missed_in(step, now, may_come);
+            if (missed.empty()) continue;
+            bool const is_one = missed.size() == 1;
+            std::string text = is_one ? "node " : "nodes ";
+            for (auto id : missed)
+                text += (id == missed.front() ? "" : ", ") + std::to_string(id.value);
+            if (may_come) text += is_one ? " has not answered yet" : " have not answered yet";
+            else text += is_one ? " does not answer" : " do not answer";
+            text += is_one ? ": without it, " : ": without them, ";
+            return {text + decider_text(step) + " has no quorum", may_come};
+        }
+    return {};
+}
 
 /// A change that the node is to be asked for.
 template <class Quorum>

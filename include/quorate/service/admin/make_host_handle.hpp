@@ -16,7 +16,6 @@
 #include <quorate/fwd.hpp>
 #include <quorate/service/admin/group_creation.hpp>
 #include <quorate/service/admin/group_path.hpp>
-#include <quorate/service/admin/host_addresses.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <string>
@@ -41,6 +40,14 @@ void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, 
     f(driver::make_operation<error_code>(std::move(done), engine->executor()));
 }
 
+inline void add_announcement(member_view& m, announced_addresses const& of_host) {
+    m.client_address = announcements::complete(of_host.client, m.address);
+    m.admin_address = announcements::complete(of_host.admin, m.address);
+    m.program_version = version_of(of_host);
+}
+
+/// Hosts announce their addresses once, and not in each group, so this table adds them to what the
+/// replica's node reports.
 template <class Engine>
 std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engine, group_id group,
                                              admin_hints hints) {
@@ -54,14 +61,19 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
     h.group = group;
     h.status = [announced, status = std::move(h.status)] {
         auto s = status();
-        service::add_host_addresses(s, announced);
+        s.program_version = announced(s.id).version;
+        for (auto const& m : s.members)
+            if (m.who.id == s.leader)
+                s.leader_client_address =
+                    announcements::complete(announced(s.leader).client, m.address);
         return s;
     };
     h.run = [announced, group, run = std::move(h.run)](cluster_request r,
                                                        callback<cluster_answer> done) {
         r.hosted_group = group;
         run(std::move(r), [announced, done = std::move(done)](cluster_answer a) {
-            if (a.view) service::add_host_addresses(*a.view, announced);
+            if (a.view)
+                for (auto& m : a.view->members) add_announcement(m, announced(m.id));
             done(std::move(a));
         });
     };
