@@ -34,10 +34,10 @@ struct hosted_policies;
 /// a program that has a host has included it.
 namespace quorate::inline v1::service {
 
-/// Calls `f(operation)`, which passes the operation to the engine, and `done` when it completes.
-template <class Engine, class F>
-void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, F f) {
-    f(driver::make_operation<error_code>(std::move(done), engine->executor()));
+/// An operation for the engine, which calls `done` when it completes.
+template <class Engine>
+driver::plain_operation host_operation(Engine& engine, callback<error_code> done) {
+    return driver::make_operation<error_code>(std::move(done), engine.executor());
 }
 
 inline void add_announcement(member_view& m, announced_addresses const& of_host) {
@@ -123,10 +123,9 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
         done(std::move(a));
     };
     auto const id = engine->next_id();
-    service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
-        if (r.plan) engine->check_creation(group, r.members, system, std::move(op));
-        else engine->create(group, r.members, system, id, std::move(op));
-    });
+    auto op = service::host_operation(*engine, std::move(ended));
+    if (r.plan) engine->check_creation(group, r.members, system, std::move(op));
+    else engine->create(group, r.members, system, id, std::move(op));
     return [=] { engine->cancel_creation(group, id); };
 }
 
@@ -134,14 +133,13 @@ template <class Engine>
 void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
                    callback<error_code> done) {
     auto alone = service::majority_of<typename Engine::quorum>({engine->id()});
-    service::ask_host(engine, std::move(done), [&](driver::plain_operation op) {
-        if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
-        engine->complete_on_strand(
-            driver::as_error_code(errc::configuration_invalid,
-                                  "this host's quorum type has no majority, so only the program "
-                                  "itself can destroy a group"),
-            std::move(op));
-    });
+    auto op = service::host_operation(*engine, std::move(done));
+    if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
+    engine->complete_on_strand(
+        driver::as_error_code(errc::configuration_invalid,
+                              "this host's quorum type has no majority, so only the program "
+                              "itself can destroy a group"),
+        std::move(op));
 }
 
 template <class Engine>
@@ -168,8 +166,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         service::destroy_group(engine, g, std::move(done));
     };
     h.drop = [engine](group_id g, callback<error_code> done) {
-        service::ask_host(engine, std::move(done),
-                          [&](driver::plain_operation op) { engine->drop(g, std::move(op)); });
+        engine->drop(g, service::host_operation(*engine, std::move(done)));
     };
     h.announce = [engine](std::string announced_addresses::*which, std::string address) {
         auto bad = check_announcement(which, address);
@@ -181,9 +178,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         auto ended = [done = std::move(done)](error_code ec) {
             if (ec != errc::cancelled) done();
         };
-        service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
-            engine->wait_stopped(id, std::move(op));
-        });
+        engine->wait_stopped(id, service::host_operation(*engine, std::move(ended)));
         return [engine, id] { engine->cancel_wait(id); };
     };
     h.run_blocking = service::blocking_runner(h.executor, options.disk);

@@ -74,9 +74,7 @@ failure open_host_port(port_opener<host_handle> open_port, std::shared_ptr<Engin
         auto answered = [engine, done = std::move(done)](error_code) {
             done(engine->board().announced_by(engine->id()).client);
         };
-        service::ask_host(engine, std::move(answered), [&](driver::plain_operation op) {
-            engine->complete_on_strand({}, std::move(op));
-        });
+        engine->complete_on_strand({}, service::host_operation(*engine, std::move(answered)));
     };
     auto const host = service::make_host_handle(engine, options.hints);
     auto bad = service::open_and_announce(open_port, host, std::move(nodes), machine,
