@@ -10,11 +10,10 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
-#include <system_error>
-#include <utility>
 #include <vector>
 
 /// What an operator asks of a cluster, and the checks that every form of such a request shares.
@@ -37,21 +36,11 @@ enum class cluster_verb : std::uint8_t {
 
 /// The verb as a route and `quoratectl` have it.
 inline char const* to_string(cluster_verb verb) {
-    switch (verb) {
-        case cluster_verb::members: break;
-        case cluster_verb::add: return "add";
-        case cluster_verb::remove: return "remove";
-        case cluster_verb::replace: return "replace";
-        case cluster_verb::promote: return "promote";
-        case cluster_verb::demote: return "demote";
-        case cluster_verb::system: return "system";
-        case cluster_verb::address: return "address";
-        case cluster_verb::priority: return "priority";
-        case cluster_verb::upgrade: return "upgrade";
-        case cluster_verb::transfer: return "transfer";
-        case cluster_verb::move: return "move";
-    }
-    return "members";
+    constexpr char const* names[] = {"members",  "add",     "remove",   "replace",
+                                     "promote",  "demote",  "system",   "address",
+                                     "priority", "upgrade", "transfer", "move"};
+    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::move) + 1);
+    return names[static_cast<std::size_t>(verb)];
 }
 
 inline constexpr cluster_verb membership_verbs[] = {
@@ -118,13 +107,10 @@ inline std::string to_text(cluster_request const& r) {
 
 /// Parses the 32 hexadecimal digits of a store.
 inline std::optional<incarnation> parse_store(std::string_view text) {
-    incarnation store;
     if (text.size() != 32) return std::nullopt;
-    for (auto [part, to] :
-         {std::pair{text.substr(0, 16), &store.high}, {text.substr(16), &store.low}}) {
-        auto const [end, ec] = std::from_chars(part.data(), part.data() + part.size(), *to, 16);
-        if (ec != std::errc{} || end != part.data() + part.size()) return std::nullopt;
-    }
+    auto const high = parse_digits(text.substr(0, 16), 16);
+    auto const low = parse_digits(text.substr(16), 16);
+    auto const store = high && low ? incarnation{*high, *low} : incarnation{};
     return store ? std::optional{store} : std::nullopt;
 }
 

@@ -3,7 +3,6 @@
 #ifndef QUORATE_SERVICE_ADMIN_GROUP_PATH_HPP
 #define QUORATE_SERVICE_ADMIN_GROUP_PATH_HPP
 
-#include <charconv>
 #include <cstdint>
 #include <optional>
 #include <quorate/errc.hpp>
@@ -18,9 +17,7 @@ namespace quorate::inline v1::service {
 
 /// Parses a decimal number of 64 bits, without a sign or leading zeros.
 inline std::optional<std::uint64_t> parse_unsigned(std::string_view text) {
-    std::uint64_t value = 0;
-    std::from_chars(text.data(), text.data() + text.size(), value);
-    return std::to_string(value) == text ? std::optional{value} : std::nullopt;
+    return text.size() > 1 && text.front() == '0' ? std::nullopt : parse_digits(text);
 }
 
 struct group_path {

@@ -23,13 +23,8 @@ enum class severity : std::uint8_t { neutral, good, warning, bad };
 
 /// The name of the class in `page_style` that gives the colour and the symbol.
 inline char const* class_of(severity s) {
-    switch (s) {
-        case severity::good: return "good";
-        case severity::warning: return "warning";
-        case severity::bad: return "bad";
-        case severity::neutral: break;
-    }
-    return "neutral";
+    constexpr char const* names[] = {"neutral", "good", "warning", "bad"};
+    return names[static_cast<std::size_t>(s)];
 }
 
 struct page_verdict {
