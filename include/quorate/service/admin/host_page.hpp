@@ -139,19 +139,17 @@ inline html host_programs_section(host_status const& s) {
 inline html own_host_section(host_status const& s, std::string const& name,
                              std::size_t groups_max) {
     html facts;
-    auto const add = [&](char const* style, char const* title, html const& value) {
-        facts += fact(style, title, value);
-    };
-    add("", "Replicas", html{"{} <span class='muted'>of at most {}</span>", s.groups, groups_max});
-    add("", "Leading", html{"{}", s.leading});
-    add("", "Resting", html{"{}", s.resting});
-    add("", "In trouble", html{"{}", groups_in_trouble(s)});
-    add("half", "Cluster name", html{"<code>{}</code>", name});
-    add("half", "Shared log",
-        html{"{} <span class='muted'>with {} in use</span>", size_text(s.log.bytes),
-             size_text(s.log.live_bytes)});
+    facts += fact("", "Replicas",
+                  html{"{} <span class='muted'>of at most {}</span>", s.groups, groups_max});
+    facts += fact("", "Leading", s.leading);
+    facts += fact("", "Resting", s.resting);
+    facts += fact("", "In trouble", groups_in_trouble(s));
+    facts += fact("half", "Cluster name", html{"<code>{}</code>", name});
+    facts += fact("half", "Shared log",
+                  html{"{} <span class='muted'>with {} in use</span>", size_text(s.log.bytes),
+                       size_text(s.log.live_bytes)});
     if (!s.certificate.warning.empty())
-        add("whole", "Certificate", html{"{}", s.certificate.warning});
+        facts += fact("whole", "Certificate", s.certificate.warning);
     return html{"<section><h2>This host</h2><dl>{}</dl></section>\n", facts};
 }
 

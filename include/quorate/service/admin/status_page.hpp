@@ -49,8 +49,9 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
                 class_of(verdict.severity), verdict.headline, verdict.detail, more};
 }
 
-/// An item of a list of facts. `style` is "", "half" or "whole".
-inline html fact(char const* style, char const* name, html const& value) {
+/// An item of a list of facts. `style` is "", "half" or "whole". `value` is what `html` can insert.
+template <class Value>
+html fact(char const* style, char const* name, Value const& value) {
     return html{"<div class='{}'><dt>{}</dt><dd>{}</dd></div>", style, name, value};
 }
 
@@ -132,31 +133,31 @@ inline html quorum_section(node_status const& status, cluster_view const& view) 
 
 inline html node_section(node_status const& status, std::optional<cluster_view> const& view) {
     html facts;
-    auto const add = [&](char const* style, char const* name, html const& value) {
-        facts += fact(style, name, value);
-    };
     auto const code = [](std::string const& text) { return html{"<code>{}</code>", text}; };
     auto const& snapshots = status.snapshots;
-    add("", "Term", html{"{}", status.term.value});
-    add("", "Committed index", html{"{}", status.commit.value});
-    add("", "Applied index", html{"{}", status.applied.value});
-    add("", "Latest snapshot",
-        snapshots.newest ? html{"At index {}", snapshots.newest.value} : html{"None"});
-    if (status.cluster) add("half", "Cluster", code(to_text(status.cluster)));
-    if (status.store) add("half", "Store (data directory) ID", code(to_text(status.store)));
-    if (!view && !status.address.empty()) add("half", "Peer address", code(status.address));
+    facts += fact("", "Term", status.term.value);
+    facts += fact("", "Committed index", status.commit.value);
+    facts += fact("", "Applied index", status.applied.value);
+    facts += fact("", "Latest snapshot",
+                  snapshots.newest ? html{"At index {}", snapshots.newest.value} : html{"None"});
+    if (status.cluster) facts += fact("half", "Cluster", code(to_text(status.cluster)));
+    if (status.store)
+        facts += fact("half", "Store (data directory) ID", code(to_text(status.store)));
+    if (!view && !status.address.empty())
+        facts += fact("half", "Peer address", code(status.address));
     if (!view && !status.program_version.empty())
-        add("half", "Program version", html{"{}", status.program_version});
+        facts += fact("half", "Program version", status.program_version);
     if (view && view->lease != duration{})
-        add("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
-    if (status.resting) add("half", "Activity", html{"Resting until a request wakes it"});
+        facts +=
+            fact("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
+    if (status.resting) facts += fact("half", "Activity", html{"Resting until a request wakes it"});
     if (snapshots.from)
-        add("half", "Receiving a snapshot",
-            html{"From node {}: {}%", snapshots.from.value,
-                 percent_of(snapshots.done, snapshots.of)});
+        facts += fact("half", "Receiving a snapshot",
+                      html{"From node {}: {}%", snapshots.from.value,
+                           percent_of(snapshots.done, snapshots.of)});
     if (snapshots.failure)
-        add("whole", "The last snapshot failed", html{"{}", snapshots.failure.text});
-    if (!status.text.empty()) add("whole", "Latest message", html{"{}", status.text});
+        facts += fact("whole", "The last snapshot failed", snapshots.failure.text);
+    if (!status.text.empty()) facts += fact("whole", "Latest message", status.text);
     return html{"<section><h2>This node</h2><dl>{}</dl></section>\n", facts};
 }
 
