@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <quorate/service/port/drain.hpp>
 #include <quorate/service/port/pending_commands.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <string>
@@ -275,7 +276,7 @@ private:
         operations_.push(make_slot(t, bytes + w.more_bytes), std::move(w));
     }
     void reject_for_stop(ticket t) {
-        replies_.fulfil(t, error_reply("TRYAGAIN this server is shutting down: use another one"));
+        replies_.fulfil(t, error_reply("TRYAGAIN " + shutting_down().text));
     }
     void begin(ticket t, std::size_t, node_request&& r) {
         bool const is_report = r.what == node_command::info || r.what == node_command::metrics;
