@@ -34,12 +34,12 @@ groups:
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }}: the {{ $labels.work }} makes no progress"
+          summary: "{{ $labels.instance }}: the {{ $labels.work }} makes no progress; check the disk, or look for a slow command"
       - alert: QuorateTwoClusters
         expr: count by (job) (count by (job, cluster) (quorate_node_info{cluster!="none"})) > 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.job }}: its nodes belong to different clusters"
+          summary: "{{ $labels.job }}: its nodes belong to different clusters; see doc/monitoring.md"
       - alert: QuorateClientsGetErrors
         # The range is shorter than "for", so a short burst of errors pages nobody.
         expr: >
@@ -74,7 +74,7 @@ groups:
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value }} entries behind"
+          summary: "{{ $labels.instance }} is {{ $value }} log entries behind; check its disk and network"
       - alert: QuorateRepairs
         expr: quorate_repairs == 1 or quorate_host_groups_repairing > 0
         for: 15m
@@ -150,7 +150,7 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} groups with a missing replica or an old address"
+          summary: "{{ $labels.instance }} has {{ $value }} groups with a missing replica or an old address; run quoratectl groups trouble"
       - alert: QuorateGroupsLagging
         expr: quorate_host_groups_in_trouble{trouble="lagging"} > 0
         for: 30m
@@ -166,4 +166,4 @@ groups:
         expr: quorate_host_full == 1
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} is full, so it rejects writes"
+          summary: "{{ $labels.instance }} is full, so it rejects writes; free space or move groups"

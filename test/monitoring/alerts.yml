@@ -181,12 +181,12 @@ tests:
         alertname: QuorateStalled
         exp_alerts:
           - exp_labels: {job: quorate, instance: d, work: disk, severity: page}
-            exp_annotations: {summary: "d: the disk makes no progress"}
+            exp_annotations: {summary: "d: the disk makes no progress; check the disk, or look for a slow command"}
       - eval_time: 29m
         alertname: QuorateTwoClusters
         exp_alerts:
           - exp_labels: {job: quorate, severity: page}
-            exp_annotations: {summary: "quorate: its nodes belong to different clusters"}
+            exp_annotations: {summary: "quorate: its nodes belong to different clusters; see doc/monitoring.md"}
       - eval_time: 29m
         alertname: QuorateClientsGetErrors
         exp_alerts:
@@ -213,7 +213,7 @@ tests:
         alertname: QuorateNodeLags
         exp_alerts:
           - exp_labels: {job: quorate, instance: k, severity: ticket}
-            exp_annotations: {summary: "k is 200000 entries behind"}
+            exp_annotations: {summary: "k is 200000 log entries behind; check its disk and network"}
       - eval_time: 29m
         alertname: QuorateRepairs
         exp_alerts:
@@ -324,9 +324,9 @@ tests:
         alertname: QuorateGroupsDegraded
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, trouble: degraded, severity: ticket}
-            exp_annotations: {summary: "a has 2 groups with a missing replica or an old address"}
+            exp_annotations: {summary: "a has 2 groups with a missing replica or an old address; run quoratectl groups trouble"}
       - eval_time: 15m
         alertname: QuorateHostFull
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
-            exp_annotations: {summary: "a is full, so it rejects writes"}
+            exp_annotations: {summary: "a is full, so it rejects writes; free space or move groups"}

@@ -33,7 +33,7 @@ std::vector<std::string> replaced(std::vector<std::string> words, std::string co
 void check_fails(ending const& e, std::vector<std::string> const& texts) {
     BOOST_TEST_CONTEXT(e.text) {
         BOOST_TEST(e.code == 1);
-        BOOST_TEST(e.lines() == (e.says(" ms for one open\n") ? 2 : 1));
+        BOOST_TEST(e.lines() == (e.says(" ms for one open;") ? 2 : 1));
         for (auto const& text : texts) BOOST_TEST(e.says(text), "says " << text);
     }
 }

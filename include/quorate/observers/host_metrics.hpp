@@ -20,16 +20,21 @@ inline void put_host(exposition& out, host_status const& now) {
     out.begin("gauge", "quorate_host_program_info",
               "Always 1; the label shows the program's version.");
     out.sample(1, {{"version", now.program_version}});
-    out.gauge("quorate_host_running", "1 if the host is open.", now.state == run_state::running);
+    out.gauge("quorate_host_running", "1 if the host has started and is running.",
+              now.state == run_state::running);
     out.gauge("quorate_host_failed", "1 if an error stopped the host.", bool{now.failure});
-    out.gauge("quorate_host_full", "1 if the host has reached a limit on its data.", now.is_full);
-    out.gauge("quorate_host_disk_hung", "1 if a sync of the shared log hangs.", now.is_disk_hung);
+    out.gauge("quorate_host_full",
+              "1 if the host takes no writes because its disk or its memory for data is full.",
+              now.is_full);
+    out.gauge("quorate_host_disk_hung",
+              "1 while the disk does not complete a sync of the host's log.", now.is_disk_hung);
     put_disk(out, now.disk);
     put_certificate(out, now.certificate);
     out.gauge("quorate_host_groups", "Number of replicas on this host.", now.groups);
     out.gauge("quorate_host_groups_leading", "Number of replicas that are leaders.", now.leading);
     out.gauge("quorate_host_groups_resting", "Number of idle (resting) replicas.", now.resting);
-    out.begin("gauge", "quorate_host_groups_in_trouble", "Replicas that need attention.");
+    out.begin("gauge", "quorate_host_groups_in_trouble",
+              "Number of replicas that need attention; `quoratectl groups trouble` lists them.");
     out.sample(now.stopped, {{"trouble", to_string(trouble::stopped)}});
     out.sample(now.orphans, {{"trouble", to_string(trouble::orphan)}});
     out.sample(now.stalled, {{"trouble", to_string(trouble::stalled)}});
@@ -50,7 +55,8 @@ inline void put_host(exposition& out, host_status const& now) {
     out.gauge("quorate_host_log_bytes", "Size of the log that all groups share.", now.log.bytes);
     out.gauge("quorate_host_log_live_bytes", "Bytes of the shared log that the groups still need.",
               now.log.live_bytes);
-    out.counter("quorate_host_log_moved_bytes_total", "Bytes rewritten to clean the shared log.",
+    out.counter("quorate_host_log_moved_bytes_total",
+                "Bytes rewritten to free space in the log that all groups share.",
                 now.log.moved_bytes);
     out.counter("quorate_host_log_syncs_total", "Disk syncs of the shared log.", now.log.syncs);
     out.counter("quorate_host_log_slow_syncs_total",

@@ -77,13 +77,13 @@ public:
                               e.report.bytes, " bytes, ", ms(e.report.took), " ms"}));
     }
     void on(events::snapshot_installed const& e) {
-        write(codecs::concat({"has caught up, and goes on from index ", e.at.index.value,
+        write(codecs::concat({"has caught up to log index ", e.at.index.value,
                               " with a snapshot of node ", e.from.value}));
     }
     void on(events::disk_used const& e) {
         if (e.took >= std::chrono::milliseconds{500})
-            write_counted("disk",
-                          codecs::concat({"the disk took ", ms(e.took), " ms for one ", e.call}));
+            write_counted("disk", codecs::concat({"the disk took ", ms(e.took), " ms for one ",
+                                                  e.call, "; if this recurs, check the disk"}));
     }
 
 private:

@@ -127,9 +127,11 @@ private:
 inline void put_disk(exposition& out, disk_status const& disk) {
     out.gauge("quorate_disk_available_bytes", "Free bytes on the log's disk; 0 if unknown.",
               disk.available_bytes);
-    out.gauge("quorate_disk_low", "1 if free disk space is close to the reserve, or below it.",
+    out.gauge("quorate_disk_low",
+              "1 if the disk will soon be too full to take writes, or is so already.",
               disk_level::low <= disk.level);
-    out.gauge("quorate_disk_full", "1 if free disk space has dropped to the reserve.",
+    out.gauge("quorate_disk_full",
+              "1 if the disk is so full that this server takes no more writes.",
               disk_level::full <= disk.level);
 }
 
@@ -149,7 +151,8 @@ inline void put_node(exposition& out, node_status const& now) {
                    {"address", now.address},
                    {"version", QUORATE_VERSION_STRING}});
     out.begin("gauge", "quorate_program_info",
-              "Always 1; the labels show the program's version, and the levels.");
+              "Always 1; the labels show the program's version, the features that the cluster "
+              "uses, and those that the program supports.");
     out.sample(1, {{"version", now.program_version},
                    {"level_in_use", announcements::level_text(now.level)},
                    {"level_supported", announcements::level_text(now.level_known)}});
@@ -196,8 +199,12 @@ inline void put_progress(exposition& out, node_status const& now) {
     out.gauge("quorate_snapshot_saved_bytes", "Bytes written of the snapshot being saved.",
               s.saved);
     out.gauge("quorate_snapshot_received_bytes",
-              "Bytes received plus bytes loaded of the incoming snapshot.", s.done);
-    out.gauge("quorate_snapshot_expected_bytes", "Twice the size of the incoming snapshot.", s.of);
+              "Progress of the incoming snapshot: its bytes received plus its bytes loaded.",
+              s.done);
+    out.gauge("quorate_snapshot_expected_bytes",
+              "The value of quorate_snapshot_received_bytes when the incoming snapshot is received "
+              "and loaded: twice its size.",
+              s.of);
     out.gauge("quorate_snapshot_receivers",
               "Number of nodes that are fetching a snapshot from this node.", s.sends.size());
 }
@@ -216,7 +223,7 @@ inline void put_cluster_counts(exposition& out, metrics::numbers const& n) {
           std::pair{no_quorum, "no_quorum"}, std::pair{removed, "removed"}})
         out.sample(n.leader_losses[static_cast<std::size_t>(why)].value(), {{"reason", name}});
     out.counter("quorate_configurations_total",
-                "Number of times the newest configuration in the node's log changed.",
+                "Number of times the membership configuration in the node's log changed.",
                 n.configuration_changes.value());
     out.begin("counter", "quorate_membership_changes_total",
               "Number of completed membership changes that were requested at this node.");

@@ -97,7 +97,7 @@ BOOST_AUTO_TEST_CASE(what_became_of_a_transfer_that_had_begun_is_not_known) {
     BOOST_TEST(transfer_error(errc::not_running, false).starts_with("TRYAGAIN "));
     BOOST_TEST(transfer_error(errc::transfer_in_progress, true).starts_with("TRYAGAIN "));
     BOOST_TEST(transfer_error(errc::unknown_node, true) ==
-               "ERR node 2 is not a voter, so it cannot be the leader\r\n");
+               "ERR node 2 is not a voter, so it cannot be the leader: name a voter\r\n");
     BOOST_TEST(
         transfer_error(errc::not_leader, true).starts_with("NOTLEADER node 1 is the leader"));
 }

@@ -42,7 +42,7 @@ BOOST_AUTO_TEST_CASE(it_writes_what_an_operator_wants_to_know) {
     BOOST_TEST(all == R"(node 1: leader in term 3
 node 1: follower in term 4, node 2 leads
 node 1: follower in term 4, no leader is known: the leader is silent
-node 1: the disk took 1500 ms for one sync
+node 1: the disk took 1500 ms for one sync; if this recurs, check the disk
 )");
 }
 
@@ -99,14 +99,14 @@ BOOST_AUTO_TEST_CASE(a_server_counts_only_refusals_and_a_slow_disk) {
     BOOST_TEST(all == R"(node 1: refused: 10.0.0.9:1111
 node 1: silent
 node 1: waits
-node 1: the disk took 1000 ms for one sync
+node 1: the disk took 1000 ms for one sync; if this recurs, check the disk
 node 1: silent
 node 1: waits
 )");
     all.clear();
     repeated.tell_due(std::chrono::steady_clock::now() + 1min, to_text_of_test{&all});
     BOOST_TEST(all == R"(refused: 10.0.0.9:2222 (1 more in 1 min)
-the disk took 1000 ms for one sync (1 more in 1 min)
+the disk took 1000 ms for one sync; if this recurs, check the disk (1 more in 1 min)
 )");
 }
 

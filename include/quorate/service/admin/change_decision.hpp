@@ -106,7 +106,9 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
         if (m.reachable == reachability::no || m.other_store)
             text += warning + " is down, so the cluster now survives fewer failures than shown\n";
         if (m.refuses)
-            text += warning + " refuses entries, so it cannot help to commit: stop no other node\n";
+            text += warning +
+                    " refuses the leader's log entries, so it cannot help to commit (see "
+                    "doc/repair.md): stop no other node\n";
         if (m.repairs)
             text += warning + " is repairing its log, so it cannot vote: stop no other node\n";
     }

@@ -116,8 +116,8 @@ inline cluster_answer transfer_error(error_code const& ec, node_id to, bool was_
     auto const who = to ? "node " + std::to_string(to.value) : "another node";
     if (ec == errc::unknown_node)
         return {answer_kind::refused, errc::unknown_node,
-                to ? who + " is not a voter, so it cannot be the leader"
-                   : "there is no other voter that could lead"};
+                to ? who + " is not a voter, so it cannot be the leader: name a voter"
+                   : "there is no other voter that could lead: add a voter first"};
     bool const has_begun = ec == errc::transfer_failed || ec == errc::leadership_lost ||
                            ec == errc::cancelled || (ec == errc::not_running && was_running);
     if (!has_begun) return change_error(ec, {}, status, hints);

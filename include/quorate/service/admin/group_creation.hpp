@@ -30,7 +30,10 @@ failure read_first_system(creation_request const& r, admin_hints const& hints, Q
     for (auto const& m : r.members) ids.push_back(m.id);
     if (!r.system.empty()) bad = read_system(r.system, system, hints);
     else if (auto q = service::majority_of(ids, system)) system = std::move(*q);
-    else bad = "this host's quorum type has no majority of these members: give a `system`";
+    else
+        bad =
+            "this host's quorum type cannot express a majority of these members: name a quorum "
+            "system in the request's field `system`";
     return bad.empty() ? failure{} : failure{errc::configuration_invalid, std::move(bad)};
 }
 

@@ -39,8 +39,9 @@ inline std::optional<cluster_answer> decide_destruction(group_id group, removal_
                   "delete " + group_name(group) + " and its data from the hosts " + hosts + "\n"};
         for (auto const& m : view.members)
             if (m.answers == reachability::no)
-                answer.text += "WARNING: host " + std::to_string(m.id.value) +
-                               " does not answer, and would keep an orphan\n";
+                answer.text +=
+                    "WARNING: host " + std::to_string(m.id.value) +
+                    " does not answer, and would keep its replica until you drop it there\n";
     } else if (view.leads) {
         return std::nullopt;
     } else {
@@ -99,13 +100,14 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
     bool const is_unused = is_stopped || (seems_orphan && !may_have_majority(replica)) ||
                            (replica.node && replica.node->state == run_state::waiting);
     if (!is_unused && !r.force && !replica.node)
-        return cluster_answer{answer_kind::try_again, errc::not_running, name + " is starting"};
+        return cluster_answer{answer_kind::try_again, errc::not_running,
+                              name + " is starting; try again"};
     // A group that has lost one replica looks like an orphan during each election.
     if (!is_unused && !r.force && seems_orphan)
         return cluster_answer{answer_kind::try_again, errc::no_leader,
-                              "most members of " + group_name(replica.group) +
-                                  " may still have it, and may be electing a leader; try again, "
-                                  "or use force"};
+                              name +
+                                  " was not dropped, because the group may only be electing a "
+                                  "leader; try again later, or use force"};
     std::string const risk =
         name + " may be a member, and dropping it loses its data like a failed disk";
     if (!is_unused && !r.force)

@@ -46,7 +46,7 @@ inline failure read_group_paging(std::string_view query, group_paging& paging) {
         if (std::exchange(name == "after" ? has_after : has_limit, true))
             return bad("is given twice");
         if (name == "after") {
-            if (!value) return bad("must be the `next` of the previous page, or another group");
+            if (!value) return bad("must be a group number, such as the previous page's `next`");
             paging.after = {*value};
         } else {
             if (!value || *value == 0 || group_paging::limit_max < *value)

@@ -37,13 +37,15 @@ inline page_verdict verdict_of(host_status const& s) {
         return {severity::neutral, "This host is shutting down", "Use another host."};
     if (s.is_disk_hung)
         return {severity::bad, "The disk of this host is not responding",
-                "Its links are down until the log is synced. Check the disk, or replace the host."};
+                "The host stays disconnected from the others until the disk responds. Check the "
+                "disk, or replace the host."};
     if (disk_level::full <= s.disk.level)
         return {severity::bad, "This host's disk is nearly full",
                 "It takes no more writes. Free space, or move or destroy some groups."};
     if (s.is_full)
         return {severity::bad, "This host is full",
-                "It takes no writes. Move or destroy some groups, or raise live_bytes_max."};
+                "It takes no writes. Move or destroy some groups, or raise the host's option "
+                "live_bytes_max."};
     auto const down =
         static_cast<std::size_t>(std::ranges::count(s.links, false, &link_status::is_up));
     if (auto const troubled = groups_in_trouble(s); troubled != 0)
@@ -60,7 +62,7 @@ inline page_verdict verdict_of(host_status const& s) {
     if (down != 0)
         return {severity::warning, counted(down, "host is", "hosts are") + " unreachable",
                 "Each group here knows a leader, but those with a replica there tolerate fewer "
-                "failures."};
+                "failures. Check the hosts that are down, and the network."};
     return {severity::good, "All groups on this host work",
             "Each knows its leader, and all links to other hosts are up."};
 }
@@ -141,8 +143,8 @@ inline html own_host_section(host_status const& s, std::string const& name,
     html facts;
     facts += fact("", "Replicas",
                   html{"{} <span class='muted'>of at most {}</span>", s.groups, groups_max});
-    facts += fact("", "Leading", s.leading);
-    facts += fact("", "Resting", s.resting);
+    facts += fact("", "Leading their group", s.leading);
+    facts += fact("", "Idle (resting)", s.resting);
     facts += fact("", "In trouble", groups_in_trouble(s));
     facts += fact("half", "Cluster name", html{"<code>{}</code>", name});
     facts += fact("half", "Shared log",

@@ -28,7 +28,7 @@ public:
         for (auto const& [caller, count] : std::exchange(lines_, {}))
             if (lines_max < count)
                 out.push_back(caller + std::to_string(count - lines_max) +
-                              " more backups and downloads of groups");
+                              " more backups and downloads of groups were not logged one by one");
         return out;
     }
 

@@ -137,7 +137,8 @@ void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
     if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
     engine->complete_on_strand(
         driver::as_error_code(errc::configuration_invalid,
-                              "this host's quorum type has no majority, so only the program "
+                              "this host's quorum type cannot express a majority, which this "
+                              "request needs: only the host's program "
                               "itself can destroy a group"),
         std::move(op));
 }

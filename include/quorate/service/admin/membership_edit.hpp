@@ -45,7 +45,8 @@ public:
     failure apply(cluster_request const& r) {
         if (now_.configuration.target)
             return {errc::change_in_progress,
-                    "another membership change is in progress; wait until 'members' no longer "
+                    "another membership change is in progress; wait until the command 'members' no "
+                    "longer "
                     "shows it"};
         auto bad = edit(r);
         if (bad.empty()) bad = stray(r.zones);
@@ -84,7 +85,8 @@ private:
     }
     std::string add(cluster_request const& r) {
         if (find(r.id))
-            return name(r.id) + " is a member already; if it has lost its disk, use 'replace'";
+            return name(r.id) +
+                   " is a member already; if it has lost its disk, use the command 'replace'";
         if (auto bad = taken(r); !bad.empty()) return bad;
         if (r.learner && votes(r.id))
             return name(r.id) +
@@ -94,7 +96,8 @@ private:
         if (r.learner || votes(r.id)) return "";
         if (majority_) return with_voter(r.id);
         note_ = name(r.id) +
-                " is a learner; to make it a voter, include it in the quorum system with 'system'";
+                " is a learner; to make it a voter, set a quorum system that includes it, with the "
+                "command 'system'";
         return "";
     }
     std::string remove(cluster_request const& r) {
@@ -135,7 +138,8 @@ private:
     std::string is_there(cluster_request const& r, member_report const& old) {
         auto const text = name(r.id) + " is a member already, with " + text_of(old.what.who.store);
         if (old.what.address != r.address)
-            return text + ", at " + old.what.address + ": to change its address, use 'address'";
+            return text + ", at " + old.what.address +
+                   ": to change its address, use the command 'address'";
         if (old.reachable != reachability::yes) {
             missed_ = old.reachable == reachability::unknown;
             return text + (missed_ ? ", but has not answered yet" : ", but it does not answer") +
@@ -151,7 +155,8 @@ private:
                       std::optional<incarnation> met) {
         if (store && store == met) return "";
         if (store && met)
-            return "the server at " + r.address + " has " + text_of(*met) + ", not the given store";
+            return "the server at " + r.address + " has " + text_of(*met) +
+                   ", not the given store: check the address and the store ID";
         bool const may_live = old.reachable != reachability::no;
         missed_ = !store || may_live;
         if (may_live)
@@ -199,11 +204,12 @@ private:
     /// never leaves both nodes as members.
     std::string move(cluster_request const& r) {
         bool const has_from = find(r.id) || votes(r.id);
-        if (r.id == r.to) return name(r.id) + " cannot take its own place";
+        if (r.id == r.to)
+            return name(r.id) + " cannot take its own place: name another node to move to";
         if (!has_from && !find(r.to)) return unknown(r.id);
         if (!has_from) {
             missed_ = !now_.committed;
-            if (missed_) return "the move is not committed yet";
+            if (missed_) return "the move is not committed yet; try again";
             note_ = name(r.to) + " is a member, and " + name(r.id) + " is not: nothing was done";
             is_done_ = true;
             return "";
@@ -277,7 +283,8 @@ private:
     std::string with_voter(node_id id) {
         auto all = voters();
         all.push_back(id);
-        return decide_by_majority_of(all, "a quorum system can have no more voters");
+        return decide_by_majority_of(
+            all, "the cluster has the maximum number of voters: remove or demote one first");
     }
     std::string without_voter(node_id id) {
         auto all = voters();
@@ -298,24 +305,27 @@ private:
     static std::string text_of(incarnation store) { return "store " + to_text(store); }
     std::string unknown(node_id id) {
         is_unknown_ = true;
-        return name(id) + " is not a member; 'members' lists them";
+        return name(id) + " is not a member; the command 'members' lists them";
     }
     std::string needs_system(node_id id) const {
         return "the quorum system " + system_text(now_.configuration.current.quorum) +
-               " cannot be adjusted automatically: use 'system' to set one " +
+               " cannot be adjusted automatically: first use the command 'system' to set a new "
+               "one " +
                (votes(id) ? "without " : "with ") + name(id);
     }
     std::string taken(cluster_request const& r) const {
         for (auto const& m : wanted_.members)
             if (m.id != r.id && m.address == r.address)
-                return r.address + " is the address of " + name(m.id);
+                return r.address + " is already the address of " + name(m.id) +
+                       ": give another address";
         return "";
     }
 
     std::string taken(incarnation store) const {
         for (auto const& m : now_.members)
             if (store && m.what.who.store == store)
-                return text_of(store) + " belongs to " + name(m.what.who.id);
+                return text_of(store) + " belongs to " + name(m.what.who.id) +
+                       ": give the store ID of the new server";
         return "";
     }
 

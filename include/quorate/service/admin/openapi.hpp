@@ -44,19 +44,24 @@ private:
     /// Also sets the prefix of the routes of a group.
     void write_host_routes() {
         get("status", "host_status", "The host's status.", json_type_of<payloads::host_status>);
-        get("groups", "groups", "Up to 1,000 replicas. `next` is the next page's `after`.",
+        get("groups", "groups",
+            "Lists up to 1,000 replicas of this host. To get more, pass the result's `next` as "
+            "`after`.",
             json_type_of<payloads::replica_page>);
         prefix_ = "/v1/groups/{group}/";
         post("create", "Creates the group.", creation_fields());
-        post("destroy", "Deletes all replicas; leader only.", removal_fields(false));
+        post("destroy", "Deletes the group on all hosts. Send it to the group's leader.",
+             removal_fields(false));
         post("drop", "Deletes this host's replica.", removal_fields(true));
         post_change(cluster_verb::move);
     }
     void write_node_routes() {
         get("status", "status", "The node's status.", json_type_of<payloads::status>);
-        get("members", "members", "The members.", json_type_of<payloads::member_list>);
+        get("members", "members", "Lists the members of the cluster or group.",
+            json_type_of<payloads::member_list>);
         for (auto const verb : membership_verbs) post_change(verb);
-        post("leader", "Transfers leadership; leader only.", fields_of(cluster_verb::transfer));
+        post("leader", "Transfers leadership to the voter `id`. Send it to the leader.",
+             fields_of(cluster_verb::transfer));
         post("snapshots", "Takes a snapshot.", {}, &json_type_of<payloads::snapshot_result>);
         post("backups", "Takes a backup.", backup_fields(), &json_type_of<payloads::backup_result>);
         begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
@@ -69,7 +74,8 @@ private:
     }
     void post_change(cluster_verb verb) {
         post(std::string{"members/"} + to_string(verb),
-             "Changes the membership, as quoratectl does; leader only, unless `plan` is true.",
+             "Changes the membership, like the quoratectl command of this name. Send it to the "
+             "leader, unless `plan` asks for a dry run.",
              fields_of(verb), &json_type_of<payloads::change_result>);
     }
     void post(std::string const& path, char const* summary, request_fields const& fields,

@@ -25,7 +25,8 @@ struct port_owner : owner_handle {
     }
     failure why_missing(group_id group) const {
         if (host) return host->why_missing(group);
-        return {errc::wrong_group, "this node has only " + group_name(node.value().group)};
+        return {errc::wrong_group, "this node has only " + group_name(node.value().group) +
+                                       ": check the group and the address"};
     }
 
     // Exactly one of these two is set.

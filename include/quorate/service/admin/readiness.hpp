@@ -32,8 +32,10 @@ inline std::string why_not_ready(node_status const& status) {
     }
     if (is_removed(status)) return removal_text;
     if (status.stalled.disk) return "this node's disk is stalled; check the disk";
-    if (status.stalled.machine) return "this node's state machine is stalled";
-    if (!status.leader) return "no leader is known";
+    if (status.stalled.machine)
+        return "this node's state machine is stalled; look for a slow command or query";
+    if (!status.leader)
+        return "no leader is known; if this lasts, check the other members and the network";
     if (disk_level::full <= status.disk.level && !status.is_leader())
         return "this node's disk is full; free some space";
     return status.behind ? "this node is far behind in applying the log" : "";

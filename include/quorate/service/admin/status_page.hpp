@@ -150,7 +150,8 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
     if (view && view->lease != duration{})
         facts +=
             fact("half", "Leader lease", html{"{} ms", view->lease / std::chrono::milliseconds{1}});
-    if (status.resting) facts += fact("half", "Activity", html{"Resting until a request wakes it"});
+    if (status.resting)
+        facts += fact("half", "Activity", html{"Idle (resting) until a request wakes it"});
     if (snapshots.from)
         facts += fact("half", "Receiving a snapshot",
                       html{"From node {}: {}%", snapshots.from.value,
@@ -171,7 +172,7 @@ inline http_response status_page(node_status const& status, std::optional<cluste
         sections += html{"<section><h2>Members{}</h2>{}</section>\n",
                          is_removed(status) ? ", as this node last knew them" : "",
                          member_table(status, *view, place)};
-        sections += html{"<section><h2>Programs</h2><p>Level in use: {}.</p>{}</section>\n",
+        sections += html{"<section><h2>Programs</h2><p>Feature level in use: {}.</p>{}</section>\n",
                          announcements::level_text(view->level), program_table(view->members)};
         sections += quorum_section(status, *view);
     }

@@ -58,7 +58,7 @@ inline html member_state(member_view const& m, node_status const& status, bool i
         out = state_label(severity::bad, "Down");
     } else if (m.refuses) {
         out = state_label(severity::warning, "Refuses entries");
-        note(html{"Its data directory may be an older copy."});
+        note(html{"If this lasts, its data directory is an older copy: replace this member."});
     } else if (m.repairs) {
         out = state_label(severity::warning, "Repairing its log");
         note(html{"It has no vote until the repair is complete."});

@@ -17,7 +17,8 @@ BOOST_AUTO_TEST_CASE(a_busy_caller_is_summed_up_and_hides_no_other) {
     BOOST_TEST(logged == log_digest::lines_max);
     BOOST_TEST(digest.admit("bob: "));
     BOOST_TEST(digest.take() ==
-               std::vector<std::string>{"ada: 5992 more backups and downloads of groups"});
+               std::vector<std::string>{
+                   "ada: 5992 more backups and downloads of groups were not logged one by one"});
     BOOST_TEST(digest.empty());
     BOOST_TEST(digest.admit("ada: "));
 }

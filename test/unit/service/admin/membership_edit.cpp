@@ -133,7 +133,7 @@ BOOST_AUTO_TEST_CASE(of_another_system_the_operator_says_how_it_goes_on) {
     BOOST_TEST(is(add.note, "node 7 is a learner"));
     BOOST_TEST((add.wanted.quorum == now.configuration.current.quorum));
     for (auto const* verb : {"REMOVE", "DEMOTE"})
-        BOOST_TEST(is(edit(now, {verb, "5"}).error, "use 'system' to set one"));
+        BOOST_TEST(is(edit(now, {verb, "5"}).error, "use the command 'system' to set a new one"));
     BOOST_TEST(is(edit(now, {"PROMOTE", "6"}).error, "one with node 6"));
     BOOST_TEST(edit(now, {"REMOVE", "6"}).error == "");
     auto const system = edit(now, {"SYSTEM", "2 of (2 of (1,2,3), 2 of (4,5,6))"});
