@@ -8,12 +8,10 @@
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node.hpp>
-#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/make_host_handle.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/admin/ports.hpp>
-#include <quorate/service/text/addresses.hpp>
 #include <string>
 #include <utility>
 
@@ -88,21 +86,10 @@ private:
 
     template <class Owner>
     failure open(Owner& owner, admin_options options) {
-        auto announced = options.advertise;
-        if (!announced.empty() && !service::is_dialable(announced))
-            return {errc::address_invalid,
-                    "the advertised admin address: " + service::refuse_member_address(announced)};
-        auto const version = options.version;
-        if (auto bad = announcements::validate_version(version)) return bad;
         auto const handle = service::handle_of(owner, options.hints);
-        if (auto bad = service::open_admin_port(handle, std::move(options), port_)) return bad;
-        if (announced.empty()) announced = port_.address;
-        failure bad;
-        // Without a version, this keeps the one that another server of the program has set.
-        if (!version.empty()) bad = handle.announce(&announced_addresses::version, version);
-        if (!bad) bad = handle.announce(&announced_addresses::admin, announced);
-        if (bad) close();
-        return bad;
+        return service::open_and_announce(handle, options, false, port_, [&] {
+            return service::open_admin_port(handle, std::move(options), port_);
+        });
     }
 
     service::opened_port port_;

@@ -7,11 +7,13 @@
 #include <cstddef>
 #include <functional>
 #include <quorate/failure.hpp>
+#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/port/drain.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/text/addresses.hpp>
 #include <string>
 
 /// Declares the functions that open the HTTP ports. They are templates only so that a program can
@@ -45,6 +47,28 @@ template <class = void>
 failure open_admin_port(node_handle node, admin_options options, opened_port& out);
 template <class = void>
 failure open_admin_port(host_handle host, admin_options options, opened_port& out);
+
+/// Calls `open_port()`, which sets `port` and may move from `options`. Then announces the port's
+/// address and the program's version to the owner's peers. After an error, the port is closed.
+template <class Options, class OpenPort>
+failure open_and_announce(owner_handle const& owner, Options const& options, bool serves_clients,
+                          opened_port const& port, OpenPort open_port) {
+    auto address = options.advertise;
+    if (!address.empty() && !is_dialable(address))
+        return {errc::address_invalid, std::string{"the advertised "} +
+                                           (serves_clients ? "client" : "admin") +
+                                           " address: " + refuse_member_address(address)};
+    auto const version = options.version;
+    if (auto bad = announcements::validate_version(version)) return bad;
+    if (auto bad = open_port()) return bad;
+    if (address.empty()) address = port.address;
+    auto bad = serves_clients ? owner.announce(&announced_addresses::client, address) : failure{};
+    if (!bad) bad = owner.announce(&announced_addresses::admin, address);
+    // Without a version, this keeps the one that another server of the program has set.
+    if (!bad && !version.empty()) bad = owner.announce(&announced_addresses::version, version);
+    if (bad) port.close();
+    return bad;
+}
 
 /// Called on a strand of the port's executor, until the port is closed.
 struct monitor_answers {

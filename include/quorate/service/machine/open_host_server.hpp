@@ -77,8 +77,9 @@ failure open_host_port(port_opener<host_handle> open_port, std::shared_ptr<Engin
         engine->complete_on_strand({}, service::host_operation(*engine, std::move(answered)));
     };
     auto const host = service::make_host_handle(engine, options.hints);
-    auto bad = service::open_and_announce(open_port, host, std::move(nodes), machine,
-                                          std::move(options), out, host.announce);
+    auto bad = service::open_and_announce(host, options, true, out, [&] {
+        return open_port(host, std::move(nodes), machine, std::move(options), out);
+    });
     if (bad) finder->revoke();
     else
         out.close = [finder, close = std::move(out.close)] {

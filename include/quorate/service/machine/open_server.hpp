@@ -6,8 +6,6 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/node/announced_address.hpp>
-#include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
@@ -16,7 +14,6 @@
 #include <quorate/service/machine/node_calls.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table.hpp>
-#include <quorate/service/text/addresses.hpp>
 #include <string>
 #include <utility>
 
@@ -36,43 +33,21 @@ template <class Handle>
 using port_opener = failure (*)(Handle, served_nodes, machine_table const&, server_options,
                                 opened_port&);
 
-/// Opens that port, and calls `announce(which, address)` for the client and the admin address.
-template <class Handle, class Announce>
-failure open_and_announce(port_opener<Handle> open_port, Handle handle, served_nodes nodes,
-                          machine_table const& machine, server_options options, opened_port& out,
-                          Announce const& announce) {
-    auto address = options.advertise;
-    if (!address.empty() && !is_dialable(address))
-        return {errc::address_invalid,
-                "the advertised client address: " + refuse_member_address(address)};
-    auto const version = options.version;
-    if (auto bad = announcements::validate_version(version)) return bad;
-    if (auto bad = open_port(std::move(handle), std::move(nodes), machine, std::move(options), out))
-        return bad;
-    if (address.empty()) address = out.address;
-    if (auto bad = announcements::validate("client_address", address)) return out.close(), bad;
-    if (!version.empty()) announce(&announced_addresses::version, version);
-    for (auto const which : {&announced_addresses::client, &announced_addresses::admin})
-        announce(which, address);
-    return {};
-}
-
 /// Opens that port for a node, and announces its address to the other members. See `server`.
 template <class Policies>
 failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                     machine_table const& machine, server_options options, opened_port& out) {
-    auto handle = service::make_handle(engine, options.hints);
+    auto const handle = service::make_handle(engine, options.hints);
     auto find = [engine, own = handle.group](group_id group, node_calls& found) -> failure {
         if (group && group != own)
             return {errc::wrong_group, "this node has only " + group_name(own)};
         found = service::calls_of(engine);
         return {};
     };
-    return service::open_and_announce<node_handle>(
-        &open_server_port<>, std::move(handle), {std::move(find)}, machine, std::move(options), out,
-        [&](auto which, auto const& address) {
-            engine->ask(driver::requests::announce{which, address});
-        });
+    return service::open_and_announce(handle, options, true, out, [&] {
+        return service::open_server_port(handle, {std::move(find)}, machine, std::move(options),
+                                         out);
+    });
 }
 
 }  // namespace quorate::inline v1::service
