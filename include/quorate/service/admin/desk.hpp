@@ -15,6 +15,9 @@
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What the objects that execute the operator's routes share.
 namespace quorate::inline v1::service {
 
@@ -69,5 +72,7 @@ inline callback<cluster_answer const&> begin_change(admin_call const& call, bool
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif
