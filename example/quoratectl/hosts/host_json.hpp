@@ -38,7 +38,7 @@ inline std::optional<seen_host> read_host(json_tokens body) {
     return h;
 }
 
-inline seen_replica read_replica(messages::replica const& m, node_id host) {
+inline seen_replica read_replica(payloads::replica const& m, node_id host) {
     seen_replica r{.host = host,
                    .cluster = parse_uuid<quorate::cluster_id>(m.cluster.value_or("")),
                    .state = m.state.value_or(""),
@@ -76,7 +76,7 @@ inline char const* path_of(step_kind kind) {
 
 /// Precondition: the step was planned from `seen`.
 inline std::string body_of(step const& s, survey const& seen, bool is_dry_run) {
-    messages::request m;
+    payloads::request m;
     if (s.kind == step_kind::create) {
         auto& members = m.members.emplace();
         for (auto const id : s.to) members.push_back({id.value, seen.hosts.at(id).address, 0});

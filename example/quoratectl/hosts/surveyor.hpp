@@ -163,7 +163,7 @@ private:
             auto const limit = std::min(page_size, wanted.ranges().back().last - first.value + 1);
             auto const a = client.get("/v1/groups?after=" + std::to_string(first.value - 1) +
                                       "&limit=" + std::to_string(limit));
-            auto const page = read_response<messages::replica_page>(a.tokens);
+            auto const page = read_response<payloads::replica_page>(a.tokens);
             if (a.status != 200 || !page || !page->groups || (page->next && page->groups->empty()))
                 return {{}, client.complaint(a)};
             group_id last{first.value - 1};

@@ -16,7 +16,6 @@
 #include <quorate/fwd.hpp>
 #include <quorate/service/admin/group_creation.hpp>
 #include <quorate/service/admin/group_path.hpp>
-#include <quorate/service/admin/host_addresses.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <string>
@@ -35,12 +34,20 @@ struct hosted_policies;
 /// a program that has a host has included it.
 namespace quorate::inline v1::service {
 
-/// Calls `f(operation)`, which passes the operation to the engine, and `done` when it completes.
-template <class Engine, class F>
-void ask_host(std::shared_ptr<Engine> const& engine, callback<error_code> done, F f) {
-    f(driver::make_operation<error_code>(std::move(done), engine->executor()));
+/// An operation for the engine, which calls `done` when it completes.
+template <class Engine>
+driver::plain_operation host_operation(Engine& engine, callback<error_code> done) {
+    return driver::make_operation<error_code>(std::move(done), engine.executor());
 }
 
+inline void add_announcement(member_view& m, announced_addresses const& of_host) {
+    m.client_address = announcements::complete(of_host.client, m.address);
+    m.admin_address = announcements::complete(of_host.admin, m.address);
+    m.program_version = version_of(of_host);
+}
+
+/// Hosts announce their addresses once, and not in each group, so this table adds them to what the
+/// replica's node reports.
 template <class Engine>
 std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engine, group_id group,
                                              admin_hints hints) {
@@ -54,14 +61,19 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
     h.group = group;
     h.status = [announced, status = std::move(h.status)] {
         auto s = status();
-        service::add_host_addresses(s, announced);
+        s.program_version = announced(s.id).version;
+        for (auto const& m : s.members)
+            if (m.who.id == s.leader)
+                s.leader_client_address =
+                    announcements::complete(announced(s.leader).client, m.address);
         return s;
     };
     h.run = [announced, group, run = std::move(h.run)](cluster_request r,
                                                        callback<cluster_answer> done) {
         r.hosted_group = group;
         run(std::move(r), [announced, done = std::move(done)](cluster_answer a) {
-            if (a.view) service::add_host_addresses(*a.view, announced);
+            if (a.view)
+                for (auto& m : a.view->members) add_announcement(m, announced(m.id));
             done(std::move(a));
         });
     };
@@ -111,10 +123,9 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
         done(std::move(a));
     };
     auto const id = engine->next_id();
-    service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
-        if (r.plan) engine->check_creation(group, r.members, system, std::move(op));
-        else engine->create(group, r.members, system, id, std::move(op));
-    });
+    auto op = service::host_operation(*engine, std::move(ended));
+    if (r.plan) engine->check_creation(group, r.members, system, std::move(op));
+    else engine->create(group, r.members, system, id, std::move(op));
     return [=] { engine->cancel_creation(group, id); };
 }
 
@@ -122,14 +133,14 @@ template <class Engine>
 void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
                    callback<error_code> done) {
     auto alone = service::majority_of<typename Engine::quorum>({engine->id()});
-    service::ask_host(engine, std::move(done), [&](driver::plain_operation op) {
-        if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
-        engine->complete_on_strand(
-            driver::as_error_code(errc::configuration_invalid,
-                                  "this host's quorum type has no majority, so only the program "
-                                  "itself can destroy a group"),
-            std::move(op));
-    });
+    auto op = service::host_operation(*engine, std::move(done));
+    if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
+    engine->complete_on_strand(
+        driver::as_error_code(errc::configuration_invalid,
+                              "this host's quorum type cannot express a majority, which this "
+                              "request needs: only the host's program "
+                              "itself can destroy a group"),
+        std::move(op));
 }
 
 template <class Engine>
@@ -156,8 +167,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         service::destroy_group(engine, g, std::move(done));
     };
     h.drop = [engine](group_id g, callback<error_code> done) {
-        service::ask_host(engine, std::move(done),
-                          [&](driver::plain_operation op) { engine->drop(g, std::move(op)); });
+        engine->drop(g, service::host_operation(*engine, std::move(done)));
     };
     h.announce = [engine](std::string announced_addresses::*which, std::string address) {
         auto bad = check_announcement(which, address);
@@ -169,9 +179,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         auto ended = [done = std::move(done)](error_code ec) {
             if (ec != errc::cancelled) done();
         };
-        service::ask_host(engine, std::move(ended), [&](driver::plain_operation op) {
-            engine->wait_stopped(id, std::move(op));
-        });
+        engine->wait_stopped(id, service::host_operation(*engine, std::move(ended)));
         return [engine, id] { engine->cancel_wait(id); };
     };
     h.run_blocking = service::blocking_runner(h.executor, options.disk);

@@ -7,10 +7,10 @@
 #include <quorate/service/admin/group_requests.hpp>
 #include <quorate/service/admin/message_json.hpp>
 #include <quorate/service/admin/request_json.hpp>
-#include <quorate/service/admin/routes.hpp>
 #include <quorate/service/json/schema.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace quorate::inline v1::service {
 
@@ -18,42 +18,54 @@ namespace quorate::inline v1::service {
 class admin_openapi {
 public:
     /// `needs_token`: the port has an access file.
-    static std::string text(port_owner owner, bool needs_token) {
+    static std::string text(bool is_host, bool needs_token) {
         admin_openapi api;
         auto& out = api.out_;
         out.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out.field("title", "quorate admin API").field("version", "1").end_object();
         if (needs_token) out.key("security").literal(R"([{"bearer":[]}])");
         out.key("paths").begin_object();
-        if (owner == port_owner::host) api.write_host_routes();
+        if (is_host) api.write_host_routes();
         api.write_node_routes();
         out.end_object().key("components").begin_object();
         out.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
-        api.schemas_.write(out.key("schemas"));
+        out.key("responses").begin_object();
+        api.write_response(
+            "failed",
+            "The request was rejected, or its outcome is unknown: see `outcome` and `text`.",
+            "application/json", api.describe(json_type_of<payloads::answer>));
+        api.schemas_.write(out.end_object().key("schemas"));
         return out.end_object().end_object().take();
     }
 
 private:
+    static constexpr std::string_view backup_media = "application/octet-stream";
+
     /// Also sets the prefix of the routes of a group.
     void write_host_routes() {
-        get("status", "host_status", "The host's status.", json_type_of<messages::host_status>);
-        get("groups", "groups", "Up to 1,000 replicas. `next` is the next page's `after`.",
-            json_type_of<messages::replica_page>);
+        get("status", "host_status", "The host's status.", json_type_of<payloads::host_status>);
+        get("groups", "groups",
+            "Lists up to 1,000 replicas of this host. To get more, pass the result's `next` as "
+            "`after`.",
+            json_type_of<payloads::replica_page>);
         prefix_ = "/v1/groups/{group}/";
         post("create", "Creates the group.", creation_fields());
-        post("destroy", "Deletes all replicas; leader only.", removal_fields(false));
+        post("destroy", "Deletes the group on all hosts. Send it to the group's leader.",
+             removal_fields(false));
         post("drop", "Deletes this host's replica.", removal_fields(true));
         post_change(cluster_verb::move);
     }
     void write_node_routes() {
-        get("status", "status", "The node's status.", json_type_of<messages::status>);
-        get("members", "members", "The members.", json_type_of<messages::member_list>);
+        get("status", "status", "The node's status.", json_type_of<payloads::status>);
+        get("members", "members", "Lists the members of the cluster or group.",
+            json_type_of<payloads::member_list>);
         for (auto const verb : membership_verbs) post_change(verb);
-        post("leader", "Transfers leadership; leader only.", fields_of(cluster_verb::transfer));
-        post("snapshots", "Takes a snapshot.", {}, &json_type_of<messages::snapshot_result>);
-        post("backups", "Takes a backup.", backup_fields(), &json_type_of<messages::backup_result>);
+        post("leader", "Transfers leadership to the voter `id`. Send it to the leader.",
+             fields_of(cluster_verb::transfer));
+        post("snapshots", "Takes a snapshot.", {}, &json_type_of<payloads::snapshot_result>);
+        post("backups", "Takes a backup.", backup_fields(), &json_type_of<payloads::backup_result>);
         begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
-        end("application/octet-stream", "{}");
+        end(backup_media, "{}", {409, 412, 416});
     }
 
     void get(std::string const& path, char const* id, char const* summary, json_type const& type) {
@@ -62,15 +74,17 @@ private:
     }
     void post_change(cluster_verb verb) {
         post(std::string{"members/"} + to_string(verb),
-             "Changes the membership, as quoratectl does; leader only, unless `plan` is true.",
-             fields_of(verb), &json_type_of<messages::change_result>);
+             "Changes the membership, like the quoratectl command of this name. Send it to the "
+             "leader, unless `plan` asks for a dry run.",
+             fields_of(verb), &json_type_of<payloads::change_result>);
     }
     void post(std::string const& path, char const* summary, request_fields const& fields,
               json_type const* result = nullptr) {
         begin(path, "post", path.substr(path.find('/') + 1), summary);
         out_.key("requestBody").begin_object().field("required", true);
         write_content("application/json", request_schema(fields));
-        end("application/json", describe(json_type_of<messages::answer>, result));
+        end("application/json", describe(json_type_of<payloads::answer>, result),
+            {409, 412, 415, 422, 500});
     }
 
     void begin(std::string const& path, char const* method, std::string const& id,
@@ -84,27 +98,39 @@ private:
         write_parameter(server_field, "header", "integer");
         out_.end_array();
     }
-    void end(char const* media, std::string const& schema) {
+    /// `statuses` are the errors that the route has in addition to those of every route.
+    void end(std::string_view media, std::string const& schema,
+             std::vector<unsigned> statuses = {}) {
         out_.key("responses").begin_object();
-        out_.key("200").begin_object().field("description", "Success, or a dry run's result.");
+        write_response("200", "The request succeeded, or this is a dry run's result.", media,
+                       schema);
+        if (media == backup_media) {
+            write_response("206", "The requested Range of the backup.", media, schema);
+            out_.key("304").literal(R"({"description":"The backup's ETag is in If-None-Match."})");
+        }
+        constexpr auto failed = R"({"$ref":"#/components/responses/failed"})";
+        statuses.insert(statuses.end(), {400, 401, 403, 404, 405, 408, 411, 413, 421, 431, 503});
+        for (auto const status : statuses) out_.key(std::to_string(status)).literal(failed);
+        // The status of an unknown outcome is the operator's choice.
+        out_.key("default").literal(failed).end_object().end_object().end_object();
+    }
+    void write_response(char const* key, char const* description, std::string_view media,
+                        std::string const& schema) {
+        out_.key(key).begin_object().field("description", description);
         write_content(media, schema);
-        out_.key("default").begin_object();
-        out_.field("description", "Rejected, or the outcome is unknown: see `outcome` and `text`.");
-        write_content("application/json", describe(json_type_of<messages::answer>));
-        out_.end_object().end_object().end_object();
     }
     void write_parameter(char const* name, std::string_view in, char const* type) {
         out_.begin_object().field("name", name).field("in", in).field("required", in == "path");
         out_.key("schema").begin_object().field("type", type).end_object().end_object();
     }
     /// Also ends the object that has the content.
-    void write_content(char const* media, std::string const& schema) {
+    void write_content(std::string_view media, std::string const& schema) {
         out_.key("content").begin_object().key(media).begin_object().key("schema").literal(schema);
         out_.end_object().end_object().end_object();
     }
 
     std::string request_schema(request_fields const& fields) {
-        auto const& type = json_type_of<messages::request>;
+        auto const& type = json_type_of<payloads::request>;
         json_writer out;
         out.begin_object().field("type", "object").key("properties").begin_object();
         for (std::size_t k = 0; k < fields.names.size(); ++k)
