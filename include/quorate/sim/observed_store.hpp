@@ -59,62 +59,36 @@ public:
     void close() { inner_.close(); }
 
     void save_ballot(ballot b) {
-        stage({.what = shadow::operation::kind::ballot,
-               .ballot = b,
-               .cluster = {},
-               .at = {},
-               .entries = {}});
+        stage({.what = shadow::operation::kind::ballot, .ballot = b});
         inner_.save_ballot(b);
     }
     void save_joined(log_index i) {
-        stage({.what = shadow::operation::kind::joined,
-               .ballot = {},
-               .cluster = {},
-               .at = i,
-               .entries = {}});
+        stage({.what = shadow::operation::kind::joined, .at = i});
         inner_.save_joined(i);
     }
     void append(entry_run run) {
-        shadow::operation op{.what = shadow::operation::kind::append,
-                             .ballot = {},
-                             .cluster = {},
-                             .at = {},
-                             .entries = {}};
+        shadow::operation op{.what = shadow::operation::kind::append};
         op.entries.reserve(run.count);
         for_each_entry(run, [&](entry_view const& e) { op.entries.push_back(stamp_of(e)); });
         stage(std::move(op));
         inner_.append(std::move(run));
     }
     void truncate_after(log_index last) {
-        stage({.what = shadow::operation::kind::truncate,
-               .ballot = {},
-               .cluster = {},
-               .at = last,
-               .entries = {}});
+        stage({.what = shadow::operation::kind::truncate, .at = last});
         inner_.truncate_after(last);
     }
     void compact_to(log_base base) {
-        stage({.what = shadow::operation::kind::compact,
-               .ballot = {},
-               .cluster = {},
-               .at = base.at.index,
-               .entries = {}});
+        stage({.what = shadow::operation::kind::compact, .at = base.at.index});
         inner_.compact_to(std::move(base));
     }
     void reset_to(log_base base) {
         stage({.what = shadow::operation::kind::reset,
-               .ballot = {},
-               .cluster = {},
                .at = base.at.index,
                .entries = oracle_->committed_up_to(base.at.index)});
         inner_.reset_to(std::move(base));
     }
     void bind_cluster(cluster_id c) {
-        stage({.what = shadow::operation::kind::bind,
-               .ballot = {},
-               .cluster = c,
-               .at = {},
-               .entries = {}});
+        stage({.what = shadow::operation::kind::bind, .cluster = c});
         inner_.bind_cluster(c);
     }
 
@@ -239,7 +213,6 @@ private:
     witness* oracle_;
     process* owner_;
     bool submits_;
-    bool is_submitted_ = false;
 };
 
 }  // namespace quorate::inline v1::sim

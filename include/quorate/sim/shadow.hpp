@@ -74,10 +74,10 @@ public:
     struct operation {
         enum class kind : std::uint8_t { ballot, joined, bind, truncate, append, compact, reset };
         kind what = kind::ballot;
-        quorate::ballot ballot;
-        cluster_id cluster;
-        log_index at;                ///< truncate: keep up to here; joined: where; the new base
-        std::vector<stamp> entries;  ///< append; of a reset, all up to the new base
+        quorate::ballot ballot{};
+        cluster_id cluster{};
+        log_index at{};                ///< truncate: keep up to here; joined: where; the new base
+        std::vector<stamp> entries{};  ///< append; of a reset, all up to the new base
     };
 
     shadow_state const& staged() const { return staged_; }
@@ -166,11 +166,7 @@ public:
         if (!has_promises()) return "lost its ballot or its cluster: " + unexplained(found);
         state.ballot = found.ballot;
         state.joined = found.joined;
-        apply(state, {.what = operation::kind::reset,
-                      .ballot = {},
-                      .cluster = {},
-                      .at = {},
-                      .entries = std::move(log)});
+        apply(state, {.what = operation::kind::reset, .entries = std::move(log)});
         state.base = found.base.index.value;
         durable_ = std::move(state);
         pending_.clear();
