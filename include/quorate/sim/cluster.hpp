@@ -455,13 +455,8 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     if (node_first) h.node.reset();
     world_.kill(*h.process);
     h.node.reset();
-    h.disk.process_ended();
+    h.forget_process();
     changes_.on_end_of_run(n);
-    h.disk.faults.crash_after = disk_faults::never;
-    h.process = nullptr;
-    h.started = h.was_asked_to_stop = false;
-    h.stopped.clear();
-    h.reason = {};
 }
 
 template <class Subject>

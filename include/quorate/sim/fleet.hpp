@@ -139,12 +139,7 @@ public:
         for (auto& g : groups_) g.on_process_ended(n);
         h.node.reset();
         world_.kill(*h.process);
-        h.disk.process_ended();
-        h.disk.faults.crash_after = disk_faults::never;
-        h.process = nullptr;
-        h.started = h.was_asked_to_stop = false;
-        h.stopped.clear();
-        h.reason = {};
+        h.forget_process();
     }
     /// Ends all faults of links, disks and speeds.
     void calm() {

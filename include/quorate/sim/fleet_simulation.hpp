@@ -170,13 +170,9 @@ private:
             return true;
         };
         auto const& c = plan_.cluster;
-        if (s.what <= fault::slow_name)
+        if (is_network_fault(s.what))
             return hit_network(s, w, fleet_.net(), fleet_.size(), is_over_);
         switch (s.what) {
-            case fault::reject_link:
-                if (s.a != s.b) fleet_.net().reject(s.a, s.b, w.now() + s.lasts);
-                return s.a != s.b;
-            case fault::expire: fleet_.net().expire(s.a, w.now() + s.lasts); return true;
             case fault::black_out:
                 for (std::size_t n = 1; n <= fleet_.size(); ++n) fleet_.crash_now(n, crash::power);
                 return true;

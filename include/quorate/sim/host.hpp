@@ -65,6 +65,15 @@ struct host {
     std::optional<crash> crashes_in_write;
     bool was_asked_to_stop = false;
     bool alive() const { return process && !process->dead; }
+    /// Forgets the process, which the world has killed. The disk keeps its bytes.
+    void forget_process() {
+        disk.process_ended();
+        disk.faults.crash_after = disk_faults::never;
+        process = nullptr;
+        started = was_asked_to_stop = false;
+        stopped.clear();
+        reason = {};
+    }
     /// Whether the node may stop by itself for this reason, after what its disk told this process,
     /// or holds.
     bool may_stop() const { return reason ? may_stop_with(reason) : was_asked_to_stop; }

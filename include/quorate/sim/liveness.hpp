@@ -132,12 +132,10 @@ private:
     }
     /// The nodes that node n reaches both ways, itself included.
     slot_set reach(std::size_t n) const {
-        slot_set all;
-        for (std::size_t to = 1; to <= c_.size(); ++to) {
+        return those([&](std::size_t to) {
             bool const there = to == n || (!c_.net().is_cut(n, to) && !c_.net().is_cut(to, n));
-            if (there && c_.alive(to) && c_.stopped(to).empty()) all.insert(to - 1);
-        }
-        return all;
+            return there && c_.alive(to) && c_.stopped(to).empty();
+        });
     }
     bool over(instant end) const { return c_.failed() || end <= c_.world().now(); }
     void missed(std::string const& what) {
@@ -156,8 +154,8 @@ private:
         c_.oracle().fail(std::move(text));
     }
 
-    /// Lets time pass. In half of the runs a client reads all the time, and all else must go on
-    /// nevertheless.
+    /// Lets time pass, and restarts nodes that stopped. In half of the runs a client reads all the
+    /// time, and all else must go on nevertheless.
     void pass(bool reads) {
         for (int i = 0; i < 10; ++i) {
             auto const leader = c_.leader();
@@ -165,6 +163,7 @@ private:
                 c_.node(leader).async_read([](auto const&) {}, [](error_code) {});
             c_.run_for(timeout_ / 30);
         }
+        mend();
     }
 
     void converge(duration limit) {
@@ -172,19 +171,13 @@ private:
         c_.run_until(c_.paused_until());  // a node that stood still may act on old knowledge
         auto const soon = [&] { return c_.world().now() + limit + lacks() * timeout_; };
         auto end = soon();
-        while (!over(end) && !acknowledged()) {
-            pass(reads);
-            mend();
-        }
+        while (!over(end) && !acknowledged()) pass(reads);
         if (c_.failed()) return;
         if (end <= c_.world().now()) return missed("no write succeeds");
         // By then a write that waits for an answer ends as unknown.
         c_.run_for(std::chrono::seconds{2});
         end = soon();
-        while (!over(end) && !equal()) {
-            pass(reads);
-            mend();
-        }
+        while (!over(end) && !equal()) pass(reads);
         if (c_.failed()) return;
         if (end <= c_.world().now()) return missed(unequal_);
         check_stable();

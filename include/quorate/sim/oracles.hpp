@@ -157,9 +157,6 @@ public:
         fleet_ = &fleet;
         group_ = group;
     }
-    void fail_if(std::string text) {
-        if (!text.empty()) fail(std::move(text));
-    }
     void fail_at(std::size_t node, std::string const& text) {
         fail("node " + std::to_string(node) + ": " + text);
     }
@@ -239,7 +236,9 @@ public:
     }
     /// O5 on all disks, see judge_disks().
     void check_durable() {
-        fail_if(judge_disks(shadows_, known_, committed_.entries, committed_configuration_.second));
+        auto const why =
+            judge_disks(shadows_, known_, committed_.entries, committed_configuration_.second);
+        if (!why.empty()) fail(why);
     }
 
     /// The configurations in the logs: stamps name them by their numbers.

@@ -259,10 +259,6 @@ bool basic_simulation<Subject>::reject(strike const& s) {
         for (std::size_t other = 1; !over_ && other <= cluster_.size(); ++other)
             if (other != n) cluster_.net().reject(n, other, cluster_.world().now() + lasts);
     };
-    if (s.what == fault::reject_link) {
-        if (s.a != s.b) cluster_.net().reject(s.a, s.b, cluster_.world().now() + s.lasts);
-        return s.a != s.b;
-    }
     if (s.what == fault::reject_node) reject_leader(s.lasts);
     else
         for (duration at{}; at < s.lasts; at += ms(250))
@@ -273,17 +269,13 @@ bool basic_simulation<Subject>::reject(strike const& s) {
 template <class Subject>
 bool basic_simulation<Subject>::hit(strike const& s) {
     auto& c = cluster_;
-    if (fault::reject_link <= s.what) return reject(s);
+    if (is_network_fault(s.what)) return hit_network(s, c.world(), c.net(), c.size(), over_);
+    if (fault::reject_node <= s.what) return reject(s);
     if (s.what == fault::intrude) return intrude(s);
-    if (s.what == fault::expire) {
-        c.net().expire(s.a, c.world().now() + s.lasts);
-        return true;
-    }
     if (fault::stop_in_write <= s.what) {
         arm_direct_write(s);
         return false;
     }
-    if (s.what <= fault::slow_name) return hit_network(s, c.world(), c.net(), c.size(), over_);
     if (fault::slow_disk <= s.what) return hit_disk(s);
     bool const alive = c.alive(s.a);
     switch (s.what) {

@@ -11,8 +11,12 @@
 
 namespace quorate::inline v1::sim {
 
-/// Carries out a fault of the network, from `disconnect` to `slow_name`, and returns whether it hit
-/// anything. A cut heals by itself, unless `is_over` is true by then. `s` must live that long.
+constexpr bool is_network_fault(fault f) {
+    return f <= fault::slow_name || f == fault::expire || f == fault::reject_link;
+}
+
+/// Carries out a fault for which `is_network_fault` is true, and returns whether it hit anything.
+/// A cut heals by itself, unless `is_over` is true by then. `s` must live that long.
 inline bool hit_network(strike const& s, world& w, network& net, std::size_t nodes,
                         bool const& is_over) {
     auto const cut = [&](bool (*cuts)(std::size_t from, std::size_t to, strike const&)) {
@@ -37,6 +41,10 @@ inline bool hit_network(strike const& s, world& w, network& net, std::size_t nod
             if (s.a == s.b) return false;
             net.look_up(s.a, s.b, w.now() + s.lasts);
             return true;
+        case fault::reject_link:
+            if (s.a != s.b) net.reject(s.a, s.b, w.now() + s.lasts);
+            return s.a != s.b;
+        case fault::expire: net.expire(s.a, w.now() + s.lasts); return true;
         case fault::isolate:
             return cut([](auto a, auto b, strike const& t) { return a == t.a || b == t.a; });
         case fault::mute: return cut([](auto a, auto, strike const& t) { return a == t.a; });

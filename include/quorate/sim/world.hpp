@@ -207,10 +207,9 @@ private:
     }
     template <class Pred>
     void drop_if(Pred pred) {
-        std::vector<event> dropped;
         auto const rest =
             std::partition(heap_.begin(), heap_.end(), [&](event const& e) { return !pred(e); });
-        dropped.assign(rest, heap_.end());
+        std::vector<event> dropped(rest, heap_.end());
         heap_.erase(rest, heap_.end());
         std::ranges::make_heap(heap_, later{});
         // The order of destruction is part of the run. std::partition leaves it to the library, so
