@@ -3,7 +3,6 @@
 #ifndef QUORATE_TESTING_CLOCK_SUITE_HPP
 #define QUORATE_TESTING_CLOCK_SUITE_HPP
 
-#include <algorithm>
 #include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
@@ -12,6 +11,7 @@
 #include <cstddef>
 #include <optional>
 #include <quorate/clock.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/time.hpp>
 #include <string>
 #include <thread>
@@ -139,20 +139,20 @@ private:
 };
 
 template <class Clock, class Advance>
-class clock_scenarios {
+class clock_scenarios : public finding_list {
     using probe = clock_probe<Clock, Advance>;
     using timer = typename probe::timer;
     static constexpr duration step = std::chrono::milliseconds{5};
 
 public:
-    clock_scenarios(Clock clock, Advance advance, std::vector<std::string>& findings)
-        : clock_{std::move(clock)}, advance_{std::move(advance)}, findings_{findings} {}
+    clock_scenarios(Clock clock, Advance advance)
+        : clock_{std::move(clock)}, advance_{std::move(advance)} {}
 
     void all() {
         {
             probe p{clock_, advance_};
             time(p);
-            if (!findings_.empty()) return;  // the others would wait for times that never come
+            if (!findings.empty()) return;  // the others would wait for times that never come
             for (auto scenario :
                  {&clock_scenarios::firing, &clock_scenarios::order, &clock_scenarios::endings,
                   &clock_scenarios::queued, &clock_scenarios::periodic}) {
@@ -346,23 +346,17 @@ private:
         expect(!w.off_executor, "async_wait: the handler must be called on the executor");
         expect(w.handlers == 0, "a finished wait: its handler must be destroyed exactly once");
     }
-    void expect(bool good, char const* what) {
-        if (good || std::ranges::find(findings_, what) != findings_.end()) return;
-        findings_.emplace_back(what);
-    }
 
     Clock clock_;
     Advance advance_;
-    std::vector<std::string>& findings_;
 };
 
 template <class Clock, class Advance = time_passes>
 std::vector<std::string> clock_suite(Clock clock, Advance advance = {}) {
     static_assert(check_clock<Clock, boost::asio::io_context::executor_type>());
-    std::vector<std::string> findings;
-    clock_scenarios<Clock, Advance> run{std::move(clock), std::move(advance), findings};
+    clock_scenarios<Clock, Advance> run{std::move(clock), std::move(advance)};
     run.all();
-    return findings;
+    return run.findings;
 }
 
 }  // namespace quorate::inline v1::testing

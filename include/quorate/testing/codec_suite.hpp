@@ -3,7 +3,6 @@
 #ifndef QUORATE_TESTING_CODEC_SUITE_HPP
 #define QUORATE_TESTING_CODEC_SUITE_HPP
 
-#include <algorithm>
 #include <array>
 #include <concepts>
 #include <cstddef>
@@ -12,6 +11,7 @@
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/splitmix64.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -45,10 +45,10 @@ struct no_meter {
 };
 
 template <class T, class Meter>
-class codec_probe {
+class codec_probe : public finding_list {
 public:
-    codec_probe(codec_scope const& scope, Meter meter, std::vector<std::string>& findings)
-        : scope_{scope}, meter_{std::move(meter)}, random_{scope.seed}, findings_{findings} {}
+    codec_probe(codec_scope const& scope, Meter meter)
+        : scope_{scope}, meter_{std::move(meter)}, random_{scope.seed} {}
 
     void value(T const& v) {
         auto const whole = encode_value(v);
@@ -133,16 +133,11 @@ private:
         expect(false, "decode: must reject invalid bytes without throwing");
         return {};
     }
-    void expect(bool good, char const* what) {
-        if (good || std::ranges::find(findings_, what) != findings_.end()) return;
-        findings_.emplace_back(what);
-    }
     std::uint64_t draw() { return codecs::splitmix64(random_); }
 
     codec_scope scope_;
     Meter meter_;
     std::uint64_t random_;
-    std::vector<std::string>& findings_;
 };
 
 /// Checks the encoding of these values. `meter()` gives how many bytes the program has allocated so
@@ -152,11 +147,10 @@ std::vector<std::string> codec_suite(std::vector<T> const& values, codec_scope c
                                      Meter meter = {}) {
     static_assert(check_codec<T>());
     if (values.empty()) return {"values: pass at least one sample value"};
-    std::vector<std::string> findings;
-    codec_probe<T, Meter> probe{scope, std::move(meter), findings};
+    codec_probe<T, Meter> probe{scope, std::move(meter)};
     for (auto const& v : values) probe.value(v);
     probe.garbage();
-    return findings;
+    return probe.findings;
 }
 
 }  // namespace quorate::inline v1::testing

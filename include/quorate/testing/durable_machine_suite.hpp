@@ -11,6 +11,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>
@@ -29,15 +30,13 @@
 namespace quorate::inline v1::testing {
 
 template <class Place>
-class durable_machine_probe {
+class durable_machine_probe : public finding_list {
 public:
     using machine = decltype(std::declval<Place&>().open());
     using command = typename machine::command;
     using bytes = std::vector<std::byte>;
 
-    durable_machine_probe(Place& place, std::vector<command> const& commands,
-                          std::vector<std::string>& findings)
-        : place_{place}, findings_{findings} {
+    durable_machine_probe(Place& place, std::vector<command> const& commands) : place_{place} {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
     }
 
@@ -106,12 +105,8 @@ private:
         m.save(out);
         return {out.view().begin(), out.view().end()};
     }
-    void expect(bool good, char const* what) {
-        if (!good && (findings_.empty() || findings_.back() != what)) findings_.emplace_back(what);
-    }
 
     Place& place_;
-    std::vector<std::string>& findings_;
     std::vector<bytes> commands_;
     std::uint64_t index_ = 0;
     machine_position committed_;
@@ -121,13 +116,13 @@ private:
 template <class Place, class Command>
 std::vector<std::string> durable_machine_suite(Place&& place,
                                                std::vector<Command> const& commands) {
-    std::vector<std::string> findings;
+    durable_machine_probe<std::remove_reference_t<Place>> probe{place, commands};
     try {
-        durable_machine_probe<std::remove_reference_t<Place>>{place, commands, findings}.run();
+        probe.run();
     } catch (std::exception const& e) {
-        findings.push_back(std::string{"threw: "} + e.what());
+        probe.findings.push_back(std::string{"threw: "} + e.what());
     }
-    return findings;
+    return probe.findings;
 }
 
 }  // namespace quorate::inline v1::testing

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/log_store.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/log_facts.hpp>
 #include <string>
 #include <utility>
@@ -27,14 +28,10 @@ namespace quorate::inline v1::testing {
 template <log_store Store>
 class log_store_probe {
 public:
-    log_store_probe(Store& store, std::string name, std::vector<std::string>& findings)
+    log_store_probe(Store& store, std::string name, finding_list& findings)
         : store_{store}, name_{std::move(name)}, findings_{findings} {}
 
-    void expect(bool good, char const* what) {
-        auto const finding = name_ + ": " + what;
-        if (good || std::ranges::find(findings_, finding) != findings_.end()) return;
-        findings_.push_back(finding);
-    }
+    void expect(bool good, char const* what) { findings_.expect(good, name_ + ": " + what); }
     recovered_log open(open_mode mode = open_mode::create_if_missing) {
         auto [r, f] = store_.open({mode, {3}, {7, 8}});
         expect(!f, "open: must succeed");
@@ -100,7 +97,7 @@ private:
 
     Store& store_;
     std::string name_;
-    std::vector<std::string>& findings_;
+    finding_list& findings_;
 };
 
 /// One scenario each; `P` is a log_store_probe.
@@ -375,10 +372,10 @@ std::vector<std::string> log_store_suite(Make make) {
     using store = decltype(make());
     static_assert(check_log_store<store>());
     using probe = log_store_probe<store>;
-    std::vector<std::string> findings;
+    finding_list found;
     auto const on_fresh = [&](char const* name, void (*scenario)(probe)) {
         auto s = make();
-        scenario(probe{s, name, findings});
+        scenario(probe{s, name, found});
         s.close();
     };
     on_fresh("identity", log_store_cases::identity<probe>);
@@ -390,7 +387,7 @@ std::vector<std::string> log_store_suite(Make make) {
     on_fresh("compactions", log_store_cases::compactions<probe>);
     on_fresh("resets", log_store_cases::resets<probe>);
     on_fresh("gathering", log_store_cases::gathering<probe>);
-    return findings;
+    return found.findings;
 }
 
 }  // namespace quorate::inline v1::testing

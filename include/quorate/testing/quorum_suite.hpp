@@ -15,6 +15,7 @@
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <ranges>
 #include <string>
 #include <vector>
@@ -30,10 +31,10 @@ namespace quorate::inline v1::testing {
 
 /// Asks one system, and notes what it does wrong.
 template <quorum_system Q>
-class quorum_probe {
+class quorum_probe : public finding_list {
 public:
-    quorum_probe(Q const& q, std::uint64_t seed, std::vector<std::string>& findings)
-        : q_{q}, count_{std::ranges::size(q.members())}, random_{seed}, findings_{findings} {}
+    quorum_probe(Q const& q, std::uint64_t seed)
+        : q_{q}, count_{std::ranges::size(q.members())}, random_{seed} {}
 
     void members() {
         expect(0 < count_ && count_ <= quorum_members_max, "members: must return 1 to 32 members");
@@ -109,10 +110,6 @@ public:
     }
 
 private:
-    void expect(bool good, char const* what) {
-        if (good || std::ranges::find(findings_, what) != findings_.end()) return;
-        findings_.emplace_back(what);
-    }
     /// Checks that no bytes make a value that breaks its own contract: what is decoded encodes to
     /// the same bytes again.
     void garbage(std::vector<std::byte> bytes) {
@@ -139,17 +136,16 @@ private:
     Q const& q_;
     std::size_t count_;
     std::uint64_t random_;
-    std::vector<std::string>& findings_;
 };
 
 /// Everything that `q` does wrong as a system for such terms.
 template <term_policy Terms, quorum_system Q>
 std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
     static_assert(check_quorum_system<Q>());
-    std::vector<std::string> findings;
-    quorum_probe<Q> probe{q, seed, findings};
+    quorum_probe<Q> probe{q, seed};
     probe.members();
-    if (!findings.empty()) return findings;  // the rest would ask about slots that do not exist
+    if (!probe.findings.empty())
+        return probe.findings;  // the rest would ask about slots that do not exist
     probe.value();
     for (auto which : {question::commits, question::elects}) {
         probe.chains(which);
@@ -159,8 +155,8 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
     probe.name();
     auto const laws = broken_laws<Terms>(q);
     for (broken_law const& b : laws.broken())
-        findings.push_back("law: " + to_text(b, laws.nodes()));
-    return findings;
+        probe.findings.push_back("law: " + to_text(b, laws.nodes()));
+    return probe.findings;
 }
 
 }  // namespace quorate::inline v1::testing

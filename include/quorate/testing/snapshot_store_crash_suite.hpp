@@ -145,10 +145,8 @@ private:
         auto const [found, f] = store.open();
         if (f) complain("open: fails", f.text);
         std::size_t known = 0;
-        for (auto const& s : h.certain) {
-            bool const there = std::ranges::find(found.whole, s.id()) != found.whole.end();
-            if (!there) complain(if_lost);
-        }
+        for (auto const& s : h.certain)
+            if (std::ranges::count(found.whole, s.id()) == 0) complain(if_lost);
         for (auto const& id : found.whole)
             for (auto const* list : {&h.certain, &h.possible}) {
                 auto const s = std::ranges::find(*list, id, &snapshot_sample::id);
@@ -215,7 +213,7 @@ public:
         auto make = [&]() -> decltype(auto) { return make_(crash_files{d}); };
         auto cut = [&] { d.lose_power([](std::size_t) { return false; }); };
         snapshot_judge<decltype(make), decltype(cut)>{make, cut, where, findings}.judge(h);
-        if (bytes_left_ < bytes_on(d))
+        if (bytes_left_ < d.bytes())
             findings.add("remove: bytes are left when all snapshots are removed", where);
     }
     void open(crash_disk& d) {
@@ -228,7 +226,7 @@ public:
             findings.add("script: did not run to its end", no_crash + (": " + h.stopped));
         auto after = d.clone();
         judge(after, h, no_crash);
-        bytes_left_ = bytes_on(after);
+        bytes_left_ = after.bytes();
     }
     /// One bit of each byte of each file is wrong in turn, and each file is cut at each length. The
     /// store may refuse the snapshot, but must not give other bytes than were written.
@@ -256,7 +254,6 @@ public:
     crash_findings findings;
 
 private:
-    static std::uint64_t bytes_on(memory_disk const& d) { return d.bytes(); }
     void judge_damage(crash_disk& d, snapshot_sample const& s, std::string const& where) {
         auto&& store = make_(crash_files{d});
         if (store.open().second) return;

@@ -9,6 +9,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/snapshot_sample.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -32,14 +33,10 @@ public:
     using draft = typename Store::draft;
     using source = typename Store::source;
 
-    snapshot_store_probe(Store& under_test, std::string name, std::vector<std::string>& findings)
+    snapshot_store_probe(Store& under_test, std::string name, finding_list& findings)
         : store{under_test}, name_{std::move(name)}, findings_{findings} {}
 
-    void expect(bool good, char const* what) {
-        auto const finding = name_ + ": " + what;
-        if (good || std::ranges::find(findings_, finding) != findings_.end()) return;
-        findings_.push_back(finding);
-    }
+    void expect(bool good, char const* what) { findings_.expect(good, name_ + ": " + what); }
     found_snapshots open() {
         auto [found, f] = store.open();
         expect(!f, "open: must succeed");
@@ -68,7 +65,7 @@ public:
 
 private:
     std::string name_;
-    std::vector<std::string>& findings_;
+    finding_list& findings_;
 };
 
 /// One scenario each; `P` is a snapshot_store_probe.
@@ -202,17 +199,17 @@ std::vector<std::string> snapshot_store_suite(Make make) {
     using store = decltype(make());
     static_assert(check_snapshot_store<store>());
     using probe = snapshot_store_probe<store>;
-    std::vector<std::string> findings;
+    finding_list found;
     auto const on_fresh = [&](char const* name, void (*scenario)(probe)) {
         auto s = make();
-        scenario(probe{s, name, findings});
+        scenario(probe{s, name, found});
     };
     on_fresh("contents", snapshot_store_cases::contents<probe>);
     on_fresh("drafts", snapshot_store_cases::drafts<probe>);
     on_fresh("pins", snapshot_store_cases::pins<probe>);
     on_fresh("transfers", snapshot_store_cases::transfers<probe>);
     on_fresh("bad transfers", snapshot_store_cases::bad_transfers<probe>);
-    return findings;
+    return found.findings;
 }
 
 }  // namespace quorate::inline v1::testing

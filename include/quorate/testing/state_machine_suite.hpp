@@ -12,6 +12,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <span>
 #include <string>
 #include <type_traits>
@@ -41,15 +42,15 @@ struct state_machine_scope {
 };
 
 template <class Make>
-class state_machine_probe {
+class state_machine_probe : public finding_list {
 public:
     using machine = decltype(std::declval<Make&>()());
     using command = typename machine::command;
     using bytes = std::vector<std::byte>;
 
     state_machine_probe(Make& make, std::vector<command> const& commands,
-                        state_machine_scope const& scope, std::vector<std::string>& findings)
-        : make_{make}, scope_{scope}, random_{scope.seed}, findings_{findings} {
+                        state_machine_scope const& scope)
+        : make_{make}, scope_{scope}, random_{scope.seed} {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
     }
 
@@ -268,16 +269,11 @@ private:
         expect(false, "load: damaged bytes must make the reader fail, not throw an exception");
         return false;
     }
-    void expect(bool good, char const* what) {
-        if (good || std::ranges::find(findings_, what) != findings_.end()) return;
-        findings_.emplace_back(what);
-    }
     std::uint64_t draw() { return codecs::splitmix64(random_); }
 
     Make& make_;
     state_machine_scope scope_;
     std::uint64_t random_;
-    std::vector<std::string>& findings_;
     std::vector<bytes> commands_;
     std::vector<bytes> results_;  // of each command
     std::vector<bytes> saved_;    // before the first command and behind each
@@ -290,8 +286,7 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     static_assert(check_state_machine<machine>());
     static_assert(check_codec<Command>());
     if (commands.empty()) return {"commands: pass at least one sample command"};
-    std::vector<std::string> findings;
-    state_machine_probe<Make> probe{make, commands, scope, findings};
+    state_machine_probe<Make> probe{make, commands, scope};
     probe.straight();
     probe.beside();
     probe.snapshots();
@@ -299,7 +294,7 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     probe.frozen();
     probe.together();
     probe.garbage();
-    return findings;
+    return probe.findings;
 }
 
 }  // namespace quorate::inline v1::testing

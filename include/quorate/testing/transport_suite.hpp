@@ -9,7 +9,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <cstring>
+#include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/log_facts.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <string>
@@ -161,11 +162,10 @@ private:
 
 /// One scenario after the other, each with fresh endpoints.
 template <class Transport, class MakeOptions>
-class transport_scenarios {
+class transport_scenarios : public finding_list {
 public:
-    transport_scenarios(MakeOptions make_options, std::chrono::milliseconds wait_max,
-                        std::vector<std::string>& findings)
-        : make_options_{std::move(make_options)}, wait_max_{wait_max}, findings_{findings} {}
+    transport_scenarios(MakeOptions make_options, std::chrono::milliseconds wait_max)
+        : make_options_{std::move(make_options)}, wait_max_{wait_max} {}
 
     void exchange() {
         boost::asio::io_context ctx;
@@ -282,7 +282,7 @@ public:
         probe b{ctx, make_options_(), probe::identity(2), wait_max_};
         expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
-        entry_runs const runs{{{5}, 1, sealed(5, 100)}, {{6}, 1, sealed(6, 70000)}};
+        entry_runs const runs{make_run(4, 5, 1, 100), make_run(4, 6, 1, 70000)};
         if (!a.deliver(b, messages::forward{1}, {}, pattern(3000)) ||
             !a.deliver(b, messages::chunk_reply{}, {}, pattern(9000)) ||
             !a.deliver(b, messages::append{{1}, 1, {{4}, {4}}, 2, {}}, runs))
@@ -290,13 +290,8 @@ public:
         expect(same(b.record.parcels[0].body, pattern(3000)) &&
                    same(b.record.parcels[1].body, pattern(9000)),
                "on_parcel: must deliver the body unchanged");
-        std::vector<std::byte> got;
-        for (auto const& run : b.record.parcels[2].entries)
-            got.insert(got.end(), run.bytes.view().begin(), run.bytes.view().end());
-        std::vector<std::byte> sent;
-        for (auto const& run : runs)
-            sent.insert(sent.end(), run.bytes.view().begin(), run.bytes.view().end());
-        expect(got == sent, "on_parcel: must deliver the entries unchanged");
+        expect(joined(b.record.parcels[2].entries) == joined(runs),
+               "on_parcel: must deliver the entries unchanged");
     }
 
     void bound() {
@@ -342,10 +337,6 @@ public:
 private:
     using probe = transport_probe<Transport>;
 
-    void expect(bool good, char const* what) {
-        if (good || std::ranges::find(findings_, what) != findings_.end()) return;
-        findings_.emplace_back(what);
-    }
     static bool has_peer(probe const& p, std::uint64_t id) {
         return std::ranges::any_of(
             p.record.peers, [&](auto const& peer) { return peer.who == probe::identity(id).self; });
@@ -356,12 +347,11 @@ private:
         for (std::size_t i = 0; i < size; ++i) data[i] = static_cast<std::byte>(i * 7);
         return bytes;
     }
-    static shared_bytes sealed(std::uint64_t index, std::size_t payload) {
-        auto bytes = shared_bytes::allocate(entry_header_size + payload);
-        auto* const data = bytes.mutable_data();
-        std::memset(data + entry_header_size, static_cast<int>(index), payload);
-        codecs::seal_entry(data, {{4}, {index}}, entry_kind::command, payload);
-        return bytes;
+    static std::vector<std::byte> joined(entry_runs const& runs) {
+        std::vector<std::byte> all;
+        for (auto const& run : runs)
+            all.insert(all.end(), run.bytes.view().begin(), run.bytes.view().end());
+        return all;
     }
     static bool same(shared_bytes const& a, shared_bytes const& b) {
         return std::ranges::equal(a.view(), b.view());
@@ -369,7 +359,6 @@ private:
 
     MakeOptions make_options_;
     std::chrono::milliseconds wait_max_;
-    std::vector<std::string>& findings_;
 };
 
 template <class Transport, class MakeOptions>
@@ -377,8 +366,7 @@ std::vector<std::string> transport_suite(MakeOptions make_options,
                                          std::chrono::milliseconds wait_max = std::chrono::seconds{
                                              10}) {
     static_assert(check_transport<Transport, boost::asio::io_context::executor_type>());
-    std::vector<std::string> findings;
-    transport_scenarios<Transport, MakeOptions> run{std::move(make_options), wait_max, findings};
+    transport_scenarios<Transport, MakeOptions> run{std::move(make_options), wait_max};
     run.exchange();
     run.loss();
     run.introduction();
@@ -400,7 +388,7 @@ std::vector<std::string> transport_suite(MakeOptions make_options,
     run.refusal(errc::wrong_quorum, other, {"another"});
     other.quorum_kinds = {"another"};
     run.refusal(errc::wrong_quorum, other);
-    return findings;
+    return run.findings;
 }
 
 }  // namespace quorate::inline v1::testing
