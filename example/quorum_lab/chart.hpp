@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <optional>
 #include <ostream>
+#include <quorate/observers/text.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -25,20 +26,9 @@ struct point {
 /// How many bytes the character at the start of the text has; 0 if XML does not allow it, or if the
 /// bytes are no UTF-8.
 inline std::size_t xml_character_size(std::string_view text) {
-    auto const byte = [&](std::size_t at) -> unsigned {
-        return static_cast<unsigned char>(text[at]);
-    };
-    if (byte(0) < 0x80) return byte(0) >= 0x20 ? 1 : 0;
-    std::size_t const size = byte(0) >= 0xF0 ? 4 : byte(0) >= 0xE0 ? 3 : 2;
-    if (byte(0) < 0xC2 || byte(0) > 0xF4 || text.size() < size) return 0;
-    auto code = byte(0) & (0x7FU >> size);
-    for (std::size_t at = 1; at < size; ++at) {
-        if ((byte(at) & 0xC0U) != 0x80) return 0;
-        code = code << 6U | (byte(at) & 0x3FU);
-    }
-    if (size == 4) return 0x10000 <= code && code <= 0x10FFFF ? 4 : 0;
-    bool const is_barred = (0xD800 <= code && code <= 0xDFFF) || code >= 0xFFFE;
-    return (size == 3 && code < 0x800) || is_barred ? 0 : size;
+    bool const is_barred = static_cast<unsigned char>(text[0]) < 0x20 ||
+                           text.starts_with("\xEF\xBF\xBE") || text.starts_with("\xEF\xBF\xBF");
+    return is_barred ? 0 : quorate::observers::utf8_size(text);
 }
 
 /// Any bytes as the text of an XML element. What XML cannot hold becomes a question mark.

@@ -199,37 +199,33 @@ int change(command const& c, lab::options const& o) {
     return 0;
 }
 
-int run(command& c, lab::options const& o) {
-    auto const& verb = c.verb;
-    auto const count = c.designs.size();
-    auto const miscounted = [&] {
-        if (verb == "search")
-            return wrong(
-                "search takes no system: name the nodes with --nodes or --zone, or use advise");
-        bool const takes_one =
-            verb == "show" || verb == "strategy" || verb == "leaders" || verb == "advise";
-        auto const* const wanted = takes_one          ? "one system"
-                                   : verb == "change" ? "two systems"
-                                                      : "at least one system";
-        return wrong(verb + " takes " + wanted + ", but got " +
-                     (count == 0 ? "none" : std::to_string(count)) +
-                     ": write a system in quotes, such as \"majority of (a,b,c)\"");
+/// What is wrong with the number of systems that the command was given; empty if nothing is.
+std::string check_count(std::string const& verb, std::size_t count) {
+    auto const unless = [&](bool fits, char const* wanted) -> std::string {
+        if (fits) return "";
+        return verb + " takes " + wanted + ", but got " +
+               (count == 0 ? "none" : std::to_string(count)) +
+               ": write a system in quotes, such as \"majority of (a,b,c)\"";
     };
-    if (verb == "show")
-        return count != 1                                            ? miscounted()
-               : lab::show(std::cout, c.designs[0], c.names, o.down) ? 0
-                                                                     : 1;
-    if (verb == "compare")
-        return count == 0 ? miscounted() : lab::compare(std::cout, c.designs, o.down) ? 0 : 1;
-    if (verb == "change") return count == 2 ? change(c, o) : miscounted();
-    if (verb == "table") return tabulate(c, o);
-    if (verb == "picture") return count > 0 ? draw(c) : miscounted();
-    if (verb == "plot load" || verb == "plot latency")
-        return count > 0 ? choose(c, o) : miscounted();
-    if (verb == "search") return count == 0 ? choose(c, o) : miscounted();
-    if (verb == "strategy" || verb == "leaders" || verb == "advise")
-        return count == 1 ? choose(c, o) : miscounted();
-    return wrong("unknown command " + verb);
+    if (verb == "show" || verb == "strategy" || verb == "leaders" || verb == "advise")
+        return unless(count == 1, "one system");
+    if (verb == "change") return unless(count == 2, "two systems");
+    if (verb == "compare" || verb == "table" || verb == "picture" || verb == "plot load" ||
+        verb == "plot latency")
+        return unless(count != 0, "at least one system");
+    if (verb != "search") return "unknown command " + verb;
+    return count == 0
+               ? ""
+               : "search takes no system: name the nodes with --nodes or --zone, or use advise";
+}
+
+int run(command& c, lab::options const& o) {
+    if (auto const bad = check_count(c.verb, c.designs.size()); !bad.empty()) return wrong(bad);
+    if (c.verb == "show") return lab::show(std::cout, c.designs[0], c.names, o.down) ? 0 : 1;
+    if (c.verb == "compare") return lab::compare(std::cout, c.designs, o.down) ? 0 : 1;
+    if (c.verb == "change") return change(c, o);
+    if (c.verb == "table") return tabulate(c, o);
+    return c.verb == "picture" ? draw(c) : choose(c, o);
 }
 
 }  // namespace

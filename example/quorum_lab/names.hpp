@@ -42,11 +42,9 @@ public:
         return "{" + out + "}";
     }
     std::string text(quorate::node_list const& nodes, quorate::slot_set set) const {
-        std::string out;
-        for (std::size_t place = 0; place < nodes.size(); ++place)
-            if (set.contains(place))
-                out += (out.empty() ? "" : ", ") + text(nodes.nodes()[place].id);
-        return "{" + out + "}";
+        std::vector<quorate::node_id> ids;
+        for (auto const& node : nodes.nodes()) ids.push_back(node.id);
+        return text(ids, set);
     }
 
 private:
