@@ -157,5 +157,8 @@ int main(int argc, char** argv) {
     if (o.fleet && o.sessions) return fail("give --fleet or --sessions, not both");
     if (!o.run_name) return run_all(o);
     o.only = sim::parse_replay(*o.run_name, 0, o.planner());
-    return o.only ? replay_one(o) : fail("--run: give a seed such as 17, or 17:3,8:no_loss");
+    return o.only
+               ? replay_one(o)
+               : fail(
+                     "--run: give a seed, such as 17, or the exact name that a failed run printed");
 }

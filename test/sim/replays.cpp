@@ -115,7 +115,8 @@ BOOST_AUTO_TEST_CASE(what_a_machine_throws_is_a_finding) {
     c.one(sim::replay{7},
           [](sim::replay const&) -> sim::report { throw std::runtime_error{"no such article"}; });
     BOOST_REQUIRE(c.failed.has_value());
-    BOOST_TEST(c.failed->violation == "exception: no such article");
+    BOOST_TEST(
+        c.failed->violation.starts_with("exception: no such article\nThe simulator's check"));
     BOOST_TEST(c.failed->repeats);
     BOOST_TEST(!c.passed());
 }

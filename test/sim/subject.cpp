@@ -67,7 +67,9 @@ BOOST_AUTO_TEST_CASE(a_machine_and_a_quorum_system_of_ones_own_live_in_it) {
 
 BOOST_AUTO_TEST_CASE(a_machine_that_gives_another_result_on_another_node_is_caught) {
     auto const found = violation_of(flawed_counter::flaw::counts_with_all_others);
-    BOOST_TEST(found.find("a result that differs from the model's") != std::string::npos, found);
+    BOOST_TEST(
+        found.find("a result that differs from that of a separate copy") != std::string::npos,
+        found);
 }
 
 BOOST_AUTO_TEST_CASE(a_machine_that_becomes_another_on_another_node_is_caught) {

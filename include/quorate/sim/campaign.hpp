@@ -12,6 +12,7 @@
 #include <quorate/sim/report.hpp>
 #include <quorate/sim/shrink.hpp>
 #include <quorate/sim/simulation.hpp>
+#include <quorate/sim/violation.hpp>
 #include <string>
 
 namespace quorate::inline v1::sim {
@@ -37,9 +38,9 @@ inline std::string describe(finding const& f, std::size_t nodes = 0) {
     auto const out = f.violation + "\n" + story(f.least, nodes);
     if (f.repeats) return out;
     return out +
-           "\nThis run behaved differently when repeated, so only the whole campaign reproduces "
-           "it.\nSomething depends on more than the seed and the commands: a static variable, the "
-           "time or an address.";
+           "\nThis run behaved differently when repeated, so only running all seeds again "
+           "reproduces it.\nCheck your state machine and workload for a dependence on a static "
+           "variable, the time or a memory address.";
 }
 
 /// Runs seeds, one after the other, until an oracle objects. The failing run is then cut down, and
@@ -78,7 +79,7 @@ private:
             return run(r);
         } catch (std::exception const& e) {
             report thrown;
-            thrown.violation = std::string{"exception: "} + e.what();
+            thrown.violation = explained(std::string{"exception: "} + e.what());
             return thrown;
         }
     }

@@ -469,7 +469,7 @@ void basic_cluster<Subject>::inspect(std::size_t n) {
     store_type store{parts().store_on(copy, p)};
     if (auto log = store.inspect({open_mode::must_exist, node_id{n}, {}}))
         if (auto const bad = parts().restore_from(copy, p, *log))
-            oracle_.fail_at(n, "O13: " + bad.text);
+            oracle_.fail_at(n, "O13: could not restart after a power loss: " + bad.text);
     world_.kill(p);
 }
 

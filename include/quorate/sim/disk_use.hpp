@@ -71,7 +71,8 @@ public:
         auto const counted = std::ranges::count_if(
             whole_, [&](snapshot_id const& id) { return id.at.index <= now.snapshots.newest; });
         if (2 <= counted && base < whole_.back().at.index)
-            return "a log from " + number(base) + " on, but its oldest snapshot covers " +
+            return "log entries after " + number(base) +
+                   ", although its oldest snapshot covers those up to " +
                    number(whole_.back().at.index);
         auto const grown = shadow_.staged().bytes_between(now.snapshots.newest, now.applied);
         // After one that could not be made comes a pause.

@@ -160,7 +160,7 @@ public:
         copy.lose_power(world_.dice(), disk::loss::all);
         auto& p = world_.spawn(static_cast<std::uint32_t>(n));
         if (auto const bad = compare_log(n, {world_, copy, p}))
-            oracle_.fail_at(n, "recovery: " + bad.text);
+            oracle_.fail_at(n, "recovery: its log would not open after a power loss: " + bad.text);
         world_.kill(p);
     }
 
@@ -239,7 +239,9 @@ private:
             if (oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
             oracle.check_durable();
             if (image && !has_snapshot(*image, on))
-                oracle.fail_at(n, "recovery: its log was cut, and has no snapshot");
+                oracle.fail_at(n,
+                               "recovery: its log was compacted, but no durable snapshot covers "
+                               "the removed entries");
         }
         return {};
     }

@@ -41,7 +41,7 @@ public:
                                        [](auto const& p) { return p.second.has_committed; });
         };
         if (!fleet_.poll(fleet_.timeouts(patience), is_done))
-            fleet_.oracle().fail("O23: writes are refused for ever");
+            fleet_.oracle().fail("O23: a group keeps rejecting writes with queue_full");
     }
 
     /// Lets the disk of host n hang. Each group that has a quorum without that host commits and
@@ -51,7 +51,10 @@ public:
         fleet_.at(n).disk_latency.hangs_until = end;
         ++fleet_.counts().fleet.hung_disks;
         works_without(n);
-        if (end < now()) fleet_.oracle().fail("O25: the groups have waited for a hung disk");
+        if (end < now())
+            fleet_.oracle().fail(
+                "O25: the groups committed and rested only after the disk of host " +
+                std::to_string(n) + " had stopped hanging");
         fleet_.at(n).disk_latency.hangs_until = {};
         fleet_.run_for(std::max(end - now(), duration{}));
     }
@@ -82,7 +85,9 @@ public:
                 if (!fleet_.failed()) operator_.drop(g, n);
             }
         await([this](fleet_group& g) {
-            return strays(g).empty() && operator_.is_done(g) ? "" : "O22: an orphan is not dropped";
+            return strays(g).empty() && operator_.is_done(g)
+                       ? ""
+                       : "O22: async_drop does not remove a replica that is no longer a member";
         });
     }
 
@@ -98,7 +103,7 @@ public:
             fleet_.stop(n);
             if (!fleet_.run_while(fleet_.timeouts(patience),
                                   [&] { return !fleet_.at(n).stopped.empty(); }))
-                fleet_.oracle().fail_at(n, "O12: never stops");
+                fleet_.oracle().fail_at(n, "O12: the host does not stop after async_stop");
             fleet_.end_process(n);
             fleet_.inspect(n);
         }
@@ -132,7 +137,8 @@ private:
         fleet_.poll(fleet_.timeouts(2 * hosting::hung_disk_timeouts),
                     [&] { return std::ranges::all_of(all, rests); });
         if (auto const g = std::ranges::find_if_not(all, rests); g != all.end())
-            g->oracle().fail("O25: the disk of one host keeps it awake" + story_of(*g));
+            g->oracle().fail("O25: does not rest while the disk of host " + std::to_string(n) +
+                             " is slow or hangs" + story_of(*g));
         sick_ = 0;
     }
     bool has_quorum(fleet_group& g) {
@@ -152,8 +158,8 @@ private:
         for (auto const n : g.replicas()) {
             auto const s = g.status(n);
             out += "\n  node " + std::to_string(n) + ": " + to_string(s.state) +
-                   (s.resting ? ", resting " : ", ") + describe(s) + "; " + s.configuration + "; " +
-                   s.text;
+                   (s.resting ? ", resting, " : ", awake, ") + describe(s) + "; " +
+                   s.configuration + (s.text.empty() ? "" : "; " + s.text);
         }
         return out;
     }
@@ -162,7 +168,8 @@ private:
         auto all = fleet_.refresh(g).replicas();
         std::erase(all, sick_);
         if (p->since + fleet_.timeouts(5) < now())
-            return g.oracle().fail("O23: no write is committed in time" + story_of(g));
+            return g.oracle().fail("O23: commits no write within 5 election timeouts" +
+                                   story_of(g));
         if (all.empty()) return;
         g.write(all[p->tries++ % all.size()], 0, [this, p](error_code ec) {
             p->has_committed = p->has_committed || !ec;
@@ -218,20 +225,28 @@ private:
         for (auto const& m : wanted) {
             auto const n = m.who.id.value;
             if (!g.started(n) || g.oracle().identity(n) != m.who)
-                return "O22: a member has no replica";
+                return "O22: member " + std::to_string(n) + " has no replica on its host";
             auto const s = g.status(n);
-            if (m.priority != 0 && !s.is_leader()) return "O23: the preferred member does not lead";
-            if (!s.resting) return "O23: does not come to rest";
-            if (s.applied != g.status(g.leader()).last_index) return "O11: a member lacks entries";
+            if (m.priority != 0 && !s.is_leader())
+                return "O23: member " + std::to_string(n) +
+                       " has the highest priority, but does not lead";
+            if (!s.resting)
+                return "O23: member " + std::to_string(n) +
+                       " stays awake, although the group has no work";
+            if (s.applied != g.status(g.leader()).last_index)
+                return "O11: member " + std::to_string(n) +
+                       " does not apply all entries of the leader";
         }
         for (auto const n : strays(g)) {
             auto const s = g.status(n);
-            if (s.leader) return "O22: a replica that is no member has a leader";
-            if (can_be_told(g, n)) return "O22: a removed replica is not dropped";
+            auto const stray =
+                "O22: the replica on host " + std::to_string(n) + " is not a member, but ";
+            if (s.leader) return stray + "follows a leader";
+            if (can_be_told(g, n)) return stray + "is not dropped";
             auto const troubles = fleet_.at(n).node->status().troubles;
             auto const listed = std::ranges::find(troubles, g.id(), &group_trouble::group);
             if (listed == troubles.end() && troubles.size() < host_status::troubles_max)
-                return "O22: an orphan is not listed";
+                return stray + "the host's status does not list it as an orphan";
         }
         return {};
     }
@@ -254,11 +269,14 @@ private:
             most += 10 * hosts * (1 + 10 * orphans);
             auto const sent = fleet_.net().sent_in(g.id()) - before[g.id().value - 1];
             if (orphans == 0 && 2 * (hosts - 1) < sent)
-                g.oracle().fail("O23: sends " + std::to_string(sent) + " messages at rest" +
+                g.oracle().fail("O23: sends " + std::to_string(sent) +
+                                " messages in 10 election timeouts, although it has no work" +
                                 story_of(g));
         }
         if (auto const seen = fleet_.world().events() - events; most < seen)
-            fleet_.oracle().fail("O23: " + std::to_string(seen) + " events at rest");
+            fleet_.oracle().fail("O23: idle hosts ran " + std::to_string(seen) +
+                                 " jobs and timers in 10 election timeouts; the limit is " +
+                                 std::to_string(most));
     }
 
     void read_everywhere(fleet_group& g) {
@@ -277,12 +295,14 @@ private:
         if (fleet_.failed()) return;
         if (auto const& text = g.oracle().snapshots.difference; !text.empty())
             g.oracle().fail("O17: " + text);
-        if (!lives(g) && !g.replicas().empty()) g.oracle().fail("O22: is back" + story_of(g));
+        if (!lives(g) && !g.replicas().empty())
+            g.oracle().fail("O22: was destroyed, but has replicas again" + story_of(g));
         g.clients().check_end([](std::size_t) { return false; });
         g.clients().judge();
         for (auto const n : g.replicas())
             if (auto const held = what_is_held(g.status(n)); !held.empty())
-                g.oracle().fail_at(n, "O12: holds " + held);
+                g.oracle().fail_at(n,
+                                   "O12: still holds " + held + ", although no request is pending");
     }
     void check_disk(std::size_t n) {
         auto& h = fleet_.at(n);
@@ -311,9 +331,9 @@ private:
         if (3 * log.live_bytes + o.log_slack_bytes + largest + mark < log.bytes ||
             2 * log.bytes + 4 * std::max(largest, o.cluster.segment_bytes) < segments)
             fleet_.oracle().fail_at(n, "O24: its log has " + std::to_string(log.bytes) +
-                                           " bytes in segments of " + std::to_string(segments) +
-                                           ", for " + std::to_string(log.live_bytes) +
-                                           " live ones");
+                                           " bytes, in files of " + std::to_string(segments) +
+                                           " bytes, although only " +
+                                           std::to_string(log.live_bytes) + " are needed");
     }
 
     fleet& fleet_;

@@ -171,8 +171,9 @@ private:
                     t.is_created = t.is_created || !ec;
                     bool const is_late = ec == errc::wrong_cluster && t.creators.size() != 1;
                     if (ec && ec != errc::not_running && !is_late && !is_from_disk(at, ec))
-                        g.oracle().fail_at(at,
-                                           "O22: creation fails: " + std::string{message_of(ec)});
+                        g.oracle().fail_at(
+                            at, "O22: async_create fails without a fault that explains it: " +
+                                    std::string{message_of(ec)});
                 }));
         }
     }
@@ -195,7 +196,9 @@ private:
                 if (ec) return;
                 fleet_.inspect(n);
                 if (!g.oracle().is_destroyed())
-                    g.oracle().fail_at(n, "O22: its replica is durable after its destruction");
+                    g.oracle().fail_at(n,
+                                       "O22: async_destroy succeeded, but the replica would return "
+                                       "after a power loss");
             }));
     }
 

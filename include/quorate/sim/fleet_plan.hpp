@@ -86,13 +86,13 @@ inline plan draw_fleet(std::uint64_t seed, std::size_t = 0) {
 /// One line for people.
 inline std::string describe(fleet_plan const& p) {
     auto const n = [](auto v) { return std::to_string(v); };
-    return n(p.groups) + " groups at first, changed in " + n(p.changes) +
-           " of 100 turns, idle for " + n(p.idle / std::chrono::seconds{1}) + " s; at most " +
-           n(p.options.awake_groups_max) + " awake, " + n(p.options.wakes_per_second) +
-           " wakes a second, log slack " + n(p.options.log_slack_bytes >> 10U) +
-           " KiB, small states up to " + n(p.options.small_state_bytes_max) + " bytes, " +
-           n(p.options.disk_threads) + " disk threads and " + n(p.chunk_bytes_per_ms) +
-           " bytes of chunks per ms (0: no bound)";
+    return "settings of this run: " + n(p.groups) + " groups at first; " + n(p.changes) +
+           " % of the operator's steps create, move or destroy one; no requests for " +
+           n(p.idle / std::chrono::seconds{1}) + " s; at most " + n(p.options.awake_groups_max) +
+           " awake, " + n(p.options.wakes_per_second) + " wakes a second, log slack " +
+           n(p.options.log_slack_bytes >> 10U) + " KiB, small states up to " +
+           n(p.options.small_state_bytes_max) + " bytes, " + n(p.options.disk_threads) +
+           " disk threads and " + n(p.chunk_bytes_per_ms) + " bytes of chunks per ms (0: no bound)";
 }
 
 }  // namespace quorate::inline v1::sim

@@ -39,11 +39,12 @@ public:
     bool is_destroyed() const { return is_destroyed_; }
     /// The durable log of that host has this store for the group; none if it has no replica.
     void on_store(std::size_t node, incarnation store) {
-        if (dropped_.contains(store)) return fail_at(node, "O22: a dropped replica is back");
+        if (dropped_.contains(store))
+            return fail_at(node, "O22: a replica that this host dropped has reappeared in its log");
         auto const before = identity(node);
         if (!before.store || before.store == store) return;
         if (!may_lose_voters && is_needed(before))
-            return fail_at(node, "O22: has dropped the replica of a voter");
+            return fail_at(node, "O22: this host dropped its replica, which is still a voter");
         auto const* const last = configuration_at(node);
         if (last && !last->goal && last->now.members == std::vector{before}) is_destroyed_ = true;
         dropped_.insert(before.store);

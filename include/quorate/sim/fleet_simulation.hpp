@@ -212,7 +212,8 @@ private:
             return all;
         };
         if (!fleet_.poll(fleet_.timeouts(60), is_up))
-            fleet_.oracle().fail("O23: a host neither opens nor stops");
+            fleet_.oracle().fail(
+                "O23: a host has not opened within 60 election timeouts after the last fault");
     }
 
     /// After a sync, a node delays its campaign by twice the time that the sync took, and it may be

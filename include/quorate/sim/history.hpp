@@ -165,9 +165,12 @@ public:
             }
             auto const r = testing::check_linearizable<model>(asked);
             if (r.is == testing::verdict::not_linearizable)
-                fail(r.culprits.empty() ? 0 : numbers[r.culprits.front()], "is not linearizable");
+                fail(r.culprits.empty() ? 0 : numbers[r.culprits.front()],
+                     "is not linearizable according to the workload's model");
             if (r.is == testing::verdict::unknown)
-                oracle_.fail("O10: too many concurrent operations to check linearizability");
+                oracle_.fail(
+                    "O10: the check for linearizability gave up, because too many operations on "
+                    "one key overlap; spread the workload over more keys");
         }
     }
     /// The state that every node must have at the end, as its machine saves it.
@@ -223,7 +226,7 @@ private:
     }
 
     void fail(std::uint64_t number, std::string const& what) {
-        oracle_.fail("O10: operation " + std::to_string(number) + " " + what);
+        oracle_.fail("O10: client operation #" + std::to_string(number) + " " + what);
     }
     /// Applies to the machine of the oracles what is committed by now.
     void follow() {
@@ -242,9 +245,12 @@ private:
     }
     void check_chain(std::uint64_t number, place told) {
         follow();
-        if (told.count > results_.size()) return fail(number, "saw uncommitted commands");
+        if (told.count > results_.size())
+            return fail(number, "saw " + std::to_string(told.count) + " commands, but only " +
+                                    std::to_string(results_.size()) + " are committed");
         if (told.count != 0 && !(results_[told.count - 1].at == told))
-            fail(number, "saw a history that differs from the committed one");
+            fail(number, "saw " + std::to_string(told.count) +
+                             " commands that differ from the committed ones");
     }
     /// Results that have no == are compared by their encoding.
     template <class T>
@@ -257,10 +263,15 @@ private:
         check_chain(number, r.at);
         auto const& all = oracle_.committed_commands();
         if (place == 0 || place > all.size() || all[place - 1] != number)
-            return fail(number, "was acknowledged with the wrong log position");
-        if (place <= o.floor) fail(number, "is ordered before an already completed operation");
+            return fail(number, "was acknowledged as command " + std::to_string(place) +
+                                    " of the log, but is not committed there");
+        if (place <= o.floor)
+            fail(number, "is command " + std::to_string(place) + " of the log, although command " +
+                             std::to_string(o.floor) + " had completed before it began");
         if (!same(results_[place - 1].told, r.told))
-            fail(number, "returned a result that differs from the model's");
+            fail(number,
+                 "returned a result that differs from that of a separate copy of the state "
+                 "machine: apply must be deterministic");
         note(o, place);
     }
     /// A client was told of this place.

@@ -101,13 +101,20 @@ struct host {
             lost = damaged && ec == errc::store_corrupt;
             // The damage may have hit the configuration that says who could repair the log.
             bool const is_known = stopped.find(" is left ") == stopped.npos;
-            return lost && !may_be_lost && is_known ? "recovery: needs wiping: " + stopped : "";
+            return lost && !may_be_lost && is_known ? "recovery: refuses to start on a damaged log "
+                                                      "that the other nodes could repair: " +
+                                                          stopped
+                                                    : "";
         }
         damaged = may_be_lost = false;
         auto const entry = std::exchange(rotten, {});
         bool const is_gone =
             entry.index.value <= found.base || (found.repairs() && !found.has(entry));
-        return is_gone ? "" : "recovery: starts although its disk is damaged";
+        if (is_gone) return {};
+        return "recovery: starts without noticing the bit that the simulator flipped in " +
+               (entry.index.value == disk_faults::never
+                    ? "its only usable snapshot"
+                    : "log entry " + std::to_string(entry.index.value));
     }
 
     /// Flips a bit of a committed entry that is durable, below a durable mark, or any bit of a
@@ -187,9 +194,10 @@ std::size_t newest_leader(Hosts const& hosts) {
 inline std::string describe(node_status const& s) {
     auto const number = [](auto n) { return std::to_string(n.value); };
     auto const& snapshots = s.snapshots;
-    return std::string{to_string(s.role)} + " in term " + number(s.term) + ", follows " +
-           number(s.leader) + "; its log has " + number(s.base) + " to " + number(s.last_index) +
-           ", committed to " + number(s.commit) + ", applied to " + number(s.applied) +
+    auto const leader = s.leader ? " under leader " + number(s.leader) : " without a leader";
+    return std::string{to_string(s.role)} + " in term " + number(s.term) +
+           (s.is_leader() ? "" : leader) + "; last entry " + number(s.last_index) + ", committed " +
+           number(s.commit) + ", applied " + number(s.applied) + ", compacted " + number(s.base) +
            (snapshots.from
                 ? "; receiving a snapshot from node " + number(snapshots.from) + ": " +
                       std::to_string(snapshots.done) + " of " + std::to_string(snapshots.of)
@@ -201,7 +209,7 @@ inline std::string what_is_held(node_status const& s) {
     if (s.pending_writes == 0 && s.pending_write_bytes == 0 && s.pending_reads == 0) return {};
     return std::to_string(s.pending_writes) + " writes of " +
            std::to_string(s.pending_write_bytes) + " bytes and " + std::to_string(s.pending_reads) +
-           " reads as " + describe(s);
+           " reads (" + describe(s) + ")";
 }
 
 }  // namespace quorate::inline v1::sim

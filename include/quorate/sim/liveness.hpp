@@ -147,7 +147,7 @@ private:
             for (std::size_t b = 1; b <= c_.size(); ++b)
                 if (c_.net().is_cut(a, b)) cut += " " + std::to_string(a) + ">" + std::to_string(b);
         auto text = "O11: " + what + " although nodes " + who + " reach each other" +
-                    (cut.empty() ? "" : "; broken links:" + cut);
+                    (cut.empty() ? "" : "; broken links (from>to):" + cut);
         for (std::size_t n = 1; n <= c_.size(); ++n)
             if (c_.alive(n))
                 text += "\n  node " + std::to_string(n) + ": " + describe(c_.status(n));
@@ -195,7 +195,8 @@ private:
         while (!over(end) && (c_.leader() == old || c_.leader() == 0)) c_.run_for(timeout_);
         if (c_.failed()) return;
         if (end <= c_.world().now())
-            return missed("node " + std::to_string(old) + " leads without a valid certificate");
+            return missed("node " + std::to_string(old) +
+                          " keeps leading with an expired certificate");
         c_.net().expire(old, c_.world().now());
     }
 

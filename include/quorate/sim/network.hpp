@@ -380,7 +380,7 @@ private:
         auto p = std::move(packed).open();
         if (!p)
             return oracle_.fail("codec: a message from node " + std::to_string(from) +
-                                " does not decode");
+                                " cannot be decoded");
         world_.fold((from << 16U) ^ (to << 8U) ^ packed.kind ^ (p->message.term.value << 24U));
         dest.how->on_parcel(dest.endpoint, std::move(*p), c);
     }
@@ -471,20 +471,25 @@ private:
         auto const who = transports::to_peer(reachable ? dest.self : local_identity{}, address);
         from.how->on_answer(from.endpoint, id, who, why);
     }
+    static failure undecodable(std::string const& what) {
+        return {errc::frame_corrupt, "the " + what +
+                                         " cannot be decoded, although the simulator never "
+                                         "corrupts it: report this as a bug in quorate"};
+    }
     /// Both hellos are encoded and decoded, as on a socket.
     failure shake_hands(port const& from, port const& dest, node_id to, bool only_asks = false) {
         for (auto const* one : {&from, &dest})
             if (is_expired(one->owner->node))
-                return {
-                    errc::certificate_invalid,
-                    "the certificate of node " + std::to_string(one->owner->node) + " has expired"};
+                return {errc::certificate_invalid, "the certificate of node " +
+                                                       std::to_string(one->owner->node) +
+                                                       " has expired (a simulated fault)"};
         auto const hello = transports::decode_hello(
             transports::encode(transports::hello{{}, from.group, to, from.self, only_asks}));
-        if (!hello) return {errc::frame_corrupt, "a handshake does not decode"};
+        if (!hello) return undecodable("handshake");
         transports::hello_reply reply{transports::judge(dest.self, dest.group, *hello),
                                       {{}, dest.group, {}, dest.self}};
         auto const answer = transports::decode_hello_reply(transports::encode(reply));
-        if (!answer) return {errc::frame_corrupt, "a handshake reply does not decode"};
+        if (!answer) return undecodable("reply to a handshake");
         return transports::judge_reply(from.self, from.group, to, *answer);
     }
 

@@ -8,6 +8,7 @@
 #include <quorate/log_store.hpp>
 #include <quorate/sim/oracles.hpp>
 #include <quorate/sim/world.hpp>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -50,7 +51,10 @@ public:
     /// Gives what it found if that is so.
     std::optional<recovered_log> inspect(open_request const& request) {
         auto [found, bad] = inner_.open(request);
-        if (bad) return oracle_->fail_at(owner_->node, "recovery: " + bad.text), std::nullopt;
+        if (bad) {
+            fail("recovery: its log store would not open after a power loss: " + bad.text);
+            return std::nullopt;
+        }
         auto const state = oracle_->on_inspect(owner_->node, found);
         if (!state) return std::nullopt;
         compare_entries(found, state->log);
@@ -127,7 +131,8 @@ public:
         else return owner_->writes_in_flight == 0;
     }
     bool confirm_sync() {
-        if (is_writing()) fail("O21: waits for a direct write on its strand");
+        if (is_writing())
+            fail("O21: calls confirm_sync, which would block, while its direct write is in flight");
         if constexpr (log_stores::log_submitter<Store>)
             if (inner_.confirm_sync()) {
                 note_synced();
@@ -158,7 +163,10 @@ public:
 
 private:
     bool is_writing() const { return !is_shared && !owner_->dead && owner_->writes_in_flight != 0; }
-    void fail(char const* what) { oracle_->fail_at(owner_->node, what); }
+    void fail(std::string const& what) { oracle_->fail_at(owner_->node, what); }
+    void fail_entry(log_index i, char const* what) {
+        fail("recovery: after a restart, entry " + std::to_string(i.value) + " of its log " + what);
+    }
     void note_synced() {
         if (is_writing()) fail("O21: a sync has succeeded while its direct write is in flight");
         if (!owner_->dead) oracle_->on_synced(owner_->node);
@@ -169,7 +177,7 @@ private:
         if (e.header.kind != entry_kind::configuration) return s;
         s.configuration =
             oracle_->configurations().number_of(e.payload, &Entries::configuration_of);
-        if (s.configuration == 0) oracle_->fail("codec: a configuration does not decode");
+        if (s.configuration == 0) fail("codec: the configuration in its log cannot be decoded");
         return s;
     }
     void stage(shadow::operation op) {
@@ -193,16 +201,14 @@ private:
         for (auto i = next(found.base.index); i <= found.last && i.value <= log.size();) {
             runs.clear();
             if (inner_.read(i, 1024, 1U << 20U, runs) || runs.empty()) {
-                if (!owner_->dead)
-                    oracle_->fail("recovery: an entry that was found cannot be read");
+                if (!owner_->dead) fail_entry(i, "cannot be read");
                 return;
             }
             for (auto const& run : runs) {
-                if (!check_run(i, run.count, run.bytes))
-                    return oracle_->fail("recovery: an entry is damaged");
+                if (!check_run(i, run.count, run.bytes)) return fail_entry(i, "is damaged");
                 for_each_entry(run, [&](entry_view const& e) {
                     if (!(stamp_of(e) == log[e.header.index.value - 1]))
-                        oracle_->fail("recovery: an entry differs from what was written");
+                        fail_entry(i, "differs from what was written");
                     i = next(e.header.index);
                 });
             }

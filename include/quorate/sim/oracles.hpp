@@ -14,6 +14,7 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/decision_rule.hpp>
 #include <quorate/sim/shadow.hpp>
+#include <quorate/sim/violation.hpp>
 #include <quorate/testing/laws/commits.hpp>
 #include <quorate/testing/laws/configurations.hpp>
 #include <quorate/testing/laws/leaders.hpp>
@@ -83,7 +84,7 @@ inline std::string judge_disks(std::vector<shadow> const& shadows,
         return s.store() == m.store && !s.durable().repairs() && !has_it;
     };
     auto const line = "O5: entry " + std::to_string(committed.size()) +
-                      " is committed, but nodes without it on their disks can elect";
+                      " is committed, but nodes without it on their disks can elect ";
     auto const end = [](std::vector<stamp> const& log) {
         return std::pair{log.empty() ? term{} : log.back().term, log.size()};
     };
@@ -99,10 +100,10 @@ inline std::string judge_disks(std::vector<shadow> const& shadows,
                    end(s.durable().log) <= end(mine.log);
         };
         if (known[mine.log[mine.configurations.back() - 1].configuration].now.elects(votes))
-            return "node " + std::to_string(n) + ": " + line + " this node";
+            return "node " + std::to_string(n) + ": " + line + "this node";
     }
     // By the newest configuration they must not, whatever their logs say.
-    return newest != 0 && known[newest].now.elects(lacks) ? line : "";
+    return newest != 0 && known[newest].now.elects(lacks) ? line + "a leader" : "";
 }
 
 /// Logs that lost entries, and got them back from the others.
@@ -149,8 +150,8 @@ public:
 
     std::string const& violation() const { return violation_; }
     void fail(std::string text) {
-        if (fleet_) fleet_->fail(text + " (group " + std::to_string(group_.value) + ")");
-        if (violation_.empty()) violation_ = std::move(text);
+        if (fleet_) fleet_->fail("group " + std::to_string(group_.value) + ": " + text);
+        if (violation_.empty()) violation_ = explained(std::move(text));
     }
     /// It judges one group of a fleet, whose witness gets its violations too.
     void report_to(witness& fleet, group_id group) {
@@ -168,7 +169,9 @@ public:
     log_index committed() const { return {committed_.size()}; }
     /// The entries up to i, for a log that is reset: a snapshot holds committed ones only.
     std::vector<stamp> committed_up_to(log_index i) {
-        if (committed() < i) fail("O4: a log is reset to an entry that is not committed");
+        if (committed() < i)
+            fail("O4: a snapshot replaces a log up to entry " + laws::text(i) + ", but only " +
+                 laws::text(committed()) + " entries are committed");
         auto const& all = committed_.entries;
         return {all.begin(), all.begin() + std::ptrdiff_t(std::min(i, committed()).value)};
     }
@@ -229,7 +232,8 @@ public:
         // While it repairs its log it may also begin anew behind a snapshot that the log lacks.
         bool const has_better = s.durable().repairs() && !s.durable().has(found.base);
         if (!lost.is_damaged(node) && !has_better)
-            return fail_at(node, "recovery: lost entries, disk intact: " + s.unexplained(found));
+            return fail_at(node, "recovery: lost entries although its disk is intact: " +
+                                     s.unexplained(found));
         if (!s.durable().repairs()) ++repairs.begun;
         lost.keep(identity(node), s.durable().log);
         judge(node, "O6", s.lose(found, std::move(log)));
@@ -291,13 +295,14 @@ public:
     void on_apply(std::size_t node, std::uint64_t count, std::uint64_t command) {
         auto& s = shadows_[node];
         auto const index = s.apply(count);
-        if (!index) return fail_at(node, "O4: applied more commands than its log has");
+        if (!index)
+            return fail_at(node,
+                           "O4: applied " + laws::text(count) + " commands, more than its log has");
         auto const& entry = s.staged().log[index.value - 1];
         if (entry.command != command || s.applied_commands() != count)
-            return fail_at(node, "O4: applied command " + std::to_string(command) + " as number " +
-                                     std::to_string(count) + ", its log has " +
-                                     std::to_string(entry.command) + " at " +
-                                     std::to_string(index.value));
+            return fail_at(node, "O4: applied command #" + laws::text(command) + " after " +
+                                     laws::text(count - 1) + " others, but its log has command #" +
+                                     laws::text(entry.command) + " at index " + laws::text(index));
         commit(node, index, s.staged().ballot.term);
     }
 
@@ -322,8 +327,8 @@ public:
             at && at.value <= s.log.size() && s.log[at.value - 1].configuration != 0 &&
             known_[s.log[at.value - 1].configuration] == known_configuration{asked, std::nullopt};
         if (!is_it)
-            fail_at(node, "O9: reports a membership change as complete at " +
-                              std::to_string(at.value) + ", but it is not");
+            fail_at(node, "O9: reports a membership change as complete at index " + laws::text(at) +
+                              ", but that entry is not the requested configuration");
     }
 
     /// O10: no command is committed of which a client was told that it is rejected.

@@ -248,7 +248,7 @@ inline std::string describe(plan const& p) {
     if (c.direct_writes) out += "; direct writes";
     if (!c.core.fast_failover) out += "; no fast failover";
     if (!c.has_disk_executor) out += "; no executor for the disk";
-    out += "\nfaults:";
+    out += "\nfaults to inject (xN: N times as often):";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         if (p.weights[i] != 0) {
             out += " " + std::string{fault_names[i].name};

@@ -146,36 +146,30 @@ struct report {
     }
 };
 
-/// The oracle that a violation is of: "O5" of "node 2: O5: entry 7 ...".
-inline std::string oracle_of(std::string const& violation) {
-    if (violation.find("stopped by itself") != std::string::npos) return "stopped by itself";
-    auto const at = violation.starts_with("node ") ? violation.find(' ', 5) + 1 : 0;
-    return violation.substr(at, violation.find_first_of(": ", at) - at);
-}
-
 /// A few lines for people.
 inline std::string describe(report const& r) {
     auto const n = [](std::uint64_t v) { return std::to_string(v); };
-    auto out =
-        "runs " + n(r.runs) + ", with enough activity " + n(r.counted) + "; events " + n(r.events) +
-        ", seconds of virtual time " +
-        n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) + "\n  elections " +
-        n(r.elections) + ", process kills " + n(r.kills) + ", power losses " + n(r.power_losses) +
-        ", connections " + n(r.network.connections) + ", refused " + n(r.network.refused) +
-        "\n  messages sent " + n(r.network.sent) + ", lost " + n(r.network.lost) + ", duplicated " +
-        n(r.network.duplicated) + ", late " + n(r.network.straggled) + "\n  writes acknowledged " +
-        n(r.clients.acknowledged) + ", rejected " + n(r.clients.rejected) + ", unknown " +
-        n(r.clients.unknown) + "; reads " + n(r.clients.reads) + ", failed " +
-        n(r.clients.reads_failed) +
-        (r.sessions.tries == 0
-             ? ""
-             : "; in sessions " + n(r.sessions.writes) + " by " + n(r.sessions.tries) + " tries") +
-        "\n  changes done " + n(r.changes.done) + ", abandoned " + n(r.changes.given_up) +
-        ", unknown " + n(r.changes.unknown) + ", refused " + n(r.changes.refused) +
-        "; snapshots made " + n(r.snapshots.made) + ", received " + n(r.snapshots.installed) +
-        "\n  damaged logs repaired " + n(r.repairs.ended) + " of " + n(r.repairs.begun) +
-        ", refused " + n(r.repairs.refused) + "\n  reads by age " + n(r.aged_reads.all) +
-        ", before any write was old enough " + n(r.aged_reads.unchecked) + "\n  direct writes:";
+    auto out = "runs " + n(r.runs) + ", with enough activity " + n(r.counted) + "; events " +
+               n(r.events) + ", seconds of virtual time " +
+               n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) +
+               "\n  elections " + n(r.elections) + ", process kills " + n(r.kills) +
+               ", power losses " + n(r.power_losses) + ", connections " + n(r.network.connections) +
+               ", refused " + n(r.network.refused) + "\n  messages sent " + n(r.network.sent) +
+               ", lost " + n(r.network.lost) + ", duplicated " + n(r.network.duplicated) +
+               ", late " + n(r.network.straggled) + "\n  writes acknowledged " +
+               n(r.clients.acknowledged) + ", rejected " + n(r.clients.rejected) + ", unknown " +
+               n(r.clients.unknown) + "; reads " + n(r.clients.reads) + ", failed " +
+               n(r.clients.reads_failed) +
+               (r.sessions.tries == 0 ? ""
+                                      : "; in sessions " + n(r.sessions.writes) + " writes in " +
+                                            n(r.sessions.tries) + " attempts") +
+               "\n  membership changes done " + n(r.changes.done) + ", abandoned " +
+               n(r.changes.given_up) + ", unknown " + n(r.changes.unknown) + ", refused " +
+               n(r.changes.refused) + "; snapshots made " + n(r.snapshots.made) + ", received " +
+               n(r.snapshots.installed) + "\n  damaged logs repaired " + n(r.repairs.ended) +
+               " of " + n(r.repairs.begun) + ", refused " + n(r.repairs.refused) +
+               "\n  reads with a maximum age " + n(r.aged_reads.all) +
+               ", too early to be checked " + n(r.aged_reads.unchecked) + "\n  direct writes:";
     for (auto const& [name, count] : direct_writes::counters())
         out += " " + std::string{name} + " " + n(r.direct.*count);
     if (r.fleet.created != 0) {
@@ -183,7 +177,7 @@ inline std::string describe(report const& r) {
         for (auto const& [name, count] : fleet_counts::counters())
             out += " " + std::string{name} + " " + n(r.fleet.*count);
     }
-    out += "\n  faults:";
+    out += "\n  injected faults:";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         out += " " + std::string{fault_names[i].name} + " " + n(r.struck[i]);
     return out;

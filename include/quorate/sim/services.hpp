@@ -108,8 +108,9 @@ private:
     void take(std::uint64_t command) {
         auto const& all = cluster_.oracle().committed_commands();
         if (seen_ < all.size() && all[seen_] == command) return void(++seen_);
-        cluster_.oracle().fail("O18: a watcher wrongly received command " +
-                               std::to_string(command) + " as number " + std::to_string(seen_ + 1));
+        cluster_.oracle().fail("O18: a watcher received command #" + std::to_string(command) +
+                               " after " + std::to_string(seen_) +
+                               " others, but it is not the next committed one");
     }
 
     /// Waits for an office of this node, and for the end of that, again and again.
@@ -119,7 +120,8 @@ private:
             begin_office(n, o);
             auto const over = [this, n, o](error_code why, node_status const&) {
                 if (why) return;
-                if (cluster_.node(n).holds(o)) fail(n, o, "is reported over, but is still held");
+                if (cluster_.node(n).holds(o))
+                    fail(n, o, "has ended according to async_wait, but holds() is still true");
                 serve(n);
             };
             cluster_.node(n).async_wait(until::over(o), over);
@@ -131,7 +133,10 @@ private:
             // The process may have stood still before it heard the answer.
             if (ec || until <= cluster_.clock_of(n).peek()) return;
             if (o.term < offices_.rbegin()->first)
-                fail(n, o, "was reported as exclusive, but a later leader exists", "O19: ");
+                fail(n, o,
+                     "was reported as exclusive, although term " +
+                         std::to_string(offices_.rbegin()->first.value) + " has a leader",
+                     "O19: ");
             alone_.push_back({n, o.term, until, cluster_.clock_of(n)});
         });
     }
@@ -139,7 +144,9 @@ private:
         std::erase_if(alone_, [](promised const& p) { return p.until <= p.clock.peek(); });
         for (promised const& p : alone_)
             if (p.node != n && p.office < o.term)
-                fail(n, o, "began before the time that another node had promised", "O19: ");
+                fail(n, o,
+                     "began before the time that node " + std::to_string(p.node) + " had promised",
+                     "O19: ");
     }
     void begin_office(std::size_t n, office const& o) {
         check_alone(n, o);
@@ -151,9 +158,12 @@ private:
         bool const rises =
             (at == offices_.begin() || std::prev(at)->second.second.at < o.fence.at) &&
             (next == offices_.end() || o.fence.at < next->second.second.at);
-        if (!rises) fail(n, o, "has a fencing token that is out of order");
+        if (!rises)
+            fail(n, o,
+                 "has a fencing token (log index " + std::to_string(o.fence.at.value) +
+                     ") that does not lie between those of earlier and later terms");
     }
-    void fail(std::size_t n, office const& o, char const* what, char const* law = "O15: ") {
+    void fail(std::size_t n, office const& o, std::string const& what, char const* law = "O15: ") {
         cluster_.oracle().fail_at(
             n, law + ("the leadership of term " + std::to_string(o.term.value)) + " " + what);
     }

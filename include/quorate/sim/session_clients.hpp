@@ -72,7 +72,10 @@ public:
                                       : times == (told == outcome::applied ? 1U : 0U);
             if (!is_right)
                 cluster_.oracle().fail("O16: write " + std::to_string(id) + " was executed " +
-                                       std::to_string(times) + " times");
+                                       std::to_string(times) + " times, but was reported as " +
+                                       (told == outcome::applied   ? "applied"
+                                        : told == outcome::unknown ? "unknown"
+                                                                   : "rejected"));
         }
     }
     session_totals const& counts() const { return totals_; }

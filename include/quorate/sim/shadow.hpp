@@ -163,7 +163,7 @@ public:
             if (has_promises()) break;
             apply(state, op);
         }
-        if (!has_promises()) return "lost its ballot or its cluster: " + unexplained(found);
+        if (!has_promises()) return "lost its term, vote or cluster ID: " + unexplained(found);
         state.ballot = found.ballot;
         state.joined = found.joined;
         apply(state, {.what = operation::kind::reset, .entries = std::move(log)});

@@ -74,7 +74,7 @@ inline constexpr std::array<fault_name, fault_kinds> fault_names{{
     {"halve", "the nodes below A are partitioned from the others"},
     {"scatter", "some links are cut, each in one direction"},
     {"stall", "the link from A to B stalls"},
-    {"slow_name", "the connection of A and B breaks, and their names are looked up"},
+    {"slow_name", "the connection of A and B breaks, and DNS lookups delay a new one"},
     {"transfer", "node A is asked to transfer its leadership to B"},
     {"change", "the leader, or else node A, is asked to change the membership"},
     {"kill", "the process of node A is killed"},

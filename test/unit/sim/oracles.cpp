@@ -345,4 +345,21 @@ BOOST_AUTO_TEST_CASE(a_command_is_committed_twice_or_was_rejected) {
     BOOST_TEST(twice.objects("node 1: O10: "));
 }
 
+BOOST_AUTO_TEST_CASE(a_violation_names_the_property_and_what_to_do) {
+    sim::witness fleet{0};
+    sim::witness group{3};
+    group.report_to(fleet, {4});
+    group.fail_at(2, "O17: the states differ");
+    auto const& text = fleet.violation();
+    BOOST_TEST(text.starts_with("group 4: node 2: O17: the states differ\n"));
+    BOOST_TEST(sim::oracle_of(text) == "O17");
+    for (auto const* part : {"the same state", "state_machine_suite", "bug in quorate", "seed"})
+        BOOST_TEST(text.find(part) != text.npos, part);
+    for (int number = 1; number <= 25; ++number) {
+        auto const bare = "O" + std::to_string(number) + ": broken";
+        BOOST_TEST(sim::explained(bare) != bare);
+    }
+    BOOST_TEST(sim::explained("node 1 of my own test") == "node 1 of my own test");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -46,7 +46,8 @@ committed_log<Entry> committed_before(std::vector<Entry> entries) {
 template <class Entry>
 std::string same_commits(committed_log<Entry> const& known, std::vector<Entry> const& log,
                          log_index first, log_index last) {
-    if (log.size() < last.value) return "commits " + text(last) + " beyond the end of its log";
+    if (log.size() < last.value)
+        return "commits entry " + text(last) + ", but its log ends at entry " + text(log.size());
     auto const both = std::min<std::uint64_t>(last.value, known.size());
     for (auto i = first; i.value <= both; i = next(i))
         if (!(log[i.value - 1] == known.entries[i.value - 1]))
@@ -59,7 +60,7 @@ std::string same_commits(committed_log<Entry> const& known, std::vector<Entry> c
 template <class Commits, class Holds>
 std::string commit_is_durable(log_index at, Commits commits, Holds holds) {
     if (commits(holds)) return {};
-    return "commits " + text(at) + ", which is not on the disks of a commit quorum";
+    return "commits entry " + text(at) + ", which is not on the disks of a commit quorum";
 }
 
 /// O3: the leader of a term holds all that was committed in earlier terms (rule: newest-log-wins).
@@ -91,7 +92,8 @@ std::string cut_spares_commits(committed_log<Entry> const& known, std::vector<En
 inline std::string commit_rises(log_index before, log_index now, log_index end_of_log) {
     if (now < before)
         return "moves its commit index back from " + text(before) + " to " + text(now);
-    if (end_of_log < now) return "commits " + text(now) + " beyond the end of its log";
+    if (end_of_log < now)
+        return "commits entry " + text(now) + ", but its log ends at entry " + text(end_of_log);
     return {};
 }
 
@@ -99,7 +101,7 @@ inline std::string commit_rises(log_index before, log_index now, log_index end_o
 /// Facts: how many entries the read sees, and how many were known to be committed then.
 inline std::string read_is_fresh(std::uint64_t sees, std::uint64_t known_when_asked) {
     if (known_when_asked <= sees) return {};
-    return "is a stale read: it sees " + text(sees) + ", and " + text(known_when_asked) +
+    return "is a stale read: it sees " + text(sees) + " commands, but " + text(known_when_asked) +
            " were committed when it began";
 }
 

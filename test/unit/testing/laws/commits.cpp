@@ -32,7 +32,7 @@ BOOST_AUTO_TEST_CASE(everybody_commits_the_same) {
                "commits an entry 3 that differs from the one committed before");
     BOOST_TEST(same_commits(three(), entries{{{1}, 9}, {{2}, 2}}, {2}, {2}) == "");
     BOOST_TEST(same_commits(three(), entries{{{1}, 1}}, {1}, {2}) ==
-               "commits 2 beyond the end of its log");
+               "commits entry 2, but its log ends at entry 1");
     BOOST_TEST(same_commits(committed_before(entries{}), all, {1}, {3}) == "");  // it is the first
 }
 
@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(a_commit_quorum_holds_what_is_committed) {
     auto const both = [](auto in) { return in(node(1)) && in(node(2)); };
     BOOST_TEST(commit_is_durable({7}, both, [](member_id) { return true; }) == "");
     BOOST_TEST(commit_is_durable({7}, both, [](member_id m) { return m == node(1); }) ==
-               "commits 7, which is not on the disks of a commit quorum");
+               "commits entry 7, which is not on the disks of a commit quorum");
 }
 
 BOOST_AUTO_TEST_CASE(a_leader_holds_what_earlier_terms_committed) {
@@ -67,13 +67,13 @@ BOOST_AUTO_TEST_CASE(what_is_committed_is_not_cut) {
 BOOST_AUTO_TEST_CASE(a_commit_index_rises_within_the_log) {
     BOOST_TEST(commit_rises({2}, {2}, {2}) == "");
     BOOST_TEST(commit_rises({2}, {1}, {2}) == "moves its commit index back from 2 to 1");
-    BOOST_TEST(commit_rises({2}, {3}, {2}) == "commits 3 beyond the end of its log");
+    BOOST_TEST(commit_rises({2}, {3}, {2}) == "commits entry 3, but its log ends at entry 2");
 }
 
 BOOST_AUTO_TEST_CASE(a_read_sees_what_was_committed_before_it) {
     BOOST_TEST(read_is_fresh(3, 3) == "");
     BOOST_TEST(read_is_fresh(2, 3) ==
-               "is a stale read: it sees 2, and 3 were committed when it began");
+               "is a stale read: it sees 2 commands, but 3 were committed when it began");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
