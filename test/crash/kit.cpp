@@ -106,12 +106,13 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(renames_before_sync), "open reported data that was not durable: "));
     BOOST_TEST(contains(found(checks_no_checksum), never));
     BOOST_TEST(contains(found(skips_bad_records), never));
-    BOOST_TEST(contains(
-        found(refuses_a_torn_tail),
-        "open: fails: power lost in change 8, kept 0 of 1 unsynced changes: d/log.1: torn"));
+    BOOST_TEST(contains(found(refuses_a_torn_tail),
+                        "open: fails: power lost in file operation #8; of 1 unsynced sectors and "
+                        "file names, #0 survived: d/log.1: torn"));
     BOOST_TEST(contains(found(starts_anew_if_torn), "open: the identity changed after a crash: "));
-    BOOST_TEST(contains(found(denies_failures), lost + std::string{"failure of change "}));
-    BOOST_TEST(contains(found(retries_failed_syncs), lost + std::string{"failure of change "}));
+    BOOST_TEST(contains(found(denies_failures), lost + std::string{"failure of file operation "}));
+    BOOST_TEST(
+        contains(found(retries_failed_syncs), lost + std::string{"failure of file operation "}));
     BOOST_TEST(contains(found(forgets_failures),
                         "sync: succeeded after a failure, which must be final: "));
     BOOST_TEST(contains(found(writes_ballots_last), never));
@@ -134,23 +135,27 @@ BOOST_AUTO_TEST_CASE(a_store_that_does_nothing_on_the_disk_passes_no_kit) {
     auto const new_each_time =
         log_store_crash_suite([](crash_files) { return log_stores::memory{{}}; });
     BOOST_TEST(contains(text_of(new_each_time), nothing_on_disk));
-    BOOST_TEST(contains(text_of(new_each_time), "script: did not run to its end: without a crash"));
+    BOOST_TEST(contains(text_of(new_each_time),
+                        "script: the store failed the suite's ordinary calls: without a crash"));
 }
 
 BOOST_AUTO_TEST_CASE(a_script_that_does_not_end_as_it_should_is_a_finding) {
     make_small const full{.offset_max = 1000};
-    auto const stuck = "script: did not run to its end: without a crash: no space";
+    auto const stuck =
+        "script: the store failed the suite's ordinary calls: without a crash: no space";
     BOOST_TEST(contains(text_of(log_store_crash_suite(full)), stuck));
     BOOST_TEST(contains(text_of(log_store_restart_suite(make_small_world{full})), stuck));
 
     crash_scope idle;
     idle.script = std::span{crash_steps::everything}.first(0);
-    auto const none = std::vector<std::string>{"script: stages nothing: without a crash"};
+    auto const none = std::vector<std::string>{
+        "script: the steps that you passed write nothing: without a crash"};
     BOOST_TEST(log_store_crash_suite(make_wal, idle) == none);
     BOOST_TEST(log_store_restart_suite(make_memory_world, idle.script) == none);
     idle.script = std::span{crash_steps::everything}.first(2);
     BOOST_TEST(log_store_crash_suite(make_wal, idle) ==
-               std::vector<std::string>{"script: does not end with a sync: without a crash"});
+               std::vector<std::string>{
+                   "script: the steps that you passed must end with a sync: without a crash"});
 }
 
 BOOST_AUTO_TEST_CASE(a_write_that_failed_may_have_done_half) {

@@ -41,8 +41,8 @@ BOOST_AUTO_TEST_CASE(the_kit_finds_the_bugs_of_real_logs) {
     BOOST_TEST(
         contains(found(meta_and_log_unordered), "the recovered log matches no earlier state: "));
     BOOST_TEST(contains(found(fsync_every_n_seconds), "synced data was lost in the crash: "));
-    BOOST_TEST(
-        contains(found(retry_fsync), "synced data was lost in the crash: failure of change "));
+    BOOST_TEST(contains(found(retry_fsync),
+                        "synced data was lost in the crash: failure of file operation "));
     for (auto const m :
          {short_write_counts, failed_direct_write_counts, direct_write_forgets_its_block})
         BOOST_TEST(found(m) != "");

@@ -217,7 +217,8 @@ private:
             disk_->dead = true;
             return gone();
         }
-        if (number == disk_->fail_at) return {disk_->fail_with, "injected failure"};
+        if (number == disk_->fail_at)
+            return {disk_->fail_with, "the test made this file operation fail"};
         return {};
     }
     crash_disk* disk_ = nullptr;

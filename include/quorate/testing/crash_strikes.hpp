@@ -64,8 +64,9 @@ public:
     std::vector<std::string> list() const {
         std::vector<std::string> all;
         for (auto const& b : broken_) {
-            auto const more =
-                b.count == 1 ? "" : " (and in " + std::to_string(b.count - 1) + " more states)";
+            auto const more = b.count == 1 ? ""
+                                           : " (and in " + std::to_string(b.count - 1) +
+                                                 " more simulated crashes)";
             all.push_back(b.rule + ": " + b.where + more);
         }
         return all;
@@ -144,7 +145,7 @@ public:
     /// The process is killed: everything written is kept, and need not be durable.
     void kills() {
         strike(&crash_disk::crash_at, [&](crash_disk const& d, auto const& played, auto const& in) {
-            kill(d, played, "killed in " + in);
+            kill(d, played, "process killed in " + in);
             ++counts.kills;
         });
     }
@@ -183,7 +184,7 @@ private:
             d.fail_halfway = halfway;
             auto const played = trial_.play(d);
             if (d.changes <= n) return;
-            f(d, played, "change " + std::to_string(n));
+            f(d, played, "file operation #" + std::to_string(n));
         }
     }
     /// False if the opening has fewer changes than that.
@@ -196,9 +197,10 @@ private:
         trial_.open(d);
         if (!d.dead) return false;
         for (bool keep : {false, true}) {
-            lose_power(d, played,
-                       where + " and in change " + std::to_string(n) + " of the next opening",
-                       all_of(d, keep));
+            lose_power(
+                d, played,
+                where + " and again in operation #" + std::to_string(n) + " of the next open",
+                all_of(d, keep));
             ++counts.second_crashes;
         }
         return true;
@@ -226,10 +228,11 @@ private:
         after.lose_power([&](std::size_t i) { return kept[i]; });
         std::string list;
         for (std::size_t i = 0; i < kept.size(); ++i)
-            if (kept[i]) list += (list.empty() ? "" : ",") + std::to_string(i);
+            if (kept[i]) list += (list.empty() ? "#" : " and #") + std::to_string(i);
         trial_.judge(after, played,
-                     where + ", kept " + (list.empty() ? "none" : list) + " of " +
-                         std::to_string(kept.size()) + " unsynced changes");
+                     where + "; of " + std::to_string(kept.size()) +
+                         " unsynced sectors and file names, " + (list.empty() ? "none" : list) +
+                         " survived");
     }
 
     Trial& trial_;

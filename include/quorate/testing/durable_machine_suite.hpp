@@ -43,7 +43,8 @@ public:
     void run() {
         {
             auto m = place_.open();
-            expect(m.position() == machine_position{}, "position: must start empty");
+            expect(m.position() == machine_position{},
+                   "position: a new machine must return machine_position{}");
             commit(m);  // the first entries of a log are no commands
             expect_image("commit: must store the position even if no command was applied");
             apply_all(m);
@@ -75,7 +76,8 @@ private:
     void exchange(machine& m) {
         bytes const old = save(m);
         std::optional<machine> other{m.fresh()};
-        expect(other->position() == machine_position{}, "fresh: must have no position");
+        expect(other->position() == machine_position{},
+               "fresh: position() of the new machine must return machine_position{}");
         reader in{old};
         other->load(in);
         expect(in.done(), "load: must read all that save wrote");
@@ -120,7 +122,8 @@ std::vector<std::string> durable_machine_suite(Place&& place,
     try {
         probe.run();
     } catch (std::exception const& e) {
-        probe.findings.push_back(std::string{"threw: "} + e.what());
+        probe.findings.push_back(std::string{"the state machine must not throw, but threw: "} +
+                                 e.what());
     }
     return probe.findings;
 }

@@ -61,13 +61,19 @@ public:
 
     void judge(crash_history const& h) {
         if (h.forgot) complain("open: the log differs from what was synced before a clean close");
-        if (h.went_on) complain("sync: succeeded after a failure, which must be final");
+        if (h.went_on)
+            complain(
+                "sync: succeeded after a failed sync; it must keep failing until the store is "
+                "reopened");
         auto const k = recover(h, "synced data was lost in the crash");
         if (!k) return;
         crash_history found;
         found.states = {h.states[*k]};
         cut_();
-        if (!recover(found, "open reported data that was not durable")) return;
+        if (!recover(found,
+                     "open reported data that was not durable, and a second power loss took it; "
+                     "open must sync what it finds"))
+            return;
         go_on(found, *k < h.records.size() ? h.records[*k] : crash_steps::append(9, 1, 100));
     }
 
@@ -80,11 +86,15 @@ private:
         {
             auto&& store = make_();
             auto const [r, f] = store.open(crash_request_again);
-            if (f) return complain("open: fails although nothing changed since last time", f.text);
+            if (f)
+                return complain("open: succeeds after the crash, but fails when it is repeated",
+                                f.text);
             start_ = r.start;
             if (r.last != h.states.back().last())
-                return complain(
-                    "open: returns a different log although nothing changed since the last open");
+                return complain("open: two opens in a row after the crash must return the same log",
+                                "the last index was " +
+                                    std::to_string(h.states.back().last().value) + ", and then " +
+                                    std::to_string(r.last.value));
             stage(store, lost, h);
             stage(store, crash_steps::ballot(9), h);
             if (!sync_all(store, h, [] { return true; }))
@@ -110,8 +120,10 @@ private:
         for (auto k = h.states.size(); k-- > h.promised;)
             if (h.states[k] == facts) return k;
         auto const was = std::ranges::find(h.states, facts) != h.states.end();
-        return refuse(was || h.states.size() == 1 ? if_lost
-                                                  : "the recovered log matches no earlier state");
+        return refuse(was || h.states.size() == 1
+                          ? if_lost
+                          : "open: must recover all synced writes and a prefix of the later ones, "
+                            "but returned a log that never existed");
     }
     void complain(char const* rule, std::string const& more = {}) {
         findings_.add(rule, more.empty() ? where_ : where_ + ": " + more);
@@ -132,11 +144,12 @@ private:
 /// Without any crash the script must come to its end, and must write something.
 inline void judge_script(bool ended, crash_history const& h, crash_findings& findings) {
     if (!ended)
-        findings.add("script: did not run to its end",
+        findings.add("script: the store failed the suite's ordinary calls",
                      no_crash + (h.stopped ? ": " + h.stopped.text : ""));
-    else if (h.records.empty()) findings.add("script: stages nothing", no_crash);
+    else if (h.records.empty())
+        findings.add("script: the steps that you passed write nothing", no_crash);
     else if (h.promised != h.records.size())
-        findings.add("script: does not end with a sync", no_crash);
+        findings.add("script: the steps that you passed must end with a sync", no_crash);
 }
 
 /// The script and its judge, for crash_strikes.

@@ -31,7 +31,9 @@ public:
     log_store_probe(Store& store, std::string name, finding_list& findings)
         : store_{store}, name_{std::move(name)}, findings_{findings} {}
 
-    void expect(bool good, char const* what) { findings_.expect(good, name_ + ": " + what); }
+    void expect(bool good, char const* what) {
+        findings_.expect(good, "log store, in the test of " + name_ + ": " + what);
+    }
     recovered_log open(open_mode mode = open_mode::create_if_missing) {
         auto [r, f] = store_.open({mode, {3}, {7, 8}});
         expect(!f, "open: must succeed");
@@ -378,15 +380,15 @@ std::vector<std::string> log_store_suite(Make make) {
         scenario(probe{s, name, found});
         s.close();
     };
-    on_fresh("identity", log_store_cases::identity<probe>);
-    on_fresh("ballots", log_store_cases::ballots<probe>);
-    on_fresh("joined", log_store_cases::joined<probe>);
-    on_fresh("entries", log_store_cases::entries<probe>);
-    on_fresh("truncations", log_store_cases::truncations<probe>);
-    on_fresh("preview", log_store_cases::preview<probe>);
-    on_fresh("compactions", log_store_cases::compactions<probe>);
-    on_fresh("resets", log_store_cases::resets<probe>);
-    on_fresh("gathering", log_store_cases::gathering<probe>);
+    on_fresh("its identity", log_store_cases::identity<probe>);
+    on_fresh("terms and votes", log_store_cases::ballots<probe>);
+    on_fresh("save_joined", log_store_cases::joined<probe>);
+    on_fresh("appending and reading", log_store_cases::entries<probe>);
+    on_fresh("truncation", log_store_cases::truncations<probe>);
+    on_fresh("open_request::preview", log_store_cases::preview<probe>);
+    on_fresh("compaction", log_store_cases::compactions<probe>);
+    on_fresh("reset_to", log_store_cases::resets<probe>);
+    on_fresh("appending during a sync", log_store_cases::gathering<probe>);
     return found.findings;
 }
 

@@ -27,9 +27,10 @@ std::vector<std::string> observer_suite(O o) {
             try {
                 o.on(event);
             } catch (std::exception const& e) {
-                findings.push_back(std::string{name} + ": on() threw: " + e.what());
+                findings.push_back(std::string{name} +
+                                   ": the observer's on() must not throw, but threw: " + e.what());
             } catch (...) {
-                findings.push_back(std::string{name} + ": on() threw");
+                findings.push_back(std::string{name} + ": the observer's on() must not throw");
             }
         }
     };

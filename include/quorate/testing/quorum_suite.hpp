@@ -59,8 +59,9 @@ public:
                 expect(now == quorums::decides(q_, which, s),
                        "rule: the same set must get the same answer each time");
                 auto const strangers = slot_set{draw()} - slot_set::first(count_);
-                expect(now == quorums::decides(q_, which, s | strangers),
-                       "rule: slots without a member must not count");
+                expect(
+                    now == quorums::decides(q_, which, s | strangers),
+                    "rule: bits of a slot_set beyond members().size() must not affect the answer");
                 before = now;
             }
             expect(before, "rule: the set of all members must be a quorum");
@@ -92,7 +93,7 @@ public:
         if (!back) return;
         expect(*back == q_, "encoding: the decoded value must equal the original");
         expect(std::ranges::equal(back->members(), q_.members()),
-               "encoding: the members must keep their slots");
+               "encoding: a decoded value must list its members in the same order");
         writer again;
         quorums::encode_quorum(again, *back);
         expect(std::ranges::equal(out.view(), again.view()),
@@ -106,7 +107,7 @@ public:
     }
     void name() {
         expect(quorums::kind_fits(Q::name, kind_of(q_)),
-               "name: the type's name must cover the kind of its value");
+               "name: kind() must return the type's static `name`, or a kind that `name` lists");
     }
 
 private:
@@ -127,7 +128,8 @@ private:
                    "encoding: a value decoded from altered bytes must encode to those bytes");
             auto const all = slot_set::first(std::ranges::size(q->members()));
             expect(commits(*q, all) && elects(*q, all),
-                   "encoding: a value decoded from altered bytes must have a quorum");
+                   "encoding: decode must reject bytes that give a system in which all members "
+                   "together are no quorum");
         }
     }
     std::uint64_t draw() { return codecs::splitmix64(random_); }

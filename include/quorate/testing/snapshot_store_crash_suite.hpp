@@ -125,7 +125,10 @@ public:
         : make_{make}, cut_{cut}, where_{std::move(where)}, findings_{findings} {}
 
     void judge(snapshot_history const& h) {
-        if (!h.stopped.empty()) complain("a step fails twice on the same store", h.stopped);
+        if (!h.stopped.empty())
+            complain(
+                "after one failed file operation, the same call must succeed when it is retried",
+                h.stopped);
         auto const found = look(h, "a finished snapshot is gone after the crash");
         cut_();
         snapshot_history now;
@@ -133,8 +136,10 @@ public:
             for (auto const& s : *list)
                 (std::ranges::find(found, s.id()) == found.end() ? now.possible : now.certain)
                     .push_back(s);
-        if (look(now, "what open reported was not durable") != found)
-            complain("open: lists different snapshots although nothing changed");
+        if (look(now,
+                 "what open reported was not durable, and a second power loss took it; open must "
+                 "sync what it finds") != found)
+            complain("open: two opens in a row after the crash must list the same snapshots");
         go_on(now);
     }
 
@@ -223,7 +228,8 @@ public:
 
     void judge_undisturbed(crash_disk const& d, snapshot_history const& h) {
         if (h.certain.size() != 2)
-            findings.add("script: did not run to its end", no_crash + (": " + h.stopped));
+            findings.add("script: the store failed the suite's ordinary calls",
+                         no_crash + (": " + h.stopped));
         auto after = d.clone();
         judge(after, h, no_crash);
         bytes_left_ = after.bytes();
@@ -243,11 +249,13 @@ public:
                 auto const byte = whole.bytes(path)[at] ^ std::byte{4};
                 auto flipped = whole.clone();
                 flipped.find(path)->write(at, {&byte, 1});
-                judge_damage(flipped, s, path + ": byte " + std::to_string(at) + " is wrong");
+                judge_damage(flipped, s,
+                             path + ": the suite flipped a bit of byte " + std::to_string(at));
                 auto cut = whole.clone();
                 static_cast<void>(cut.remove(path));
                 cut.open_or_create(path)->write(0, bytes_view{whole.bytes(path)}.first(at));
-                judge_damage(cut, s, path + ": truncated at byte " + std::to_string(at));
+                judge_damage(cut, s,
+                             path + ": the suite truncated it at byte " + std::to_string(at));
             }
     }
 

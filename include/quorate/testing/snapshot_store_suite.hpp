@@ -36,7 +36,9 @@ public:
     snapshot_store_probe(Store& under_test, std::string name, finding_list& findings)
         : store{under_test}, name_{std::move(name)}, findings_{findings} {}
 
-    void expect(bool good, char const* what) { findings_.expect(good, name_ + ": " + what); }
+    void expect(bool good, char const* what) {
+        findings_.expect(good, "snapshot store, in the test of " + name_ + ": " + what);
+    }
     found_snapshots open() {
         auto [found, f] = store.open();
         expect(!f, "open: must succeed");
@@ -144,7 +146,7 @@ void pins(P p) {
     p.expect(!p.store.remove(id) && !p.has(id), "remove: must remove an unpinned snapshot");
     p.expect(!p.store.remove(id), "remove: must succeed if the snapshot is already gone");
     p.expect(p.open().whole == std::vector{make_sample(20, 250).id()},
-             "remove: must be permanent, and must keep the other snapshots");
+             "remove: after one of two snapshots was removed, open must list only the other");
 }
 
 template <class P>
@@ -204,11 +206,11 @@ std::vector<std::string> snapshot_store_suite(Make make) {
         auto s = make();
         scenario(probe{s, name, found});
     };
-    on_fresh("contents", snapshot_store_cases::contents<probe>);
-    on_fresh("drafts", snapshot_store_cases::drafts<probe>);
-    on_fresh("pins", snapshot_store_cases::pins<probe>);
-    on_fresh("transfers", snapshot_store_cases::transfers<probe>);
-    on_fresh("bad transfers", snapshot_store_cases::bad_transfers<probe>);
+    on_fresh("saving and listing", snapshot_store_cases::contents<probe>);
+    on_fresh("unfinished snapshots", snapshot_store_cases::drafts<probe>);
+    on_fresh("removal of snapshots that pin() holds open", snapshot_store_cases::pins<probe>);
+    on_fresh("receiving", snapshot_store_cases::transfers<probe>);
+    on_fresh("receiving invalid snapshots", snapshot_store_cases::bad_transfers<probe>);
     return found.findings;
 }
 

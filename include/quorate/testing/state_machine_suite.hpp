@@ -225,7 +225,11 @@ private:
     static entry_place place_of(std::size_t i) { return {{1, 1}, {{1 + i / 8}, {1 + 2 * i}}}; }
     bytes apply(machine& m, std::size_t i) try {
         auto c = decode_value<command>(commands_[i]);
-        if (!c) return expect(false, "command: must round-trip (see codec_suite)"), bytes{};
+        if (!c)
+            return expect(false,
+                          "command: its encoded bytes must decode again; test the type with "
+                          "codec_suite"),
+                   bytes{};
         if constexpr (std::is_void_v<typename machine::result>) {
             machines::apply(m, std::move(*c), place_of(i));
             return {};

@@ -226,13 +226,13 @@ public:
         expect(b.record.peers[0].configuration == probe::identity(1).configuration,
                "on_peer: must report the configuration that the peer passed to listen");
         expect(a.record.peers[0].configuration == log_id{{5}, {9}},
-               "on_peer: must report the configuration that the peer set last");
+               "on_peer: must report the configuration that the peer last passed to introduce");
         expect(a.record.peers[0].address == b.address() && b.record.peers[0].address == a.address(),
                "on_peer: must report the address that the peer advertises");
         expect(b.record.peers[0].answered_at == a.address(),
                "on_peer: answered_at must be the address that was dialled");
         expect(a.record.peers[0].answered_at.empty(),
-               "on_peer: answered_at must be empty if incoming");
+               "on_peer: answered_at must be empty if the other side opened the connection");
         a.connect(b);
         auto const answers = [&](peer_identity const& p) { return p.answered_at == b.address(); };
         expect(a.run_until([&] { return std::ranges::any_of(a.record.peers, answers); }),
@@ -326,12 +326,16 @@ public:
             return !p.record.refused.empty() && p.record.refused[0] == expected;
         };
         expect(c.run_until([&] { return !a.record.refused.empty() && !c.record.refused.empty(); }),
-               "on_refused: must be called on both sides");
-        expect(told(a) && told(c), "on_refused: must report the error code of the mismatch");
+               "on_refused: must be called on both sides if their clusters, policies or quorum "
+               "systems differ");
+        expect(told(a) && told(c),
+               "on_refused: must report wrong_cluster, wrong_policies or wrong_quorum, whichever "
+               "differs between the peers");
         expect(!c.send(a, messages::timeout_now{}) && a.record.peers.empty(),
                "refusal: a refused peer must not be connected");
         b.connect(a);
-        expect(b.deliver(a, messages::timeout_now{}), "refusal: must not affect other peers");
+        expect(b.deliver(a, messages::timeout_now{}),
+               "refusal: refusing one peer must not affect the connections of others");
     }
 
 private:

@@ -114,7 +114,8 @@ private:
 bool finds(wrong what, char const* expected) {
     auto const all = quorate::testing::log_store_suite([what] { return flawed{what}; });
     for (auto const& f : all) BOOST_TEST_MESSAGE(f);
-    return expected ? std::ranges::find(all, expected) != all.end() : all.empty();
+    if (!expected) return all.empty();
+    return std::ranges::count(all, std::string{"log store, in the test of "} + expected) != 0;
 }
 
 }  // namespace
@@ -122,41 +123,43 @@ bool finds(wrong what, char const* expected) {
 // (rule: base-keeps-its-configuration)
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
+    BOOST_TEST(finds(wrong::forgets_truncations,
+                     "terms and votes: truncate_after(0) must leave an empty log"));
     BOOST_TEST(
-        finds(wrong::forgets_truncations, "ballots: truncate_after(0) must leave an empty log"));
-    BOOST_TEST(finds(wrong::takes_ballots_along, "ballots: a truncation must keep the ballot"));
+        finds(wrong::takes_ballots_along, "terms and votes: a truncation must keep the ballot"));
     BOOST_TEST(finds(wrong::takes_joined_along,
-                     "joined: a truncation must keep the index of save_joined"));
+                     "save_joined: a truncation must keep the index of save_joined"));
+    BOOST_TEST(finds(wrong::keeps_the_first_joined,
+                     "save_joined: open must report the newest save_joined"));
     BOOST_TEST(
-        finds(wrong::keeps_the_first_joined, "joined: open must report the newest save_joined"));
-    BOOST_TEST(finds(wrong::forgets_joined, "joined: save_joined must survive every reopening"));
-    BOOST_TEST(
-        finds(wrong::always_staged, "identity: staged: must be false after everything was synced"));
+        finds(wrong::forgets_joined, "save_joined: save_joined must survive every reopening"));
+    BOOST_TEST(finds(wrong::always_staged,
+                     "its identity: staged: must be false after everything was synced"));
     BOOST_TEST(finds(wrong::takes_any_node,
-                     "identity: open: must fail with store_foreign on another node's store"));
-    BOOST_TEST(
-        finds(wrong::counts_no_starts, "identity: each open must raise the start number by one"));
-    BOOST_TEST(
-        finds(wrong::forgets_configurations, "entries: open must report the configurations"));
-    BOOST_TEST(
-        finds(wrong::gives_too_many, "entries: entries: must not exceed the requested number"));
-    BOOST_TEST(
-        finds(wrong::gives_none,
-              "entries: at least one entry must be returned, even if it exceeds the byte limit"));
-    BOOST_TEST(finds(wrong::says_fails, "entries: read: must succeed"));
-    BOOST_TEST(
-        finds(wrong::loses_released,
-              "gathering: released entries must still be readable, from memory or from the disk"));
+                     "its identity: open: must fail with store_foreign on another node's store"));
+    BOOST_TEST(finds(wrong::counts_no_starts,
+                     "its identity: each open must raise the start number by one"));
+    BOOST_TEST(finds(wrong::forgets_configurations,
+                     "appending and reading: open must report the configurations"));
+    BOOST_TEST(finds(wrong::gives_too_many,
+                     "appending and reading: entries: must not exceed the requested number"));
+    BOOST_TEST(finds(wrong::gives_none,
+                     "appending and reading: at least one entry must be returned, even if it "
+                     "exceeds the byte limit"));
+    BOOST_TEST(finds(wrong::says_fails, "appending and reading: read: must succeed"));
+    BOOST_TEST(finds(wrong::loses_released,
+                     "appending during a sync: released entries must still be readable, from "
+                     "memory or from the disk"));
     BOOST_TEST(finds(
         wrong::forgets_compactions,
-        "compactions: open must report the newest base, and the terms of the entries after it"));
+        "compaction: open must report the newest base, and the terms of the entries after it"));
     BOOST_TEST(finds(wrong::keeps_what_is_compacted,
-                     "compactions: load: must return no compacted entries"));
+                     "compaction: load: must return no compacted entries"));
     BOOST_TEST(
         finds(wrong::forgets_base_configurations,
-              "compactions: open must report the configurations of the base and those after it"));
+              "compaction: open must report the configurations of the base and those after it"));
     BOOST_TEST(finds(wrong::resets_ballots,
-                     "resets: a reset must keep the ballot and the index of save_joined"));
+                     "reset_to: a reset must keep the ballot and the index of save_joined"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -116,7 +116,8 @@ struct make_flawed {
 bool finds(wrong what, char const* expected) {
     auto const all = testing::snapshot_store_suite(make_flawed{what});
     for (auto const& f : all) BOOST_TEST_MESSAGE(f);
-    return expected ? std::ranges::find(all, expected) != all.end() : all.empty();
+    if (!expected) return all.empty();
+    return std::ranges::count(all, std::string{"snapshot store, in the test of "} + expected) != 0;
 }
 
 }  // namespace
@@ -124,30 +125,39 @@ bool finds(wrong what, char const* expected) {
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
     BOOST_TEST(finds(wrong::lists_oldest_last,
-                     "contents: list: must return all snapshots, the newest last"));
+                     "saving and listing: list: must return all snapshots, the newest last"));
+    BOOST_TEST(finds(wrong::lists_drafts,
+                     "unfinished snapshots: list: must not return a snapshot before finish"));
+    BOOST_TEST(finds(wrong::forgets_at_opening,
+                     "saving and listing: a snapshot must be unchanged after reopening"));
     BOOST_TEST(
-        finds(wrong::lists_drafts, "drafts: list: must not return a snapshot before finish"));
+        finds(wrong::takes_any_number,
+              "unfinished snapshots: write: a chunk out of order must fail with store_corrupt"));
+    BOOST_TEST(finds(wrong::takes_damage,
+                     "unfinished snapshots: write: a damaged chunk must fail with store_corrupt"));
     BOOST_TEST(
-        finds(wrong::forgets_at_opening, "contents: a snapshot must be unchanged after reopening"));
-    BOOST_TEST(finds(wrong::takes_any_number,
-                     "drafts: write: a chunk out of order must fail with store_corrupt"));
-    BOOST_TEST(
-        finds(wrong::takes_damage, "drafts: write: a damaged chunk must fail with store_corrupt"));
-    BOOST_TEST(
-        finds(wrong::keeps_no_part, "transfers: open: must report a partly received snapshot"));
-    BOOST_TEST(finds(wrong::trusts_the_sender,
-                     "bad transfers: finish: a digest that differs from the announced one must "
-                     "fail with store_corrupt"));
-    BOOST_TEST(finds(wrong::trusts_sizes,
-                     "bad transfers: receive: inconsistent sizes must fail with store_corrupt"));
+        finds(wrong::keeps_no_part, "receiving: open: must report a partly received snapshot"));
+    BOOST_TEST(finds(
+        wrong::trusts_the_sender,
+        "receiving invalid snapshots: finish: a digest that differs from the announced one must "
+        "fail with store_corrupt"));
+    BOOST_TEST(finds(
+        wrong::trusts_sizes,
+        "receiving invalid snapshots: receive: inconsistent sizes must fail with store_corrupt"));
     BOOST_TEST(finds(wrong::ignores_the_head,
-                     "bad transfers: receive: must start over if the head differs"));
-    BOOST_TEST(finds(wrong::removes_pinned, "pins: remove: must keep a pinned snapshot"));
-    BOOST_TEST(finds(wrong::removes_nothing, "pins: remove: must remove an unpinned snapshot"));
-    BOOST_TEST(finds(wrong::gives_empty_chunks,
-                     "contents: read: a chunk after the last must fail with store_corrupt"));
-    BOOST_TEST(finds(wrong::forgets_the_index,
-                     "contents: finish: must return the log id and the digest of the chunks"));
+                     "receiving invalid snapshots: receive: must start over if the head differs"));
+    BOOST_TEST(
+        finds(wrong::removes_pinned,
+              "removal of snapshots that pin() holds open: remove: must keep a pinned snapshot"));
+    BOOST_TEST(finds(
+        wrong::removes_nothing,
+        "removal of snapshots that pin() holds open: remove: must remove an unpinned snapshot"));
+    BOOST_TEST(
+        finds(wrong::gives_empty_chunks,
+              "saving and listing: read: a chunk after the last must fail with store_corrupt"));
+    BOOST_TEST(
+        finds(wrong::forgets_the_index,
+              "saving and listing: finish: must return the log id and the digest of the chunks"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
