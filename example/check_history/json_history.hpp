@@ -85,8 +85,8 @@ inline std::variant<timed_operation, std::string> read_operation(std::string con
         return "the line must be a JSON object" + (odd.empty() ? "" : "; it has " + odd + " in it");
     }
     if (!by_worth(parsed))
-        return "a number must be an integer of 64 bits, or below 2^53; give a larger one as a "
-               "string";
+        return "a number is too large to compare exactly; write it as a string, or as a 64-bit "
+               "integer without a point or exponent";
     std::string wrong;
     auto const field = [&](std::string_view name, shape const& s) -> json::value const& {
         static json::value const absent;
@@ -115,7 +115,8 @@ inline std::variant<timed_operation, std::string> read_operation(std::string con
     if (t.ret < t.call) return "\"ret\" must not be below \"call\"";
     if (known->is == values::verb::add &&
         !difference(t.what.result.as_int64(), t.what.args.as_int64()))
-        return "\"result\" of add minus its \"args\" must also fit in 64 bits";
+        return "the value before this add (\"result\" minus \"args\") does not fit in 64 bits; "
+               "correct the line";
     return t;
 }
 
@@ -136,7 +137,8 @@ inline std::string overlap(history all) {
         return "line " + std::to_string(t.what.line);
     };
     return line(first[1]) + ": \"client\" must differ from that of " + line(first[0]) +
-           (first->ret == never ? ", whose outcome is unknown" : ", which has not returned yet");
+           (first->ret == never ? ", whose outcome is unknown" : ", which has not returned yet") +
+           "; a client runs one operation at a time";
 }
 
 /// A history, or what is wrong with the file.
@@ -165,7 +167,8 @@ inline std::variant<history, std::string> read_history(std::istream& in) {
         all, [](auto const& t) { return t.what.verb == values::verb::read && t.ret == never; });
     if (std::ranges::all_of(all, [](auto const& t) { return t.ret == never; }))
         return "line " + std::to_string(number) +
-               ": the file ends without any operation that has returned";
+               ": the file ends without any operation that has returned, so there is nothing to "
+               "check";
     return all;
 }
 

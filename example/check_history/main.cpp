@@ -83,7 +83,8 @@ int judge(check_history::history const& h) {
             return 1;
         case testing::verdict::unknown:
             std::cout << "undecided after " << r.steps
-                      << " steps: too many operations on this key overlap:\n";
+                      << " steps: too many operations on this key overlap. Record a history with "
+                         "more keys, or fewer clients:\n";
             print(h, r.culprits);
             return 2;
     }
@@ -112,7 +113,8 @@ int main(int argc, char** argv) {
     auto const& path = paths.front();
     std::ifstream file;
     if (path != "-") file.open(path);
-    if (path != "-" && !file) return fail(path + ": cannot be read");
+    if (path != "-" && !file)
+        return fail(path + ": cannot be read; check the path and its permissions");
     auto const read = check_history::read_history(path == "-" ? std::cin : file);
     if (auto const* wrong = std::get_if<std::string>(&read)) return fail(path + ": " + *wrong);
     return judge(std::get<0>(read));

@@ -37,7 +37,9 @@ inline analysis::strategy_goal goal_of(options const& o, described_nodes const& 
 
 inline outcome check_goal(options const& o, described_nodes const& nodes) {
     if (o.minimize == "raft")
-        return analysis::bad_input("--minimize raft needs search or advise; or try leaders");
+        return analysis::bad_input(
+            "--minimize raft works only with the commands search and advise; for the latencies of "
+            "a given system under Raft, use the command leaders");
     if ((o.minimize == "latency" || o.goal.latency_max) && !nodes.has_latencies)
         return analysis::bad_input(
             "the latency of a strategy needs the latency of each node: add --latency a=1,b=20,...");
@@ -66,7 +68,8 @@ inline analysis::result<analysis::demands> demands_of(options const& o,
     if (auto bad = check_round_trips(nodes)) return *bad;
     if (o.goal.load_max || o.goal.latency_max || o.goal.network_max || o.goal.resilience != 0)
         return analysis::bad_input(
-            "limits and --resilience are for strategies: add --minimize load, latency or network");
+            "--capacity-min, --latency-max, --network-max and --resilience do not apply to Raft: "
+            "remove them, or add --minimize load, latency or network");
     return asked;
 }
 
@@ -79,7 +82,9 @@ public:
         if (auto const billions = p.steps / 1'000'000'000; billions > reported_) {
             reported_ = billions;
             *log_ << "quorum_lab: " << p.systems << " systems tried, "
-                  << (p.best ? "best so far: " + significant(*p.best, 4) : "none fits") << '\n';
+                  << (p.best ? "best so far: " + significant(*p.best, 4)
+                             : "none meets the requirements yet")
+                  << '\n';
         }
         std::chrono::duration<double> const passed = std::chrono::steady_clock::now() - start_;
         return !seconds_ || passed.count() < *seconds_;

@@ -134,7 +134,8 @@ int write(std::string const& file, std::ostringstream const& svg) {
     std::ofstream out{file, std::ios::binary};
     out << svg.str();
     out.close();
-    if (!out) return wrong("cannot write " + file);
+    if (!out)
+        return wrong("cannot write " + file + "; check that its directory exists and is writable");
     std::cout << "wrote " << file << '\n';
     return 0;
 }
@@ -150,7 +151,9 @@ struct command {
 int draw(command const& c) {
     std::ostringstream svg;
     if (!lab::picture{svg, c.designs}.draw())
-        return wrong("one of these systems is too large to analyze");
+        return wrong(
+            "one of these systems is too large to analyze: use at most 16 members, or list each "
+            "only once");
     return write(c.file, svg);
 }
 

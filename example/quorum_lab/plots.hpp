@@ -104,7 +104,11 @@ inline analysis::result<chart> load_chart(std::vector<design> const& designs,
 inline analysis::result<chart> latency_chart(std::vector<design> const& designs,
                                              analysis::deployment const& d,
                                              analysis::strategy_goal const& goal) {
-    auto made = with_lines({"Lowest latency in ms, up to the capacity of each system", {}, {}, {}},
+    auto made = with_lines({"Mean latency in ms with the best choice of quorums; a line ends at "
+                            "its system's top request rate",
+                            {},
+                            {},
+                            {}},
                            designs, d, [&](auto const& p) { return latency_by_requests(p, goal); });
     if (auto* const c = std::get_if<chart>(&made)) {
         double most = 0;

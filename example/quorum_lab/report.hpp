@@ -136,7 +136,7 @@ inline bool show(std::ostream& out, design const& d, node_names const& names, do
     auto const a = quorate::analyze(d.system);
     if (!a) {
         out << "This system is too large to analyze: more than 16 members, and some appear in "
-               "several rules.\n";
+               "several rules. Use fewer members, or list each only once.\n";
         return false;
     }
     table t{{"commits", "elects", "works"}};
@@ -181,7 +181,7 @@ inline bool compare(std::ostream& out, std::vector<design> const& designs, doubl
         if (!a) {
             out << d.name
                 << " is too large to analyze: more than 16 members, and some appear in several "
-                   "rules.\n";
+                   "rules. Use fewer members, or list each only once.\n";
             return false;
         }
         heads.push_back(d.name);

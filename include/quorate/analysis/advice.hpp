@@ -94,7 +94,7 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
     if (!broken_laws<Terms>(now).empty())
         return bad_input(
             "two election quorums of the current system share no node, so it is safe only with "
-            "distinct terms");
+            "distinct terms; select that term policy if the cluster uses it");
     auto const& present = std::get<placement>(placed);
     auto const today = judge{d, asked, Terms::elections_must_meet}.score_of(present);
     if (asked.strategy && today.shortfall == score::unjudged) {

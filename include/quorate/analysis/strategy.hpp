@@ -116,9 +116,13 @@ inline result<strategy> make_strategy(placement const& p, strategy weights) {
         return true;
     };
     if (!scale(weights.reads, p.elects))
-        return bad_input("reads need election quorums, with weights from 0 to 1e12, not all 0");
+        return bad_input(
+            "each set in a strategy's reads must be an election quorum, with a weight from 0 to "
+            "1e12, and not all weights may be 0");
     if (!scale(weights.writes, p.commits))
-        return bad_input("writes need commit quorums, with weights from 0 to 1e12, not all 0");
+        return bad_input(
+            "each set in a strategy's writes must be a commit quorum, with a weight from 0 to "
+            "1e12, and not all weights may be 0");
     return weights;
 }
 
