@@ -106,6 +106,7 @@ struct assembly {
         o.snapshot_log_bytes = options.snapshot_log_bytes;
         o.snapshot_receivers_max = 1;  // so that others wait for their turn
         o.forward_timeout = options.forward_timeout;
+        o.drain_before_transfer = options.drain_before_transfer;
         o.proposals_max = options.proposals_max;
         o.proposal_bytes_max = options.proposal_bytes_max;
         o.entry_bytes_max = std::min(o.entry_bytes_max, o.proposal_bytes_max);
@@ -310,7 +311,9 @@ public:
     /// The run of node n's process, which must be alive.
     process const& run_of(std::size_t n) const { return *hosts_[n].process; }
     void transfer(std::size_t from, std::size_t to) {
-        hosts_[from].node->async_transfer_leadership(node_id{to}, [](error_code) {});
+        auto& h = hosts_[from];
+        ++h.open_transfers;
+        h.node->async_transfer_leadership(node_id{to}, [&h](error_code) { --h.open_transfers; });
     }
 
     /// What the machine of node n saves, as a client there reads it.
@@ -481,6 +484,8 @@ void basic_cluster<Subject>::check_end() {
     history_.check_end([this](std::size_t n) { return !status(n).leader; });
     history_.judge();
     for (std::size_t n = 1; n <= size(); ++n) {
+        if (hosts_[n].open_transfers != 0)
+            oracle_.fail_at(n, "O12: a leadership transfer never completes");
         if (!alive(n) || gave_up(n) || rotten(n)) continue;
         auto const much = hosts_[n].excess_at_rest(oracle_.at(n), status(n), options_);
         if (!much.empty()) oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);

@@ -38,6 +38,7 @@ struct cluster_options {
     bool direct_writes = false;  ///< syncs are submitted, if the store can (log_submitter)
     /// False: nodes have no `disk` executor. Their blocking jobs then take the latency of `cpu`.
     bool has_disk_executor = true;
+    bool drain_before_transfer = false;  ///< as in node_options
 };
 
 /// The ids of the first nodes of a cluster: 1, 2, 3, ...

@@ -29,9 +29,10 @@ namespace quorate::inline v1::sim {
 /// groups rest, and each group that still has a quorum must commit.
 class fleet_simulation {
 public:
-    explicit fleet_simulation(replay r)
+    /// Uses `draw_fleet`, unless `r` names a planner other than that of single clusters.
+    explicit fleet_simulation(replay const& r)
         : extra_{fleet_plan::draw(r.seed)},
-          plan_{(r.draws = draw_fleet, r.draw())},
+          plan_{plan_of(r)},
           fleet_{r.seed, with_cluster(extra_.options, plan_.cluster)},
           dice_{fleet_.world().dice().split()} {}
 
@@ -77,6 +78,10 @@ public:
 
 private:
     static constexpr duration ms(std::uint64_t n) { return std::chrono::milliseconds{n}; }
+    static plan plan_of(replay r) {
+        if (r.draws == plan::draw) r.draws = draw_fleet;
+        return r.draw();
+    }
     static fleet_options with_cluster(fleet_options o, cluster_options const& c) {
         o.cluster = c;
         return o;

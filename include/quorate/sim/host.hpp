@@ -64,6 +64,8 @@ struct host {
     bool stops_in_write = false;
     std::optional<crash> crashes_in_write;
     bool was_asked_to_stop = false;
+    std::uint64_t open_transfers =
+        0;  ///< calls of async_transfer_leadership that have not completed
     bool alive() const { return process && !process->dead; }
     /// Forgets the process, which the world has killed. The disk keeps its bytes.
     void forget_process() {
@@ -71,6 +73,7 @@ struct host {
         disk.faults.crash_after = disk_faults::never;
         process = nullptr;
         started = was_asked_to_stop = false;
+        open_transfers = 0;
         stopped.clear();
         reason = {};
     }

@@ -247,6 +247,7 @@ inline std::string describe(plan const& p) {
                std::to_string(c.core.message_bytes_max >> 10U) + " KiB per message";
     if (c.direct_writes) out += "; direct writes";
     if (!c.core.fast_failover) out += "; no fast failover";
+    if (c.drain_before_transfer) out += "; drain_before_transfer";
     if (!c.has_disk_executor) out += "; no executor for the disk";
     out += "\nfaults to inject (xN: N times as often):";
     for (std::size_t i = 0; i < fault_kinds; ++i)
