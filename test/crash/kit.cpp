@@ -100,10 +100,10 @@ BOOST_AUTO_TEST_CASE(a_right_store_of_one_file_passes) {
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     using enum store_flaw;
     auto const lost = "synced data was lost in the crash: ";
-    auto const never = "the recovered log matches no earlier state: ";
+    auto const never = "but returned a log that never existed: ";
     BOOST_TEST(contains(found(never_syncs), lost));
     BOOST_TEST(contains(found(forgets_the_directory), lost));
-    BOOST_TEST(contains(found(renames_before_sync), "open reported data that was not durable: "));
+    BOOST_TEST(contains(found(renames_before_sync), "open reported data that was not durable, "));
     BOOST_TEST(contains(found(checks_no_checksum), never));
     BOOST_TEST(contains(found(skips_bad_records), never));
     BOOST_TEST(contains(found(refuses_a_torn_tail),
@@ -113,16 +113,15 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(denies_failures), lost + std::string{"failure of file operation "}));
     BOOST_TEST(
         contains(found(retries_failed_syncs), lost + std::string{"failure of file operation "}));
-    BOOST_TEST(contains(found(forgets_failures),
-                        "sync: succeeded after a failure, which must be final: "));
+    BOOST_TEST(contains(found(forgets_failures), "sync: succeeded after a failed sync;  "));
     BOOST_TEST(contains(found(writes_ballots_last), never));
     BOOST_TEST(contains(found(says_durable_too_early), lost));
     BOOST_TEST(contains(found(cuts_ballots_too), never));
-    BOOST_TEST(contains(found(keeps_joined_one_run), "open reported data that was not durable: "));
+    BOOST_TEST(contains(found(keeps_joined_one_run), "open reported data that was not durable, "));
     BOOST_TEST(contains(found(counts_no_starts),
                         "open: the start number did not increase after a crash: "));
     BOOST_TEST(
-        contains(found(keeps_one_configuration), "open reported data that was not durable: "));
+        contains(found(keeps_one_configuration), "open reported data that was not durable, "));
 }
 
 BOOST_AUTO_TEST_CASE(a_store_that_does_nothing_on_the_disk_passes_no_kit) {

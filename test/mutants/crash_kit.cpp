@@ -38,8 +38,7 @@ BOOST_AUTO_TEST_CASE(the_kit_finds_the_bugs_of_real_logs) {
     BOOST_TEST(contains(found(refuse_on_torn_tail), "open: fails: "));
     BOOST_TEST(contains(found(trust_length_field), "open: fails: "));
     BOOST_TEST(contains(found(recovery_promises_unsynced), "open: fails: "));
-    BOOST_TEST(
-        contains(found(meta_and_log_unordered), "the recovered log matches no earlier state: "));
+    BOOST_TEST(contains(found(meta_and_log_unordered), "but returned a log that never existed: "));
     BOOST_TEST(contains(found(fsync_every_n_seconds), "synced data was lost in the crash: "));
     BOOST_TEST(contains(found(retry_fsync),
                         "synced data was lost in the crash: failure of file operation "));
@@ -47,7 +46,7 @@ BOOST_AUTO_TEST_CASE(the_kit_finds_the_bugs_of_real_logs) {
          {short_write_counts, failed_direct_write_counts, direct_write_forgets_its_block})
         BOOST_TEST(found(m) != "");
     BOOST_TEST(contains(found(meta_rewrite_in_place), "open: fails: "));
-    BOOST_TEST(contains(found(truncate_cuts_file), "the recovered log matches no earlier state: "));
+    BOOST_TEST(contains(found(truncate_cuts_file), "but returned a log that never existed: "));
     BOOST_TEST(contains(found(cut_tail_not_voided),
                         "open: the start number did not increase after a crash: "));
     BOOST_TEST(contains(found(removals_in_any_order), "open: fails: "));

@@ -141,7 +141,7 @@ BOOST_AUTO_TEST_CASE(the_suite_finds_who_hears_nothing) {
     BOOST_TEST(quorate::testing::observer_suite(story{}).empty());
     BOOST_TEST(quorate::testing::observer_suite(mistyped{}).size() == 1U);
     BOOST_TEST(quorate::testing::observer_suite(angry{}) ==
-                   std::vector<std::string>{"peer_lost: on() threw"},
+                   std::vector<std::string>{"peer_lost: the observer's on() must not throw"},
                boost::test_tools::per_element());
 }
 

@@ -33,7 +33,8 @@ BOOST_AUTO_TEST_CASE(each_hears_what_it_wants_to) {
     events::notify(o, events::peer_lost{{2}});
     events::notify(o, events::opening{});
     BOOST_TEST(heard == "1: notice\n2: notice\n1: lost\n");
-    BOOST_TEST(testing::observer_suite(o) == std::vector<std::string>{"overloaded: on() threw"},
+    BOOST_TEST(testing::observer_suite(o) ==
+                   std::vector<std::string>{"overloaded: the observer's on() must not throw"},
                boost::test_tools::per_element());
 }
 

@@ -77,7 +77,8 @@ BOOST_FIXTURE_TEST_CASE(the_log_begins_where_a_snapshot_is, node) {
     keep(90);
     BOOST_TEST(at_rest() == "");  // there is no other one yet
     keep(80);
-    BOOST_TEST(at_rest() == "a log from 0 on, but its oldest snapshot covers 80");
+    BOOST_TEST(at_rest() ==
+               "log entries after 0, although its oldest snapshot covers those up to 80");
     now.snapshots.newest = {80};  // the other one came in vain
     BOOST_TEST(at_rest() == "");
     now.snapshots.newest = {90};

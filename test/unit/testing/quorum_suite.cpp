@@ -111,7 +111,7 @@ BOOST_AUTO_TEST_CASE(our_own_systems_pass) {
 BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
     BOOST_TEST(contains(found<5>(wrong::not_closed), "a superset of a quorum must be a quorum"));
     BOOST_TEST(contains(found<5>(wrong::not_closed), "law: "));
-    BOOST_TEST(contains(found(wrong::counts_strangers), "slots without a member must not count"));
+    BOOST_TEST(contains(found(wrong::counts_strangers), "beyond members().size() must not affect"));
     BOOST_TEST(contains(found(wrong::moody), "must get the same answer each time"));
     BOOST_TEST(contains(found(wrong::no_quorum), "the set of all members must be a quorum"));
     BOOST_TEST(contains(found(wrong::disjoint), "two leaders could win one term"));
@@ -124,7 +124,7 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
 BOOST_AUTO_TEST_CASE(each_flaw_of_a_large_system_is_found) {
     BOOST_TEST(contains(found<20>(wrong::not_closed), "a superset of a quorum must be a quorum"));
     BOOST_TEST(
-        contains(found<20>(wrong::counts_strangers), "slots without a member must not count"));
+        contains(found<20>(wrong::counts_strangers), "beyond members().size() must not affect"));
     BOOST_TEST(contains(found<20>(wrong::moody), "must get the same answer each time"));
     BOOST_TEST(contains(found<20>(wrong::no_quorum), "the set of all members must be a quorum"));
     BOOST_TEST(
