@@ -44,6 +44,17 @@ std::string later_leader_holds(std::vector<Entry> const& log, quorate::log_index
            text(later) + ", does not hold";
 }
 
+/// O6: within a run of a process the commit index does not fall (rule: commit-never-falls), and it
+/// stays within the log. Facts: the commit index before and after an input, and the end of the log.
+inline std::string commit_rises(quorate::log_index before, quorate::log_index now,
+                                quorate::log_index end_of_log) {
+    if (now < before)
+        return "moves its commit index back from " + text(before) + " to " + text(now);
+    if (end_of_log < now)
+        return "commits entry " + text(now) + ", but its log ends at entry " + text(end_of_log);
+    return {};
+}
+
 }  // namespace laws
 
 #endif

@@ -10,6 +10,7 @@
 #include <laws/changes.hpp>
 #include <laws/commits.hpp>
 #include <laws/cores.hpp>
+#include <laws/snapshots.hpp>
 #include <map>
 #include <model/error.hpp>
 #include <model/node.hpp>
@@ -18,7 +19,6 @@
 #include <quorate/testing/laws/leaders.hpp>
 #include <quorate/testing/laws/logs.hpp>
 #include <quorate/testing/laws/promises.hpp>
-#include <quorate/testing/laws/snapshots.hpp>
 #include <string>
 #include <utility>
 #include <variant>

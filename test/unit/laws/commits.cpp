@@ -36,4 +36,10 @@ BOOST_AUTO_TEST_CASE(the_leader_of_a_later_term_holds_what_is_committed_late) {
     BOOST_TEST(judge(entries{{{1}}}) == "commits 2, which 7, the leader of term 5, does not hold");
 }
 
+BOOST_AUTO_TEST_CASE(a_commit_index_rises_within_the_log) {
+    BOOST_TEST(commit_rises({2}, {2}, {2}) == "");
+    BOOST_TEST(commit_rises({2}, {1}, {2}) == "moves its commit index back from 2 to 1");
+    BOOST_TEST(commit_rises({2}, {3}, {2}) == "commits entry 3, but its log ends at entry 2");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -87,16 +87,6 @@ std::string cut_spares_commits(committed_log<Entry> const& known, std::vector<En
     return {};
 }
 
-/// O6: within a run of a process the commit index does not fall (rule: commit-never-falls), and it
-/// stays within the log. Facts: the commit index before and after an input, and the end of the log.
-inline std::string commit_rises(log_index before, log_index now, log_index end_of_log) {
-    if (now < before)
-        return "moves its commit index back from " + text(before) + " to " + text(now);
-    if (end_of_log < now)
-        return "commits entry " + text(now) + ", but its log ends at entry " + text(end_of_log);
-    return {};
-}
-
 /// O10: a read sees all that was committed when it was asked (rule: read-waits-for-own-term).
 /// Facts: how many entries the read sees, and how many were known to be committed then.
 inline std::string read_is_fresh(std::uint64_t sees, std::uint64_t known_when_asked) {

@@ -64,12 +64,6 @@ BOOST_AUTO_TEST_CASE(what_is_committed_is_not_cut) {
                "truncates the committed entry 1 from its disk");
 }
 
-BOOST_AUTO_TEST_CASE(a_commit_index_rises_within_the_log) {
-    BOOST_TEST(commit_rises({2}, {2}, {2}) == "");
-    BOOST_TEST(commit_rises({2}, {1}, {2}) == "moves its commit index back from 2 to 1");
-    BOOST_TEST(commit_rises({2}, {3}, {2}) == "commits entry 3, but its log ends at entry 2");
-}
-
 BOOST_AUTO_TEST_CASE(a_read_sees_what_was_committed_before_it) {
     BOOST_TEST(read_is_fresh(3, 3) == "");
     BOOST_TEST(read_is_fresh(2, 3) ==

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_TESTING_LAWS_SNAPSHOTS_HPP
-#define QUORATE_TESTING_LAWS_SNAPSHOTS_HPP
+#ifndef QUORATE_TEST_LAWS_SNAPSHOTS_HPP
+#define QUORATE_TEST_LAWS_SNAPSHOTS_HPP
 
 #include <quorate/testing/laws/text.hpp>
 #include <quorate/types.hpp>
@@ -10,12 +10,15 @@
 /// What a log owes that begins behind a base (laws/logs.hpp says what a law is). A checker keeps
 /// the entries before the base all the same: those that were cut off, and those for which an
 /// installed snapshot stands. So every other law holds for base and log together.
-namespace quorate::inline v1::testing::laws {
+namespace laws {
+
+using namespace quorate::testing::laws;
 
 /// O13: what is cut off the front of a log was committed, and a snapshot stands for it
 /// (rule: snapshot-within-the-log). Facts: the base of a log, the commit index of its node, and the
 /// index of the newest snapshot that fits this log, or 0.
-inline std::string base_is_covered(log_index base, log_index commit, log_index snapshot) {
+inline std::string base_is_covered(quorate::log_index base, quorate::log_index commit,
+                                   quorate::log_index snapshot) {
     if (commit < base)
         return "has compacted its log up to entry " + text(base) +
                ", but has committed only up to " + text(commit);
@@ -31,6 +34,6 @@ inline std::string arrival_is_kept(bool before, bool after) {
     return "forgets that it had caught up after joining";
 }
 
-}  // namespace quorate::inline v1::testing::laws
+}  // namespace laws
 
 #endif

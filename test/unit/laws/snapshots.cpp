@@ -1,12 +1,12 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/testing/laws/snapshots.hpp>
+#include <laws/snapshots.hpp>
 
-BOOST_AUTO_TEST_SUITE(testing_laws_snapshots)
+BOOST_AUTO_TEST_SUITE(laws_snapshots)
 
 using namespace quorate;
-using namespace quorate::testing::laws;
+using namespace ::laws;
 
 BOOST_AUTO_TEST_CASE(a_log_begins_behind_what_is_committed_and_in_a_snapshot) {
     BOOST_TEST(base_is_covered({}, {}, {}) == "");
