@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(denies_failures), lost + std::string{"failure of file operation "}));
     BOOST_TEST(
         contains(found(retries_failed_syncs), lost + std::string{"failure of file operation "}));
-    BOOST_TEST(contains(found(forgets_failures), "sync: succeeded after a failed sync;  "));
+    BOOST_TEST(contains(found(forgets_failures), "sync: succeeded after a failed sync; "));
     BOOST_TEST(contains(found(writes_ballots_last), never));
     BOOST_TEST(contains(found(says_durable_too_early), lost));
     BOOST_TEST(contains(found(cuts_ballots_too), never));

@@ -104,7 +104,9 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::loses_silently, "on_lost: must be called when a peer closes"));
     BOOST_TEST(finds(wrong::mistakes_who_dialled,
                      "on_lost: must set `dialled` on the side that connected"));
-    BOOST_TEST(finds(wrong::refuses_silently, "on_refused: must be called on both sides"));
+    BOOST_TEST(finds(wrong::refuses_silently,
+                     "on_refused: must be called on both sides if their clusters, policies or "
+                     "quorum systems differ"));
     BOOST_TEST(finds(wrong::answers_yes_to_all,
                      "on_answer: must report wrong_identity if another node answers"));
 }
