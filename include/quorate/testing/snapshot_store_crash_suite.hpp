@@ -218,7 +218,7 @@ public:
         auto make = [&]() -> decltype(auto) { return make_(crash_files{d}); };
         auto cut = [&] { d.lose_power([](std::size_t) { return false; }); };
         snapshot_judge<decltype(make), decltype(cut)>{make, cut, where, findings}.judge(h);
-        if (bytes_left_ < d.bytes())
+        if (bytes_left_ < bytes_on(d))
             findings.add("remove: bytes are left when all snapshots are removed", where);
     }
     void open(crash_disk& d) {
@@ -232,7 +232,7 @@ public:
                          no_crash + (": " + h.stopped));
         auto after = d.clone();
         judge(after, h, no_crash);
-        bytes_left_ = after.bytes();
+        bytes_left_ = bytes_on(after);
     }
     /// One bit of each byte of each file is wrong in turn, and each file is cut at each length. The
     /// store may refuse the snapshot, but must not give other bytes than were written.
@@ -262,6 +262,7 @@ public:
     crash_findings findings;
 
 private:
+    static std::uint64_t bytes_on(memory_disk const& d) { return d.bytes(); }
     void judge_damage(crash_disk& d, snapshot_sample const& s, std::string const& where) {
         auto&& store = make_(crash_files{d});
         if (store.open().second) return;
