@@ -106,6 +106,7 @@ struct assembly {
         o.snapshot_log_bytes = options.snapshot_log_bytes;
         o.snapshot_receivers_max = 1;  // so that others wait for their turn
         o.forward_timeout = options.forward_timeout;
+        o.drain_before_transfer = options.drain_before_transfer;
         o.proposals_max = options.proposals_max;
         o.proposal_bytes_max = options.proposal_bytes_max;
         o.entry_bytes_max = std::min(o.entry_bytes_max, o.proposal_bytes_max);
@@ -310,7 +311,9 @@ public:
     /// The run of node n's process, which must be alive.
     process const& run_of(std::size_t n) const { return *hosts_[n].process; }
     void transfer(std::size_t from, std::size_t to) {
-        hosts_[from].node->async_transfer_leadership(node_id{to}, [](error_code) {});
+        auto& h = hosts_[from];
+        ++h.open_transfers;
+        h.node->async_transfer_leadership(node_id{to}, [&h](error_code) { --h.open_transfers; });
     }
 
     /// What the machine of node n saves, as a client there reads it.
@@ -455,13 +458,8 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     if (node_first) h.node.reset();
     world_.kill(*h.process);
     h.node.reset();
-    h.disk.process_ended();
+    h.forget_process();
     changes_.on_end_of_run(n);
-    h.disk.faults.crash_after = disk_faults::never;
-    h.process = nullptr;
-    h.started = h.was_asked_to_stop = false;
-    h.stopped.clear();
-    h.reason = {};
 }
 
 template <class Subject>
@@ -474,7 +472,7 @@ void basic_cluster<Subject>::inspect(std::size_t n) {
     store_type store{parts().store_on(copy, p)};
     if (auto log = store.inspect({open_mode::must_exist, node_id{n}, {}}))
         if (auto const bad = parts().restore_from(copy, p, *log))
-            oracle_.fail_at(n, "O13: " + bad.text);
+            oracle_.fail_at(n, "O13: could not restart after a power loss: " + bad.text);
     world_.kill(p);
 }
 
@@ -486,6 +484,8 @@ void basic_cluster<Subject>::check_end() {
     history_.check_end([this](std::size_t n) { return !status(n).leader; });
     history_.judge();
     for (std::size_t n = 1; n <= size(); ++n) {
+        if (hosts_[n].open_transfers != 0)
+            oracle_.fail_at(n, "O12: a leadership transfer never completes");
         if (!alive(n) || gave_up(n) || rotten(n)) continue;
         auto const much = hosts_[n].excess_at_rest(oracle_.at(n), status(n), options_);
         if (!much.empty()) oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);

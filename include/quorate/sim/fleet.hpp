@@ -139,12 +139,7 @@ public:
         for (auto& g : groups_) g.on_process_ended(n);
         h.node.reset();
         world_.kill(*h.process);
-        h.disk.process_ended();
-        h.disk.faults.crash_after = disk_faults::never;
-        h.process = nullptr;
-        h.started = h.was_asked_to_stop = false;
-        h.stopped.clear();
-        h.reason = {};
+        h.forget_process();
     }
     /// Ends all faults of links, disks and speeds.
     void calm() {
@@ -165,7 +160,7 @@ public:
         copy.lose_power(world_.dice(), disk::loss::all);
         auto& p = world_.spawn(static_cast<std::uint32_t>(n));
         if (auto const bad = compare_log(n, {world_, copy, p}))
-            oracle_.fail_at(n, "recovery: " + bad.text);
+            oracle_.fail_at(n, "recovery: its log would not open after a power loss: " + bad.text);
         world_.kill(p);
     }
 
@@ -213,7 +208,8 @@ private:
                                        .proposals_max = c.proposals_max,
                                        .snapshot_log_bytes = c.snapshot_log_bytes,
                                        .forward_timeout = c.forward_timeout,
-                                       .leader_wait = options_.leader_wait},
+                                       .leader_wait = options_.leader_wait,
+                                       .drain_before_transfer = c.drain_before_transfer},
                               .store = log_on({world_, h.disk, p}),
                               .clock = *h.clock,
                               .entropy = {world_.dice().split()},
@@ -244,7 +240,9 @@ private:
             if (oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
             oracle.check_durable();
             if (image && !has_snapshot(*image, on))
-                oracle.fail_at(n, "recovery: its log was cut, and has no snapshot");
+                oracle.fail_at(n,
+                               "recovery: its log was compacted, but no durable snapshot covers "
+                               "the removed entries");
         }
         return {};
     }

@@ -29,9 +29,10 @@ namespace quorate::inline v1::sim {
 /// groups rest, and each group that still has a quorum must commit.
 class fleet_simulation {
 public:
-    explicit fleet_simulation(replay r)
+    /// Uses `draw_fleet`, unless `r` names a planner other than that of single clusters.
+    explicit fleet_simulation(replay const& r)
         : extra_{fleet_plan::draw(r.seed)},
-          plan_{(r.draws = draw_fleet, r.draw())},
+          plan_{plan_of(r)},
           fleet_{r.seed, with_cluster(extra_.options, plan_.cluster)},
           dice_{fleet_.world().dice().split()} {}
 
@@ -77,6 +78,10 @@ public:
 
 private:
     static constexpr duration ms(std::uint64_t n) { return std::chrono::milliseconds{n}; }
+    static plan plan_of(replay r) {
+        if (r.draws == plan::draw) r.draws = draw_fleet;
+        return r.draw();
+    }
     static fleet_options with_cluster(fleet_options o, cluster_options const& c) {
         o.cluster = c;
         return o;
@@ -170,13 +175,9 @@ private:
             return true;
         };
         auto const& c = plan_.cluster;
-        if (s.what <= fault::slow_name)
+        if (is_network_fault(s.what))
             return hit_network(s, w, fleet_.net(), fleet_.size(), is_over_);
         switch (s.what) {
-            case fault::reject_link:
-                if (s.a != s.b) fleet_.net().reject(s.a, s.b, w.now() + s.lasts);
-                return s.a != s.b;
-            case fault::expire: fleet_.net().expire(s.a, w.now() + s.lasts); return true;
             case fault::black_out:
                 for (std::size_t n = 1; n <= fleet_.size(); ++n) fleet_.crash_now(n, crash::power);
                 return true;
@@ -216,7 +217,8 @@ private:
             return all;
         };
         if (!fleet_.poll(fleet_.timeouts(60), is_up))
-            fleet_.oracle().fail("O23: a host neither opens nor stops");
+            fleet_.oracle().fail(
+                "O23: a host has not opened within 60 election timeouts after the last fault");
     }
 
     /// After a sync, a node delays its campaign by twice the time that the sync took, and it may be

@@ -64,7 +64,19 @@ struct host {
     bool stops_in_write = false;
     std::optional<crash> crashes_in_write;
     bool was_asked_to_stop = false;
+    std::uint64_t open_transfers =
+        0;  ///< calls of async_transfer_leadership that have not completed
     bool alive() const { return process && !process->dead; }
+    /// Forgets the process, which the world has killed. The disk keeps its bytes.
+    void forget_process() {
+        disk.process_ended();
+        disk.faults.crash_after = disk_faults::never;
+        process = nullptr;
+        started = was_asked_to_stop = false;
+        open_transfers = 0;
+        stopped.clear();
+        reason = {};
+    }
     /// Whether the node may stop by itself for this reason, after what its disk told this process,
     /// or holds.
     bool may_stop() const { return reason ? may_stop_with(reason) : was_asked_to_stop; }
@@ -92,13 +104,20 @@ struct host {
             lost = damaged && ec == errc::store_corrupt;
             // The damage may have hit the configuration that says who could repair the log.
             bool const is_known = stopped.find(" is left ") == stopped.npos;
-            return lost && !may_be_lost && is_known ? "recovery: needs wiping: " + stopped : "";
+            return lost && !may_be_lost && is_known ? "recovery: refuses to start on a damaged log "
+                                                      "that the other nodes could repair: " +
+                                                          stopped
+                                                    : "";
         }
         damaged = may_be_lost = false;
         auto const entry = std::exchange(rotten, {});
         bool const is_gone =
             entry.index.value <= found.base || (found.repairs() && !found.has(entry));
-        return is_gone ? "" : "recovery: starts although its disk is damaged";
+        if (is_gone) return {};
+        return "recovery: starts without noticing the bit that the simulator flipped in " +
+               (entry.index.value == disk_faults::never
+                    ? "its only usable snapshot"
+                    : "log entry " + std::to_string(entry.index.value));
     }
 
     /// Flips a bit of a committed entry that is durable, below a durable mark, or any bit of a
@@ -178,9 +197,10 @@ std::size_t newest_leader(Hosts const& hosts) {
 inline std::string describe(node_status const& s) {
     auto const number = [](auto n) { return std::to_string(n.value); };
     auto const& snapshots = s.snapshots;
-    return std::string{to_string(s.role)} + " in term " + number(s.term) + ", follows " +
-           number(s.leader) + "; its log has " + number(s.base) + " to " + number(s.last_index) +
-           ", committed to " + number(s.commit) + ", applied to " + number(s.applied) +
+    auto const leader = s.leader ? " under leader " + number(s.leader) : " without a leader";
+    return std::string{to_string(s.role)} + " in term " + number(s.term) +
+           (s.is_leader() ? "" : leader) + "; last entry " + number(s.last_index) + ", committed " +
+           number(s.commit) + ", applied " + number(s.applied) + ", compacted " + number(s.base) +
            (snapshots.from
                 ? "; receiving a snapshot from node " + number(snapshots.from) + ": " +
                       std::to_string(snapshots.done) + " of " + std::to_string(snapshots.of)
@@ -192,7 +212,7 @@ inline std::string what_is_held(node_status const& s) {
     if (s.pending_writes == 0 && s.pending_write_bytes == 0 && s.pending_reads == 0) return {};
     return std::to_string(s.pending_writes) + " writes of " +
            std::to_string(s.pending_write_bytes) + " bytes and " + std::to_string(s.pending_reads) +
-           " reads as " + describe(s);
+           " reads (" + describe(s) + ")";
 }
 
 }  // namespace quorate::inline v1::sim

@@ -74,10 +74,10 @@ public:
     struct operation {
         enum class kind : std::uint8_t { ballot, joined, bind, truncate, append, compact, reset };
         kind what = kind::ballot;
-        quorate::ballot ballot;
-        cluster_id cluster;
-        log_index at;                ///< truncate: keep up to here; joined: where; the new base
-        std::vector<stamp> entries;  ///< append; of a reset, all up to the new base
+        quorate::ballot ballot{};
+        cluster_id cluster{};
+        log_index at{};                ///< truncate: keep up to here; joined: where; the new base
+        std::vector<stamp> entries{};  ///< append; of a reset, all up to the new base
     };
 
     shadow_state const& staged() const { return staged_; }
@@ -163,14 +163,10 @@ public:
             if (has_promises()) break;
             apply(state, op);
         }
-        if (!has_promises()) return "lost its ballot or its cluster: " + unexplained(found);
+        if (!has_promises()) return "lost its term, vote or cluster ID: " + unexplained(found);
         state.ballot = found.ballot;
         state.joined = found.joined;
-        apply(state, {.what = operation::kind::reset,
-                      .ballot = {},
-                      .cluster = {},
-                      .at = {},
-                      .entries = std::move(log)});
+        apply(state, {.what = operation::kind::reset, .entries = std::move(log)});
         state.base = found.base.index.value;
         durable_ = std::move(state);
         pending_.clear();

@@ -11,6 +11,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>
@@ -29,22 +30,21 @@
 namespace quorate::inline v1::testing {
 
 template <class Place>
-class durable_machine_probe {
+class durable_machine_probe : public finding_list {
 public:
     using machine = decltype(std::declval<Place&>().open());
     using command = typename machine::command;
     using bytes = std::vector<std::byte>;
 
-    durable_machine_probe(Place& place, std::vector<command> const& commands,
-                          std::vector<std::string>& findings)
-        : place_{place}, findings_{findings} {
+    durable_machine_probe(Place& place, std::vector<command> const& commands) : place_{place} {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
     }
 
     void run() {
         {
             auto m = place_.open();
-            expect(m.position() == machine_position{}, "position: must start empty");
+            expect(m.position() == machine_position{},
+                   "position: a new machine must return machine_position{}");
             commit(m);  // the first entries of a log are no commands
             expect_image("commit: must store the position even if no command was applied");
             apply_all(m);
@@ -76,7 +76,8 @@ private:
     void exchange(machine& m) {
         bytes const old = save(m);
         std::optional<machine> other{m.fresh()};
-        expect(other->position() == machine_position{}, "fresh: must have no position");
+        expect(other->position() == machine_position{},
+               "fresh: position() of the new machine must return machine_position{}");
         reader in{old};
         other->load(in);
         expect(in.done(), "load: must read all that save wrote");
@@ -106,12 +107,8 @@ private:
         m.save(out);
         return {out.view().begin(), out.view().end()};
     }
-    void expect(bool good, char const* what) {
-        if (!good && (findings_.empty() || findings_.back() != what)) findings_.emplace_back(what);
-    }
 
     Place& place_;
-    std::vector<std::string>& findings_;
     std::vector<bytes> commands_;
     std::uint64_t index_ = 0;
     machine_position committed_;
@@ -121,13 +118,14 @@ private:
 template <class Place, class Command>
 std::vector<std::string> durable_machine_suite(Place&& place,
                                                std::vector<Command> const& commands) {
-    std::vector<std::string> findings;
+    durable_machine_probe<std::remove_reference_t<Place>> probe{place, commands};
     try {
-        durable_machine_probe<std::remove_reference_t<Place>>{place, commands, findings}.run();
+        probe.run();
     } catch (std::exception const& e) {
-        findings.push_back(std::string{"threw: "} + e.what());
+        probe.findings.push_back(std::string{"the state machine must not throw, but threw: "} +
+                                 e.what());
     }
-    return findings;
+    return probe.findings;
 }
 
 }  // namespace quorate::inline v1::testing

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/log_store.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/log_facts.hpp>
 #include <string>
 #include <utility>
@@ -27,13 +28,11 @@ namespace quorate::inline v1::testing {
 template <log_store Store>
 class log_store_probe {
 public:
-    log_store_probe(Store& store, std::string name, std::vector<std::string>& findings)
+    log_store_probe(Store& store, std::string name, finding_list& findings)
         : store_{store}, name_{std::move(name)}, findings_{findings} {}
 
     void expect(bool good, char const* what) {
-        auto const finding = name_ + ": " + what;
-        if (good || std::ranges::find(findings_, finding) != findings_.end()) return;
-        findings_.push_back(finding);
+        findings_.expect(good, "log store, in the test of " + name_ + ": " + what);
     }
     recovered_log open(open_mode mode = open_mode::create_if_missing) {
         auto [r, f] = store_.open({mode, {3}, {7, 8}});
@@ -100,7 +99,7 @@ private:
 
     Store& store_;
     std::string name_;
-    std::vector<std::string>& findings_;
+    finding_list& findings_;
 };
 
 /// One scenario each; `P` is a log_store_probe.
@@ -375,22 +374,22 @@ std::vector<std::string> log_store_suite(Make make) {
     using store = decltype(make());
     static_assert(check_log_store<store>());
     using probe = log_store_probe<store>;
-    std::vector<std::string> findings;
+    finding_list found;
     auto const on_fresh = [&](char const* name, void (*scenario)(probe)) {
         auto s = make();
-        scenario(probe{s, name, findings});
+        scenario(probe{s, name, found});
         s.close();
     };
-    on_fresh("identity", log_store_cases::identity<probe>);
-    on_fresh("ballots", log_store_cases::ballots<probe>);
-    on_fresh("joined", log_store_cases::joined<probe>);
-    on_fresh("entries", log_store_cases::entries<probe>);
-    on_fresh("truncations", log_store_cases::truncations<probe>);
-    on_fresh("preview", log_store_cases::preview<probe>);
-    on_fresh("compactions", log_store_cases::compactions<probe>);
-    on_fresh("resets", log_store_cases::resets<probe>);
-    on_fresh("gathering", log_store_cases::gathering<probe>);
-    return findings;
+    on_fresh("its identity", log_store_cases::identity<probe>);
+    on_fresh("terms and votes", log_store_cases::ballots<probe>);
+    on_fresh("save_joined", log_store_cases::joined<probe>);
+    on_fresh("appending and reading", log_store_cases::entries<probe>);
+    on_fresh("truncation", log_store_cases::truncations<probe>);
+    on_fresh("open_request::preview", log_store_cases::preview<probe>);
+    on_fresh("compaction", log_store_cases::compactions<probe>);
+    on_fresh("reset_to", log_store_cases::resets<probe>);
+    on_fresh("appending during a sync", log_store_cases::gathering<probe>);
+    return found.findings;
 }
 
 }  // namespace quorate::inline v1::testing

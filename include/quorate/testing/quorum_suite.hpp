@@ -15,6 +15,7 @@
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <ranges>
 #include <string>
 #include <vector>
@@ -30,10 +31,10 @@ namespace quorate::inline v1::testing {
 
 /// Asks one system, and notes what it does wrong.
 template <quorum_system Q>
-class quorum_probe {
+class quorum_probe : public finding_list {
 public:
-    quorum_probe(Q const& q, std::uint64_t seed, std::vector<std::string>& findings)
-        : q_{q}, count_{std::ranges::size(q.members())}, random_{seed}, findings_{findings} {}
+    quorum_probe(Q const& q, std::uint64_t seed)
+        : q_{q}, count_{std::ranges::size(q.members())}, random_{seed} {}
 
     void members() {
         expect(0 < count_ && count_ <= quorum_members_max, "members: must return 1 to 32 members");
@@ -58,8 +59,9 @@ public:
                 expect(now == quorums::decides(q_, which, s),
                        "rule: the same set must get the same answer each time");
                 auto const strangers = slot_set{draw()} - slot_set::first(count_);
-                expect(now == quorums::decides(q_, which, s | strangers),
-                       "rule: slots without a member must not count");
+                expect(
+                    now == quorums::decides(q_, which, s | strangers),
+                    "rule: bits of a slot_set beyond members().size() must not affect the answer");
                 before = now;
             }
             expect(before, "rule: the set of all members must be a quorum");
@@ -91,7 +93,7 @@ public:
         if (!back) return;
         expect(*back == q_, "encoding: the decoded value must equal the original");
         expect(std::ranges::equal(back->members(), q_.members()),
-               "encoding: the members must keep their slots");
+               "encoding: a decoded value must list its members in the same order");
         writer again;
         quorums::encode_quorum(again, *back);
         expect(std::ranges::equal(out.view(), again.view()),
@@ -105,14 +107,10 @@ public:
     }
     void name() {
         expect(quorums::kind_fits(Q::name, kind_of(q_)),
-               "name: the type's name must cover the kind of its value");
+               "name: kind() must return the type's static `name`, or a kind that `name` lists");
     }
 
 private:
-    void expect(bool good, char const* what) {
-        if (good || std::ranges::find(findings_, what) != findings_.end()) return;
-        findings_.emplace_back(what);
-    }
     /// Checks that no bytes make a value that breaks its own contract: what is decoded encodes to
     /// the same bytes again.
     void garbage(std::vector<std::byte> bytes) {
@@ -130,7 +128,8 @@ private:
                    "encoding: a value decoded from altered bytes must encode to those bytes");
             auto const all = slot_set::first(std::ranges::size(q->members()));
             expect(commits(*q, all) && elects(*q, all),
-                   "encoding: a value decoded from altered bytes must have a quorum");
+                   "encoding: decode must reject bytes that give a system in which all members "
+                   "together are no quorum");
         }
     }
     std::uint64_t draw() { return codecs::splitmix64(random_); }
@@ -139,17 +138,16 @@ private:
     Q const& q_;
     std::size_t count_;
     std::uint64_t random_;
-    std::vector<std::string>& findings_;
 };
 
 /// Everything that `q` does wrong as a system for such terms.
 template <term_policy Terms, quorum_system Q>
 std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
     static_assert(check_quorum_system<Q>());
-    std::vector<std::string> findings;
-    quorum_probe<Q> probe{q, seed, findings};
+    quorum_probe<Q> probe{q, seed};
     probe.members();
-    if (!findings.empty()) return findings;  // the rest would ask about slots that do not exist
+    if (!probe.findings.empty())
+        return probe.findings;  // the rest would ask about slots that do not exist
     probe.value();
     for (auto which : {question::commits, question::elects}) {
         probe.chains(which);
@@ -159,8 +157,8 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
     probe.name();
     auto const laws = broken_laws<Terms>(q);
     for (broken_law const& b : laws.broken())
-        findings.push_back("law: " + to_text(b, laws.nodes()));
-    return findings;
+        probe.findings.push_back("law: " + to_text(b, laws.nodes()));
+    return probe.findings;
 }
 
 }  // namespace quorate::inline v1::testing
