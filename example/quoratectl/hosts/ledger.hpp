@@ -124,7 +124,9 @@ private:
                                              return seen.hosts.contains(id);
                                          });
         // A destruction may have been redirected, and have left the only replica on any host.
-        bool const may_live = e.last.kind == step_kind::destroy && !seen.missing.empty();
+        // After its preparation, the group is still on its members' hosts.
+        bool const destroys = e.last.kind == step_kind::destroy || e.last.is_preparation;
+        bool const may_live = destroys && !seen.missing.empty();
         if (is_hidden || may_live) {
             if (e.at == stage::open) e.why = "its host does not answer, so its state is unknown";
             return;

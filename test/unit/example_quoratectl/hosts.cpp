@@ -265,6 +265,19 @@ BOOST_FIXTURE_TEST_CASE(no_command_leaves_the_replica_of_a_former_member, four_h
     BOOST_TEST(ctl::plan_of(removed, seen).steps.empty());
 }
 
+BOOST_FIXTURE_TEST_CASE(dropping_a_former_member_does_not_destroy_the_group, four_hosts) {
+    add(1, {2});
+    add_replica(1, 1, "running").cluster = {1, 1};
+    ctl::run_result run{ctl::ledger{true}};
+    BOOST_TEST(plan("destroy 1") == "1 drop from host 1");
+    begin(run.groups, "destroy 1");
+    run.groups.record({1}, {kind::done}, false);
+    seen.groups.at({1}).replicas.pop_back();
+    lose(2);
+    begin(run.groups, "destroy 1");
+    BOOST_TEST(!run.is_complete());
+}
+
 BOOST_FIXTURE_TEST_CASE(only_a_lost_host_is_replaced, four_hosts) {
     add(1, {1, 2, 3});
     BOOST_TEST(has(plan("replace 3 4"), "use 'drain'"));
