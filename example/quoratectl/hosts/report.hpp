@@ -134,9 +134,11 @@ inline ending report_of(host_request const& r, run_result const& run) {
     groups_by_text failed;
     groups_by_text unknown;
     std::uint64_t done = 0;
+    bool has_effect = false;  // a move has one before the old replica is gone
     std::string details;
     for (auto const& [group, e] : run.groups.entries()) {
         if (e.is_unchanged) continue;
+        has_effect = has_effect || (e.has_succeeded && !e.last.at.empty());
         if (e.at != ledger::stage::done) {
             (e.may_have_run ? unknown : failed).add(e.why, group);
         } else if (!r.plan) {
@@ -173,10 +175,10 @@ inline ending report_of(host_request const& r, run_result const& run) {
     e.code = !unknown.empty() ? exit_code::unknown
              : errors.empty() ? exit_code::done
                               : exit_code::refused;
-    auto const* const outcome = !unknown.empty()      ? "unknown"
-                                : errors.empty()      ? (r.plan ? "planned" : "applied")
-                                : done == 0 || r.plan ? "rejected"
-                                                      : "partial";
+    auto const* const outcome = !unknown.empty() ? "unknown"
+                                : errors.empty() ? (r.plan ? "planned" : "applied")
+                                : r.plan || (done == 0 && !has_effect) ? "rejected"
+                                                                       : "partial";
     e.fields = [=, is_plan = r.plan, same = run.groups.unchanged(),
                 missing = run.missing](service::json_writer& out) {
         out.field("outcome", outcome).field("done", done).field("unchanged", same);
