@@ -76,9 +76,8 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
     t.add({"--restore", "FILE",
            "restores a file from " + names.tool +
                " backup (- for standard input) into --dir, and exits. That directory must be new "
-               "or empty, "
-               "and may be a mount point. At its next start, the node is the only member of a new "
-               "cluster",
+               "or empty, and may be a mount point. At its next start, the node is the only member "
+               "of a new cluster",
            read_backup, once});
     t.add({"--skip-ahead", "N",
            "with --restore, continues N log entries and N terms after the backup, so that fencing "
@@ -98,9 +97,8 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
 inline void add_address_flags(flag_table& t, process_options& o, program_names const& names) {
     t.add({"--peer", "ADDR",
            "the address to listen on for other nodes; default: this node's address in --bootstrap "
-           "or --found, or "
-           "127.0.0.1:7479. For a host name, the node listens on the address of that name, or else "
-           "on all interfaces",
+           "or --found, or 127.0.0.1:7479. For a host name, the node listens on the address of "
+           "that name, or else on all interfaces",
            text_into(o.peer)});
     t.add({"--advertise", "ADDR",
            "the address that other nodes connect to, if it differs from --peer (doc/addresses.md)",
