@@ -64,8 +64,8 @@ struct host {
     bool stops_in_write = false;
     std::optional<crash> crashes_in_write;
     bool was_asked_to_stop = false;
-    std::uint64_t open_transfers =
-        0;  ///< calls of async_transfer_leadership that have not completed
+    /// The calls of async_transfer_leadership that have not completed.
+    std::uint64_t open_transfers = 0;
     bool alive() const { return process && !process->dead; }
     /// Forgets the process, which the world has killed. The disk keeps its bytes.
     void forget_process() {
@@ -104,10 +104,10 @@ struct host {
             lost = damaged && ec == errc::store_corrupt;
             // The damage may have hit the configuration that says who could repair the log.
             bool const is_known = stopped.find(" is left ") == stopped.npos;
-            return lost && !may_be_lost && is_known ? "recovery: refuses to start on a damaged log "
-                                                      "that the other nodes could repair: " +
-                                                          stopped
-                                                    : "";
+            if (!lost || may_be_lost || !is_known) return {};
+            return "recovery: refuses to start on a damaged log that the other nodes could "
+                   "repair: " +
+                   stopped;
         }
         damaged = may_be_lost = false;
         auto const entry = std::exchange(rotten, {});
