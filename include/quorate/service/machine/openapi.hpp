@@ -107,9 +107,12 @@ public:
         for (auto const& command : machine_.commands) write_command(command);
         for (auto const& query : machine_.queries) write_query(query);
         if (machine_.has_sessions) write_session_routes();
-        write_ready();
+        auto const rejected = error_schema(
+            "rejected", R"({"type":"string","enum":["busy","too_early","other_command",)"
+                        R"("given_up","not_owner"]})");
+        write_ready(rejected);
         out_.end_object();
-        write_components();
+        write_components(rejected);
         return out_.end_object().take();
     }
 
@@ -213,29 +216,32 @@ private:
                     null_schema});
     }
 
-    void write_ready() {
+    void write_ready(std::string_view rejected) {
         out_.key("/ready").begin_object().key("get").begin_object().field("operationId", "ready");
         out_.field("description", "Reports whether this server takes requests.");
         out_.key("security").literal("[]").key("responses").begin_object();
         write_response("200", "The server is ready.", "text/plain", text_schema);
-        write_response("503", "The server is not ready. The text gives the reason.", "text/plain",
-                       text_schema);
+        out_.key("503").begin_object();
+        out_.field("description",
+                   "The server is not ready (text), or is at a limit (JSON). The "
+                   "body gives the reason.");
+        out_.key("content").begin_object();
+        write_media("text/plain", text_schema);
+        write_media("application/json", rejected);
+        out_.end_object().end_object();
         write_errors(openapi_route::ready);
         out_.end_object().end_object().end_object();
     }
 
-    void write_components() {
-        auto const error = [&](std::string_view outcome, std::string_view sessions) {
-            return schemas_.add(outcome, object({{"outcome", constant(outcome)},
-                                                 {"error", text_schema},
-                                                 {"text", text_schema},
-                                                 {"session", sessions, false},
-                                                 {"leader_address", text_schema, false}}));
-        };
-        auto const rejected =
-            error("rejected", R"({"type":"string","enum":["busy","too_early","other_command",)"
-                              R"("given_up","not_owner"]})");
-        auto unknown = error("unknown", R"({"type":"string","enum":["ended","passed"]})");
+    std::string error_schema(std::string_view outcome, std::string_view sessions) {
+        return schemas_.add(outcome, object({{"outcome", constant(outcome)},
+                                             {"error", text_schema},
+                                             {"text", text_schema},
+                                             {"session", sessions, false},
+                                             {"leader_address", text_schema, false}}));
+    }
+    void write_components(std::string const& rejected) {
+        auto unknown = error_schema("unknown", R"({"type":"string","enum":["ended","passed"]})");
         if (unknown_status_ == 500) unknown = any_of(unknown, rejected);  // rejections have it too
         out_.key("components").begin_object().key("responses").begin_object();
         for (auto const& e : openapi_errors)
@@ -304,8 +310,12 @@ private:
         out_.end_object();
     }
     void write_content(std::string_view media, std::string_view schema) {
-        out_.key("content").begin_object().key(media).begin_object().key("schema").literal(schema);
-        out_.end_object().end_object();
+        out_.key("content").begin_object();
+        write_media(media, schema);
+        out_.end_object();
+    }
+    void write_media(std::string_view media, std::string_view schema) {
+        out_.key(media).begin_object().key("schema").literal(schema).end_object();
     }
     void write_parameters(std::span<parameter const> all) {
         out_.key("parameters").begin_array();

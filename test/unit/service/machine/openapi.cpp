@@ -98,6 +98,14 @@ BOOST_AUTO_TEST_CASE(writes_and_reads_have_their_own_fields_and_statuses) {
     BOOST_TEST(at(all, {"paths", "/ready", "get", "security"}).as_array().empty());
 }
 
+BOOST_AUTO_TEST_CASE(a_full_port_rejects_a_readiness_probe_like_any_request) {
+    auto const all = described({"shop", commands, queries, true}, true);
+    auto const& content = at(all, {"paths", "/ready", "get", "responses", "503", "content"});
+    BOOST_TEST(keys(content) == "text/plain application/json ");
+    BOOST_TEST((content.at("application/json") ==
+                at(all, {"components", "responses", "status-503", "content", "application/json"})));
+}
+
 BOOST_AUTO_TEST_CASE(the_status_of_each_refusal_is_described) {
     using namespace quorate::service;
     machine_operations const machine{"shop", commands, queries, true};
