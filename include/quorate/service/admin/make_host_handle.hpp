@@ -138,8 +138,7 @@ void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
     engine->complete_on_strand(
         driver::as_error_code(errc::configuration_invalid,
                               "this host's quorum type cannot express a majority, which this "
-                              "request needs: only the host's program "
-                              "itself can destroy a group"),
+                              "request needs: only the host's program itself can destroy a group"),
         std::move(op));
 }
 

@@ -46,8 +46,7 @@ public:
         if (now_.configuration.target)
             return {errc::change_in_progress,
                     "another membership change is in progress; wait until the command 'members' no "
-                    "longer "
-                    "shows it"};
+                    "longer shows it"};
         auto bad = edit(r);
         if (bad.empty()) bad = stray(r.zones);
         if (bad.empty()) return {};
