@@ -252,7 +252,7 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     check_page("metrics.md", counted([](observers::metrics&) {}) + to_prometheus(none, of_host) +
                                  service::service_metrics{any_service}.text());
     observers::exposition of_kv;
-    kv::client_numbers{}.put(of_kv, {});
+    kv::client_numbers{}.put(of_kv, 0, 0);
     check_page("kv_commands.md", of_kv.take());
 }
 

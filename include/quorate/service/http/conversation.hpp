@@ -89,6 +89,10 @@ struct http_verdict {
     std::optional<std::size_t> route{};  ///< for `port_meter::answered`
 };
 
+struct unlimited_memory {
+    std::optional<http_response> operator()(std::size_t) const { return std::nullopt; }
+};
+
 enum class http_style : std::uint8_t {
     persistent,  ///< any number of requests, and a refusal for what is malformed
     terse,       ///< one request, and no answer unless a whole head of HTTP has arrived
@@ -128,8 +132,8 @@ public:
     /// on each request before its body is read (rule: each-request-is-checked). Returns a request
     /// that needs `respond`. If it returns nothing and there is no output, more input is needed.
     /// `reserve(bytes)` returns a refusal if there is no memory for so many more bytes of a body.
-    template <class Judge, class Reserve>
-    std::optional<http_request> advance(Judge judge, Reserve reserve) {
+    template <class Judge, class Reserve = unlimited_memory>
+    std::optional<http_request> advance(Judge judge, Reserve reserve = {}) {
         if ((phase_ == phase::idle || phase_ == phase::head) && read_head())
             admit(judge(request_.head), reserve);
         if (phase_ == phase::body && chunks_) return read_chunks(reserve);
