@@ -384,6 +384,32 @@ BOOST_AUTO_TEST_CASE(deferred_calls_complete_after_their_host_is_destroyed) {
 }
 
 // The context ends after each number of handlers, from the opening to the end of a stop.
+struct two_disks : fleet<> {
+    boost::asio::thread_pool second_disk{1};
+};
+
+// The first command needs the type record, so the log of the hung host is never asked to sync.
+BOOST_FIXTURE_TEST_CASE(a_disk_that_hangs_before_the_first_command_is_noticed, two_disks) {
+    open_all(2);
+    configure = [&](auto& o) { o.disk = second_disk.get_executor(); };
+    BOOST_REQUIRE(!open(3));
+    auto list = members();
+    list.front().priority = 1;
+    BOOST_REQUIRE(!create(1, {7}, list));
+    BOOST_REQUIRE(eventually([&] { return leader({7}) == 1 && all_rest(); }));
+
+    std::promise<void> repair;
+    boost::asio::post(second_disk, [repaired = repair.get_future()] { repaired.wait(); });
+    BOOST_REQUIRE(write(1, {7}, 1));
+    BOOST_TEST(eventually([&] { return at(3).status().is_disk_hung; }));
+    BOOST_TEST(eventually([&] { return at(1).status().resting == 1; }));
+
+    repair.set_value();
+    BOOST_TEST(eventually([&] { return !at(3).status().is_disk_hung; }));
+    BOOST_TEST(read(3, {7}).all.contains(1));
+    BOOST_TEST(!stop(3));  // before its disk is destroyed
+}
+
 BOOST_AUTO_TEST_CASE(a_host_and_its_context_may_end_at_any_moment_in_either_order) {
     for (std::size_t handlers = 0; handlers < 400; ++handlers) {
         wal_test::temporary_directory const own;

@@ -40,6 +40,12 @@ public:
         began_.reset();
         if (calls_to_recover_ != 0) --calls_to_recover_;
     }
+    /// Replaces `begin_call` and `end_call` for calls that may overlap, and are only counted. The
+    /// time between two ends counts as one call. Call it before each `check`.
+    void count_calls(std::uint64_t begun, std::uint64_t ended, instant now) {
+        if (std::exchange(ended_, ended) != ended && began_) end_call(now);
+        if (ended < begun && !began_) begin_call(now);
+    }
 
     /// Call it at least once per heartbeat interval.
     ///
@@ -78,6 +84,7 @@ private:
     duration watched_{};  ///< the time of that call that counts toward a hang
     instant slow_until_ = instant::min();
     int calls_to_recover_ = 0;
+    std::uint64_t ended_ = 0;  ///< as of the last `count_calls`
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -211,8 +211,13 @@ public:
         return all;
     }
 
-    /// See disk_watch::check().
-    disk_health check_disk() { return watch_.check(settings_.clock.now()); }
+    /// See disk_watch::check(). The type record has its own watch: while replicas wait for it, they
+    /// ask for no sync.
+    disk_health check_disk() {
+        auto const now = settings_.clock.now();
+        types_watch_.count_calls(types_.writes_begun(), types_.writes_ended(), now);
+        return std::max(watch_.check(now), types_watch_.check(now));
+    }
     /// Posts a blocking job on snapshots to the disk's executor when its turn has come
     /// (rule: snapshots-yield-to-the-log). Long jobs have their own turns, so that a large state
     /// does not hold up the small ones.
@@ -542,6 +547,7 @@ private:
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
     disk_watch watch_{settings_.election_timeout};
+    disk_watch types_watch_{settings_.election_timeout};
     job_queue short_jobs_{settings_.snapshot_jobs_max};
     job_queue long_jobs_{settings_.snapshot_jobs_max};
     boost::intrusive_ptr<driver::job_memory> job_memory_{new driver::job_memory};

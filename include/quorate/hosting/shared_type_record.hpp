@@ -36,12 +36,19 @@ public:
         static failure open(incarnation) { return {}; }
         /// The record may have been made for another group, so each replica scans its own log.
         static bool has_matched() { return false; }
-        /// Does not block, even while another replica writes the record.
+        /// Does not block, even while another replica writes the record. If it returns true,
+        /// `write` must follow.
         bool extend_to(std::uint32_t level) {
+            if (!shared_->record_ || levels::covers(shared_->level_, level)) return false;
             wanted_ = level;
-            return shared_->record_ && !levels::covers(shared_->level_, level);
+            ++shared_->writes_begun_;
+            return true;
         }
-        failure write() { return shared_->write(wanted_); }
+        failure write() {
+            auto bad = driver::guarded("the file policy", [&] { return shared_->write(wanted_); });
+            ++shared_->writes_ended_;
+            return bad;
+        }
 
     private:
         shared_type_record* shared_;
@@ -61,6 +68,9 @@ public:
         else return {};
     }
     replica_view view() { return replica_view{*this}; }
+    /// A write counts as begun while it still waits for a thread. May be called from any thread.
+    std::uint64_t writes_begun() const { return writes_begun_; }
+    std::uint64_t writes_ended() const { return writes_ended_; }
 
 private:
     /// Blocks. Several replicas may call it at once.
@@ -78,6 +88,8 @@ private:
     std::mutex guard_;                                  ///< protects the value of `record_`
     std::optional<driver::type_record<Files>> record_;  ///< none unless the files are real
     std::atomic<std::uint32_t> level_{0};               ///< the record covers it
+    std::atomic<std::uint64_t> writes_begun_{0};
+    std::atomic<std::uint64_t> writes_ended_{0};
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -57,4 +57,16 @@ BOOST_AUTO_TEST_CASE(a_pause_of_the_process_is_not_a_hang) {
     BOOST_TEST((w.check(instant{69s}) == disk_health::hung));
 }
 
+BOOST_AUTO_TEST_CASE(counted_calls_hang_only_while_none_of_them_ends) {
+    disk_watch w{1s};
+    for (std::uint32_t second = 0; second != 30; ++second) {
+        instant const now{second * 1s};
+        w.count_calls(100, second, now);
+        BOOST_TEST((w.check(now) != disk_health::hung));
+    }
+    BOOST_TEST((check_each_second(w, 30s, 39s) == disk_health::hung));
+    w.count_calls(100, 100, instant{40s});
+    BOOST_TEST((w.check(instant{43s}) == disk_health::good));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
