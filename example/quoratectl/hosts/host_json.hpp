@@ -31,7 +31,8 @@ inline std::optional<seen_host> read_host(json_tokens body) {
                 .in_trouble =
                     m->stopped + m->orphans + m->stalled + m->leaderless + m->degraded + m->lagging,
                 .program_version = m->program_version.value_or(service::unreported_version),
-                .why_not_ready = m->why_not_ready.value_or("")};
+                .why_not_ready = m->why_not_ready.value_or(""),
+                .is_disk_hung = m->disk_hung};
     for (auto const& l : m->links)
         if (l.id != 0)
             h.links.push_back({{l.id}, l.up, l.admin_address.value_or(""), l.address.value_or("")});

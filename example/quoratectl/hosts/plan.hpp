@@ -348,7 +348,7 @@ private:
         auto const& guide = group.guide();
         for (auto const& r : group.replicas)
             if (!request_.plan && !guide.members.empty() && !guide.has_member(r.host) &&
-                r.cluster == guide.cluster)
+                r.cluster == guide.cluster && can_delete(r))
                 return await_removal(g, group, r);
         plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
     }
@@ -480,7 +480,8 @@ private:
         bool const is_foreign = old.cluster && old.cluster != guide.cluster;
         bool const is_elsewhere =
             request_.hosts.size() == 1 && !guide.has_member(request_.hosts.front());
-        if (!is(host_verb::drain) && (is_foreign || is_elsewhere)) return check_moved(g, guide);
+        if (!is(host_verb::drain) && (is_foreign || is_elsewhere || !can_delete(old)))
+            return check_moved(g, guide);
         if (is_foreign && guide.leads && !guide.is_changing)
             return refuse(g, host_name(old.host) +
                                  " has a leftover replica of an earlier group with this number; if "
@@ -489,6 +490,8 @@ private:
                                  " force', which keeps the other hosts' replicas");
         await_removal(g, group, old);
     }
+    /// A host with a hung disk is treated like one that does not respond.
+    bool can_delete(seen_replica const& r) const { return !seen_.hosts.at(r.host).is_disk_hung; }
     /// A former member deletes its replica by itself, unless the replica has stopped or cannot
     /// learn of its removal.
     void await_removal(group_id g, seen_group const& group, seen_replica const& old) {

@@ -42,6 +42,7 @@ struct seen_host {
     std::vector<seen_link> links{};
     std::string program_version{};
     std::string why_not_ready{};
+    bool is_disk_hung = false;
 };
 
 struct seen_replica {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <boost/asio/bind_executor.hpp>
+#include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -466,7 +467,13 @@ private:
     /// Calls `f`, which runs code of the program. An exception fails only this replica.
     template <class F>
     static failure call_program(F f) {
-        return driver::call_machine([] { return "was being created"; }, f);
+        BOOST_TRY { f(); }
+        BOOST_CATCH(...) {
+            return {errc::machine_failed,
+                    codecs::concat({"could not create the replica: ", driver::what_was_thrown()})};
+        }
+        BOOST_CATCH_END
+        return {};
     }
     failure make_machine(group_id group, prepared_machine& machine) const {
         auto bad = call_program([&] { machine = host_.maker.prepare(group); });

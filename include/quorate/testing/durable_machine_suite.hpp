@@ -36,11 +36,10 @@ public:
     using command = typename machine::command;
     using bytes = std::vector<std::byte>;
 
-    durable_machine_probe(Place& place, std::vector<command> const& commands) : place_{place} {
-        for (auto const& c : commands) commands_.push_back(encode_value(c));
-    }
+    explicit durable_machine_probe(Place& place) : place_{place} {}
 
-    void run() {
+    void run(std::vector<command> const& commands) {
+        for (auto const& c : commands) commands_.push_back(encode_value(c));
         {
             auto m = place_.open();
             expect(m.position() == machine_position{},
@@ -118,9 +117,9 @@ private:
 template <class Place, class Command>
 std::vector<std::string> durable_machine_suite(Place&& place,
                                                std::vector<Command> const& commands) {
-    durable_machine_probe<std::remove_reference_t<Place>> probe{place, commands};
+    durable_machine_probe<std::remove_reference_t<Place>> probe{place};
     try {
-        probe.run();
+        probe.run(commands);
     } catch (std::exception const& e) {
         probe.findings.push_back(std::string{"the state machine must not throw, but threw: "} +
                                  e.what());

@@ -252,6 +252,10 @@ BOOST_FIXTURE_TEST_CASE(no_command_leaves_the_replica_of_a_former_member, four_h
     for (auto const* const line : {"move 1 1 3", "replace 1 3 force", "destroy 1"})
         BOOST_TEST(plan(line) == "1 drop from host 1", line);
     BOOST_TEST(plan("move 1 1 4") == "1 fails");
+    seen.hosts.at({1}).is_disk_hung = true;
+    BOOST_TEST(plan("destroy 1") == "1 destroy");
+    BOOST_TEST(plan("move 1 1 3") == "1 unchanged");
+    seen.hosts.at({1}).is_disk_hung = false;
 
     ctl::run_result run{ctl::ledger{true}};
     begin(run.groups, "destroy 1");

@@ -89,7 +89,7 @@ inline peer_place place_of(process_options const& o) {
     }
     auto const own = addresses_of_host(given->host);
     if (own.empty() && given->host.find_first_not_of("0123456789.") == std::string::npos)
-        throw std::runtime_error{"--peer: " + o.peer + " is not an address: give host:port"};
+        throw std::runtime_error{"--peer: " + o.peer + " is not an address: check its numbers"};
     bool const here = std::ranges::all_of(own, is_own_address);
     bool const together = std::ranges::all_of(o.members, [](first_member const& m) {
         auto const all = addresses_of_host(
