@@ -42,7 +42,8 @@ inline outcome check_goal(options const& o, described_nodes const& nodes) {
             "a given system under Raft, use the command leaders");
     if ((o.minimize == "latency" || o.goal.latency_max) && !nodes.has_latencies)
         return analysis::bad_input(
-            "the latency of a strategy needs the latency of each node: add --latency a=1,b=20,...");
+            "--minimize latency and --latency-max need the latency from a client to each node: add "
+            "--latency a=1,b=20,...");
     return std::nullopt;
 }
 
@@ -81,9 +82,10 @@ public:
     bool operator()(analysis::search_progress const& p) {
         if (auto const billions = p.steps / 1'000'000'000; billions > reported_) {
             reported_ = billions;
-            *log_ << "quorum_lab: " << p.systems << " systems tried, "
-                  << (p.best ? "best so far: " + significant(*p.best, 4)
-                             : "none meets the requirements yet")
+            *log_ << "quorum_lab: " << p.systems << " quorum systems tried, "
+                  << (p.best
+                          ? "lowest value of the --minimize goal so far: " + significant(*p.best, 4)
+                          : "none meets the requirements yet")
                   << '\n';
         }
         std::chrono::duration<double> const passed = std::chrono::steady_clock::now() - start_;
@@ -114,7 +116,7 @@ struct chooser {
 
     outcome leaders(analysis::placement const& p) const {
         if (auto bad = check_round_trips(nodes)) return bad;
-        printer().outsiders(p, "Not in the system, and so without a vote: ");
+        printer().outsiders(p, "Not in the quorum system, and so without a vote: ");
         raft_premises();
         printer().leaders(p);
         printer().requests(p, nodes.has_capacities);
@@ -187,8 +189,8 @@ struct chooser {
                    "as long as a write.\n\n";
     }
     void not_for_raft() const {
-        out << "The figures of a strategy do not apply to Raft, whose leader contacts all "
-               "nodes.\nFor Raft, "
+        out << "These figures assume that a client contacts only one quorum. They do not apply to "
+               "Raft,\nwhose leader contacts all nodes. For Raft,\n"
             << (nodes.where.round_trips.empty() ? "give round trips between nodes or zones, such "
                                                   "as --latency a:b=1,a:c=80,...\n\n"
                                                 : "use --minimize raft.\n\n");

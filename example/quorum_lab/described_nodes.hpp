@@ -269,7 +269,7 @@ private:
         for (std::size_t i = 0; i < where_.nodes.size(); ++i) {
             auto const name = where_.name_of(i);
             if (!capacities.empty() && !(read_capacities_ & write_capacities_).contains(i))
-                return name + " lacks a capacity for " +
+                return name + " lacks a capacity (requests a second) for " +
                        (read_capacities_.contains(i) ? "writes" : "reads") +
                        ": give one to all nodes";
             if (!latencies_.empty() && !latencies_.contains(i))

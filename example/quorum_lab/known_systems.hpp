@@ -88,8 +88,10 @@ inline analysis::result<std::string> figures_row(design const& d, double down) {
 inline analysis::result<std::string> figures_table(std::vector<design> const& designs,
                                                    double down) {
     std::string out =
-        "| System | Nodes | Smallest quorum | Failures survived | Load, no reads | 50 % | 90 % | "
-        "only reads | Unavailable | Terms |\n|---|--:|--:|--:|--:|--:|--:|--:|--:|---|\n";
+        "| System | Nodes | Smallest quorum (commit / election) | Failures survived (commit / "
+        "election) | Busiest node's share of requests: no reads | 50 % reads | 90 % reads | only "
+        "reads | Probability of an outage | Safe with term policy "
+        "|\n|---|--:|--:|--:|--:|--:|--:|--:|--:|---|\n";
     for (auto const& d : designs) {
         auto const row = figures_row(d, down);
         if (auto const* bad = std::get_if<analysis::error>(&row))

@@ -30,7 +30,7 @@ constexpr std::string_view usage =
     R"usage(quorum_lab: analyzes quorum systems and finds the best one for your nodes
 
 Commands:
-  show SYSTEM                      Print its quorums, fault tolerance, load and safety.
+  show SYSTEM                      Print a quorum system's quorums, fault tolerance and safety.
   compare SYSTEM...                Compare systems side by side.
   change SYSTEM SYSTEM             Check whether a cluster can change from the first system to
                                    the second in one step.
@@ -38,11 +38,11 @@ Commands:
   leaders SYSTEM                   Print the latencies under Raft for each possible leader.
   search                           Find the best system for the nodes.
   advise SYSTEM                    Recommend keeping the system, or print steps to a better one.
-  strategy SYSTEM                  Compute how often a client should pick each quorum, and the
-                                   resulting load, capacity and latency. Not for Raft.
+  strategy SYSTEM                  Compute how often a client should pick each quorum (a strategy),
+                                   and the resulting throughput and latency. Not for Raft.
   picture FILE.svg SYSTEM...       Draw the availability and the failures survived.
-  plot load FILE.svg SYSTEM...     Plot the load against the fraction of reads.
-  plot latency FILE.svg SYSTEM...  Plot the latency against the load.
+  plot load FILE.svg SYSTEM...     Plot the busiest node's work against the fraction of reads.
+  plot latency FILE.svg SYSTEM...  Plot the mean latency against the request rate.
 
 Write each SYSTEM in quotes. A prefix such as "zones=" gives it a name in tables and plots.
   2 of (a, b, c)                               Any two nodes. Also: all of, any of, majority of.
@@ -55,9 +55,10 @@ Put a name that contains a colon in brackets: [::1], [10.0.0.1:7479]. A name mea
 in every SYSTEM of a command.
 
 Options may appear anywhere on the command line.
-  --terms sequential|distinct   The term policy of the cluster (default: sequential).
+  --terms sequential|distinct   The cluster's term policy: sequential (default) as in Raft, or
+                                distinct, where no two candidates use the same term.
   --down P                      The probability that a node is down (default: 0.01).
-  --digits N                    Significant digits for strategies and leaders (default: 4).
+  --digits N                    Significant digits of latencies and rates (default: 4).
 
 Options that describe the nodes:
   --nodes a,b,c                 Nodes in addition to those of the systems; at most 16 in total.
@@ -66,7 +67,7 @@ Options that describe the nodes:
   --capacity NAME=N,...         The requests per second that a node can serve. To set reads and
                                 writes separately, use --read-capacity and --write-capacity.
   --latency NAME:NAME=MS,...    Round-trip times between nodes, for Raft (default in a zone: 0).
-  --latency NAME=MS,...         The latency from a client to each node, for strategies.
+  --latency NAME=MS,...         The latency from a client to each node; not for Raft.
   --clients NAME=WEIGHT,...     Where requests arrive under Raft (default: equally at all nodes).
                                 A zone's nodes share its weight. Nodes not named have no clients.
   --reads 0.9                   The fraction of requests that are reads (default: 0.5), or several
@@ -78,14 +79,16 @@ Of two equally specific values, the later one applies.
 
 Options that set the goal:
   --minimize raft|load|latency|network
+                                The mean latency under Raft; or, if clients contact one quorum, the
+                                busiest node's work, the mean latency or the nodes contacted.
                                 The default is raft if round trips are given, latency if client
                                 latencies but no capacities are given, and otherwise load.
   --survive N, --survive-zones N
                                 How many nodes or zones may fail. The default for search is 1 if
                                 there are at least three, and for advise what SYSTEM survives.
   --capacity-min N, --latency-max MS, --network-max NODES
-                                Limits that a strategy must meet.
-  --resilience F                A strategy picks only sets that remain quorums if F nodes fail.
+                                Limits on requests a second, mean latency and nodes per request.
+  --resilience F                Clients contact only sets that remain quorums if F nodes fail.
   --seed N                      The random seed of a search (default: 1).
   --effort N                    Stop a search after N billion steps, which take about N seconds
                                 (default: 5).
@@ -159,7 +162,7 @@ int draw(command const& c) {
 
 int plot(command const& c, lab::options const& o, lab::described_nodes const& nodes) {
     if (auto const bad = lab::check_goal(o, nodes)) return ending(bad);
-    if (o.goal.load_max) return wrong("a plot shows every load: leave out --capacity-min");
+    if (o.goal.load_max) return wrong("a plot covers all request rates: leave out --capacity-min");
     if (c.verb == "plot latency" && !nodes.has_latencies)
         return wrong("plot latency needs the latency of each node: --latency a=1,b=20,...");
     auto const made = c.verb == "plot load"

@@ -84,7 +84,8 @@ inline std::string read_mixes(std::string_view text, options& o) {
         auto const weight = parts ? number_of(parts->second) : 1.0;
         if (!fraction || *fraction > 1 || !weight || (!parts && items.size() > 1))
             return "--reads: " + quorate::service::in_quotes(text) +
-                   " is neither a fraction such as 0.9 nor fractions with weights: 0.9:3,0.5:1";
+                   " is neither a fraction of reads such as 0.9 nor fractions with weights: "
+                   "0.9:3,0.5:1";
         o.reads.push_back({*fraction, *weight});
     }
     return "";

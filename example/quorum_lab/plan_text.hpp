@@ -34,7 +34,7 @@ public:
     std::string text(quorate::node_id id) const { return where_.name_of(where_.position_of(id)); }
 
     void demands(analysis::demands const& asked) const {
-        out_ << "minimizes: " << minimized(asked);
+        out_ << "the search minimizes: " << minimized(asked);
         // Under Raft a read takes as long as a write, unless there is a lease.
         if (asked.strategy || where_.leases)
             out_ << ", with " << number(100 * analysis::mean_read_fraction(where_)) << " % reads";
@@ -64,23 +64,30 @@ public:
 
     void found(analysis::search_result const& r, analysis::placement const& p) const {
         out_ << r.system.text(*this) << "\nsurvives " << survived(analysis::tolerance_of(p))
-             << "\nThe best of " << r.systems << " systems"
-             << (r.is_exhaustive ? ", including every tree without weights." : " that were tried.")
+             << "\nThis is the best of " << r.systems << " quorum systems"
+             << (r.is_exhaustive ? ", including all unweighted nested thresholds."
+                                 : " that were tried.")
              << "\n\n";
     }
 
     void strategy(analysis::placement const& p, analysis::strategy const& s) const {
         auto const f = analysis::figures_of(p, s);
-        out_ << "load: " << number(f.load) << "\ncapacity: " << number(f.capacity)
-             << " requests a second\nlatency: " << number(f.latency)
-             << " ms\nnetwork: " << number(f.network) << " nodes per request\n\n";
-        table picks{{"probability"}};
+        out_ << "load: " << number(f.load)
+             << " seconds of work per request for the busiest node (default capacity: 1 a "
+                "second)\ncapacity: "
+             << number(f.capacity)
+             << " requests a second until the busiest node is saturated\nlatency: "
+             << number(f.latency)
+             << " ms until a quorum has answered, on average over reads and writes\nnetwork: "
+             << number(f.network) << " nodes contacted per request, on average\n\n";
+        table picks{{"probability that a client picks this quorum"}};
         for (auto const& c : s.reads) picks.row("read " + names(c.quorum), {number(c.probability)});
         for (auto const& c : s.writes)
             picks.row("write " + names(c.quorum), {number(c.probability)});
         picks.print(out_);
         out_ << '\n';
-        table nodes{{"load", "utilization", "requests a second"}};
+        table nodes{{"busy seconds per request", "utilization at peak (0 to 1)",
+                     "requests a second at peak"}};
         for (std::size_t i = 0; i < f.nodes.size(); ++i)
             nodes.row(where_.name_of(i), {number(f.nodes[i].load), number(f.nodes[i].utilization),
                                           number(f.nodes[i].throughput)});
@@ -90,12 +97,16 @@ public:
     /// Each voter as the leader; then what follows the loss of the best one, and of each zone.
     void leaders(analysis::placement const& p) const {
         auto const all = analysis::leaders_of(p);
+        out_ << "Network times by leader. commit: until a quorum has a write; forward: from a "
+                "client's node to\nthe leader and back; latency: the mean of a request; election: "
+                "until it leads and commits;\npriority: the leader priority to set (the highest "
+                "leads).\n";
         table t{{"commit", "forward", "latency", "election", "priority"}};
         for (auto const& l : all)
             t.row("led by " + where_.name_of(l.node), {ms(l.commit), ms(l.forward), ms(l.latency),
                                                        ms(l.election), std::to_string(l.priority)});
         t.print(out_);
-        out_ << '\n';
+        out_ << "\nAfter the loss of a node or zone (the cluster stops if no quorum is left):\n";
         table losses{{"next leader", "commit", "latency", "slowest election"}};
         auto const best = all.front().node;
         add_loss(losses, p, all, where_.name_of(best), analysis::only(best));
@@ -108,7 +119,8 @@ public:
     /// What a request costs at each node under the best leader.
     void requests(analysis::placement const& p, bool has_capacities) const {
         auto const leader = analysis::leaders_of(p).front();
-        out_ << "\nLed by " << where_.name_of(leader.node) << ":\n";
+        out_ << "\nLatency by the node that receives the request, if the leader is "
+             << where_.name_of(leader.node) << ":\n";
         table t{{"write", "read by ReadIndex", "read under a lease"}};
         for (std::size_t i = 0; i < where_.nodes.size(); ++i) {
             auto const way = where_.round_trip(i, leader.node);
@@ -119,8 +131,9 @@ public:
         if (!has_capacities) return;
         out_ << "\ncapacity: "
              << number(analysis::raft_capacity(where_, analysis::only(leader.node)))
-             << " requests a second with leader reads, "
-             << number(analysis::raft_capacity(where_, where_.all())) << " with follower reads\n";
+             << " requests a second at most if the leader serves all reads, "
+             << number(analysis::raft_capacity(where_, where_.all()))
+             << " if followers serve reads too\n";
     }
 
     /// The verdict, and the steps with what each survives.
@@ -128,33 +141,35 @@ public:
         auto const value = [&](double v) {
             auto const figure =
                 asked.strategy ? asked.strategy->minimize : analysis::measure::latency;
-            if (figure == analysis::measure::load) return "a load of " + number(v);
+            if (figure == analysis::measure::load)
+                return "a load (busy seconds of the busiest node per request) of " + number(v);
             return figure == analysis::measure::network ? number(v) + " nodes per request"
-                                                        : "a latency of " + ms(v);
+                                                        : "a mean latency of " + ms(v);
         };
         if (a.steps.size() == 1)
-            out_ << "Keep the system: it has " << value(a.value)
+            out_ << "Keep the quorum system: it has " << value(a.value)
                  << ", and none was found that is clearly better.\n";
         else if (a.steps[1].catches_up)
-            out_ << "Change the system, so that every node votes. The new one has "
+            out_ << "Change the quorum system, so that every node votes. The new one has "
                  << value(a.value) << ".\n";
         else if (a.value_now)
-            out_ << "Change the system: from " << value(*a.value_now) << " to " << value(a.value)
-                 << ".\n";
+            out_ << "Change the quorum system: from " << value(*a.value_now) << " to "
+                 << value(a.value) << ".\n";
         else
-            out_ << "Change the system: it does not meet the requirements. The new one has "
+            out_ << "Change the quorum system: it does not meet the requirements. The new one has "
                  << value(a.value) << ".\n";
         for (std::size_t i = 0; i < a.steps.size(); ++i) {
             auto const& step = a.steps[i];
             out_ << (i == 0 ? "now" : "step " + std::to_string(i)) << ": ";
-            if (step.jointly) out_ << "both systems decide jointly";
+            if (step.jointly) out_ << "joint consensus of the old and the new system";
             else if (step.catches_up) out_ << "the same, while the new voters catch up";
             else out_ << step.decides.text(*this);
             out_ << "\n  survives " << survived(step.survives) << "; a write is on at least "
                  << step.copies << (step.copies == 1 ? " node\n" : " nodes\n");
         }
         if (a.steps.size() > 1 && !has_zones())
-            out_ << "No zones were named. If nodes may fail together, name their zones.\n";
+            out_ << "No zones were named, so this assumes that nodes fail independently. If some "
+                    "may fail together, name their zones.\n";
     }
 
 private:
@@ -195,13 +210,15 @@ private:
                (has_zones() ? ", and of " + any(t.zones, "zone") : "");
     }
     static char const* minimized(analysis::demands const& asked) {
-        if (!asked.strategy) return "the latency under Raft";
+        if (!asked.strategy) return "the mean request latency under Raft";
         switch (asked.strategy->minimize) {
-            case analysis::measure::load: return "the load of the best strategy";
-            case analysis::measure::latency: return "the latency of the best strategy";
+            case analysis::measure::load:
+                return "the work of the busiest node, if clients spread requests over the quorums";
+            case analysis::measure::latency:
+                return "the mean request latency, if clients pick the fastest quorums";
             case analysis::measure::network: break;
         }
-        return "the network load of the best strategy";
+        return "the mean number of nodes that a client contacts per request";
     }
     // `advised` are the leaders while all nodes run: their priorities hold after a loss, too.
     void add_loss(table& t, analysis::placement const& p,

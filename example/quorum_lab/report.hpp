@@ -61,24 +61,25 @@ inline void add_rows(table& t, std::vector<quorate::rule_analysis> const& rules,
         };
     row("members in the smallest quorum",
         [](auto const& r, std::size_t) { return std::to_string(r.smallest_quorum); });
-    row("members in the largest minimal quorum", [](auto const& r, std::size_t) {
+    row("members in the largest quorum with none to spare", [](auto const& r, std::size_t) {
         return r.largest_minimal_quorum ? std::to_string(*r.largest_minimal_quorum)
                                         : std::string{"?"};
     });
-    row("failures survived in the worst case",
+    row("node failures survived in the worst case",
         [](auto const& r, std::size_t) { return std::to_string(r.failures_survived); });
     std::size_t most = 0;
     for (auto const& r : rules)
         for (std::size_t f = 0; f < r.sets_survived.size(); ++f)
             if (r.sets_survived[f] != 0) most = std::max(most, f);
     for (std::size_t f = 1; f <= most; ++f)
-        row("  survived sets of " + std::to_string(f) + (f == 1 ? " failure" : " failures"),
+        row("  combinations survived, of all with " + std::to_string(f) +
+                (f == 1 ? " failure" : " failures"),
             [f](auto const& r, std::size_t n) {
                 return f > n ? std::string{"-"}
                              : std::to_string(r.sets_survived[f]) + "/" +
                                    std::to_string(choose(n, f));
             });
-    row("load of the busiest member",
+    row("least share of requests at the busiest member",
         [](auto const& r, std::size_t) { return r.load ? fixed(*r.load, 3) : "?"; });
 }
 
@@ -102,8 +103,8 @@ inline void print_laws(std::ostream& out, quorate::law_report const& report,
 template <class Terms>
 void print_own_laws(std::ostream& out, design const& d, node_names const& names) {
     auto const report = quorate::broken_laws<Terms>(d.system);
-    out << "with " << Terms::name << ": " << (report.empty() ? "safe" : "unsafe, do not use it")
-        << '\n';
+    out << "with the term policy " << Terms::name << ": "
+        << (report.empty() ? "safe" : "unsafe, do not use it") << '\n';
     print_laws(out, report, names);
 }
 
@@ -121,7 +122,7 @@ inline void print_quorums(std::ostream& out, design const& d, node_names const& 
     auto const print = [&](std::string_view what, quorate::question which) {
         auto const quorums = quorate::minimal_quorums(d.system, which);
         if (!quorums) return;  // more than 16 members have too many
-        out << "minimal " << what << ": " << quorums->size() << '\n';
+        out << "minimal " << what << " (with no member to spare): " << quorums->size() << '\n';
         print_sets(out, *quorums, [&](auto set) { return names.text(d.system.members(), set); });
     };
     bool const same = d.system.symmetric();
@@ -139,11 +140,11 @@ inline bool show(std::ostream& out, design const& d, node_names const& names, do
                "several rules. Use fewer members, or list each only once.\n";
         return false;
     }
-    table t{{"commits", "elects", "works"}};
+    table t{{"to commit", "to elect a leader", "to do both"}};
     add_rows(t, {a->commits, a->elects, a->works},
              {members.size(), members.size(), members.size()});
     std::vector<double> const each(members.size(), down);
-    t.row("available if each node is down " + fixed(100 * down, 2) + " % of the time",
+    t.row("availability if each node is down " + fixed(100 * down, 2) + " % of the time",
           {fixed(*quorate::availability(d.system, quorate::question::commits, each), 9),
            fixed(*quorate::availability(d.system, quorate::question::elects, each), 9),
            fixed(*quorate::availability(d.system, each), 9)});
@@ -156,7 +157,8 @@ inline bool show(std::ostream& out, design const& d, node_names const& names, do
     if (a->dead_partitions) {
         auto const& dead = *a->dead_partitions;
         auto const all = (std::uint64_t{1} << (members.size() - 1)) - 1;
-        out << "two-way partitions that stop both sides: " << dead.size() << " of " << all << '\n';
+        out << "ways to split the network in two so that neither side can work: " << dead.size()
+            << " of " << all << '\n';
         auto const everyone = quorate::slot_set::first(members.size());
         print_sets(out, dead, [&](quorate::slot_set side) {
             return names.text(members, side) + " | " + names.text(members, everyone - side);
@@ -198,7 +200,8 @@ inline bool compare(std::ostream& out, std::vector<design> const& designs, doubl
     t.row("failures that writes survive if the leader is up", writes);
     t.row("failures that elections survive", votes);
     add_rows(t, rules, sizes);
-    t.row("available if each node is down " + fixed(100 * down, 2) + " % of the time", available);
+    t.row("availability if each node is down " + fixed(100 * down, 2) + " % of the time",
+          available);
     t.print(out);
     return true;
 }
@@ -210,20 +213,20 @@ void explain_change(std::ostream& out, design const& from, design const& to,
                     node_names const& names, double down) {
     auto const report = quorate::broken_laws<Terms>(from.system, to.system);
     if (report.empty()) {
-        out << "With " << Terms::name
-            << " this is one step: every set that commits or elects before the change intersects "
-               "every set\nthat elects or commits after it.\n";
+        out << "With the term policy " << Terms::name
+            << " the change is safe in one step: every set that commits or\nelects before it "
+               "intersects every set that elects or commits after it.\n";
         compare(out, {from, to}, down);
         return;
     }
-    out << "With " << Terms::name << " this cannot be one step:\n";
+    out << "With the term policy " << Terms::name << " the change is not safe in one step:\n";
     print_laws(out, report, names);
     auto const both = quorate::joint<quorate::threshold_tree, quorate::threshold_tree>::make(
         from.system, to.system);
     auto const product = both ? quorate::threshold_tree::from(*both) : std::nullopt;
     if (!product) {
-        out << "Their joint quorum has more than 32 members, or is too large to check: change in "
-               "smaller steps.\n";
+        out << "The joint quorum of the two systems has more than 32 members, or is too large to "
+               "check: change in smaller steps.\n";
         return;
     }
     out << "The change goes through a joint quorum, which needs a quorum of both systems:\n  "

@@ -53,7 +53,8 @@ struct options {
 service::flag_table flags_of(options& o) {
     using service::assign_to, service::bounded_into;
     service::flag_table t;
-    t.add({"--seeds", "N", "the number of runs; default 1000", bounded_into(o.seeds, 1)});
+    t.add({"--seeds", "N", "the number of simulations, each with its own random seed; default 1000",
+           bounded_into(o.seeds, 1)});
     t.add({"--first", "SEED", "the seed of the first run; default 1", bounded_into(o.first, 0)});
     t.add({"--run", "NAME",
            "replays one run. NAME is a seed, such as 17, or the name that a failed run prints, "
@@ -64,8 +65,8 @@ service::flag_table flags_of(options& o) {
     t.add({"--sessions", "", "simulates clients that use sessions for exactly-once writes",
            assign_to(o.sessions, true)});
     t.add({"--fleet", "",
-           "simulates 3 to 5 hosts with many groups of registers instead, which are also created, "
-           "moved and destroyed",
+           "simulates 3 to 5 hosts with many Raft groups instead of one kv cluster; the groups are "
+           "also created, moved and destroyed",
            assign_to(o.fleet, true)});
     t.add({"--traces", "",
            "prints a hash of the events of each run. If two builds print different hashes, they "
@@ -133,7 +134,8 @@ int run_all(options const& o) {
         return 1;
     }
     if (!c.passed()) {
-        std::cout << "no check failed, but too few runs made enough progress; try more --seeds\n";
+        std::cout << "no check failed, but too few simulations had enough writes, reads and faults "
+                     "to prove anything; try more --seeds\n";
         return 1;
     }
     auto const virtual_seconds = std::chrono::duration<double>(c.sum.virtual_time).count();

@@ -109,7 +109,8 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(refuses_a_torn_tail),
                         "open: fails: power lost in file operation #8; of 1 unsynced sectors and "
                         "file names, #0 survived: d/log.1: torn"));
-    BOOST_TEST(contains(found(starts_anew_if_torn), "open: the identity changed after a crash: "));
+    BOOST_TEST(contains(found(starts_anew_if_torn),
+                        "open: the stored node, store or cluster ID changed after a crash: "));
     BOOST_TEST(contains(found(denies_failures), lost + std::string{"failure of file operation "}));
     BOOST_TEST(
         contains(found(retries_failed_syncs), lost + std::string{"failure of file operation "}));
@@ -119,7 +120,7 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(cuts_ballots_too), never));
     BOOST_TEST(contains(found(keeps_joined_one_run), "open reported data that was not durable, "));
     BOOST_TEST(contains(found(counts_no_starts),
-                        "open: the start number did not increase after a crash: "));
+                        "open: `start`, the count of opens, did not increase after a crash: "));
     BOOST_TEST(
         contains(found(keeps_one_configuration), "open reported data that was not durable, "));
 }

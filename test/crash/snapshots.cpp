@@ -103,7 +103,7 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(
         contains(found(renames_before_sync), "open: lists an incomplete snapshot: power lost "));
     BOOST_TEST(contains(found(leaves_the_unfinished),
-                        "remove: bytes are left when all snapshots are removed: "));
+                        "remove: files still take disk space when all snapshots are removed: "));
     BOOST_TEST(contains(found(removes_nothing), "remove: a removed snapshot is still listed: "));
 }
 

@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(the_kit_finds_the_bugs_of_real_logs) {
     BOOST_TEST(contains(found(meta_rewrite_in_place), "open: fails: "));
     BOOST_TEST(contains(found(truncate_cuts_file), "but returned a log that never existed: "));
     BOOST_TEST(contains(found(cut_tail_not_voided),
-                        "open: the start number did not increase after a crash: "));
+                        "open: `start`, the count of opens, did not increase after a crash: "));
     BOOST_TEST(contains(found(removals_in_any_order), "open: fails: "));
     BOOST_TEST(contains(found(recycle_before_reheader), "open: fails: "));
 }

@@ -48,7 +48,7 @@ BOOST_AUTO_TEST_CASE(advice_rests_on_measured_round_trips_and_can_be_followed) {
     BOOST_REQUIRE(eventually([&] { return ctl({"advise"}).code == 0; }));
     auto const kept = ctl({"advise", "zone", "left", "1,2", "clients", "3"});
     BOOST_TEST(kept.says("round trip from 3"), kept.text);
-    BOOST_TEST(kept.says("Keep the system"), kept.text);
+    BOOST_TEST(kept.says("Keep the quorum system"), kept.text);
     BOOST_TEST(kept.says("without left"), kept.text);
 
     BOOST_REQUIRE(ctl({"system", "all of (1,2,3)"}).code == 0);
@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(advice_rests_on_measured_round_trips_and_can_be_followed) {
     BOOST_TEST(changed.says("  system '2 of (1, 2, 3)'\n"), changed.text);
     BOOST_TEST(ctl({"members"}).says("quorum system: 3 of (1, 2, 3)"));  // advice changes nothing
     BOOST_TEST(ctl({"system", "2 of (1, 2, 3)"}).code == 0);
-    BOOST_TEST(ctl({"advise", "survive", "1", "nodes"}).says("Keep the system"));
+    BOOST_TEST(ctl({"advise", "survive", "1", "nodes"}).says("Keep the quorum system"));
 
     BOOST_TEST(ctl({"advise", "survive", "2", "nodes"}).code == 1);
     BOOST_TEST(ctl({"advise", "survive"}).code == 2);

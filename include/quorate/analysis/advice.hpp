@@ -99,10 +99,11 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
     auto const today = judge{d, asked, Terms::elections_must_meet}.score_of(present);
     if (asked.strategy && today.shortfall == score::unjudged) {
         auto const why = strategy_program{present, *asked.strategy}.obstacle();
-        return error{fault::too_large, "the current system cannot be compared with others: " +
-                                           (why ? why->text
-                                                : "its best strategy could not be computed to "
-                                                  "eight digits; use rounder input values")};
+        return error{fault::too_large,
+                     "the current system cannot be compared with others: " +
+                         (why ? why->text
+                              : "the best way to spread requests over its quorums could not be "
+                                "computed to eight digits; use rounder input values")};
     }
     advice a{now, today.value, std::nullopt, {}, {}};
     if (today.shortfall == 0) a.value_now = today.value;

@@ -118,9 +118,10 @@ inline std::optional<error> check_nodes(deployment const& d) {
         };
         if (!n.id || d.position_of(n.id) != i) return bad("its ID must be unique, and not 0");
         if (!is_within(n.read_capacity, 1e-3, 1e12) || !is_within(n.write_capacity, 1e-3, 1e12))
-            return bad("a capacity must be from 0.001 to 1e12");
+            return bad("a capacity must be from 0.001 to 1e12 requests a second");
         if (!is_within(n.latency, 0, 1e9)) return bad("a latency must be from 0 to 1e9 ms");
-        if (!is_within(n.clients, 0, 1e12)) return bad("a client weight must be from 0 to 1e12");
+        if (!is_within(n.clients, 0, 1e12))
+            return bad("a client weight (its share of the requests) must be from 0 to 1e12");
         least = std::min({least, n.read_capacity, n.write_capacity});
         most = std::max({most, n.read_capacity, n.write_capacity});
         if (most > 1e6 * least)
@@ -133,7 +134,9 @@ inline std::optional<error> check_nodes(deployment const& d) {
 
 inline std::optional<error> check_reads(deployment const& d) {
     if (d.reads.size() > deployment::mixes_max)
-        return error{fault::too_large, "more than 32 read fractions: merge similar ones"};
+        return error{
+            fault::too_large,
+            "the workload lists more than 32 different fractions of reads: merge similar ones"};
     double weight = 0;
     for (auto const& mix : d.reads) {
         if (!is_within(mix.fraction, 0, 1))

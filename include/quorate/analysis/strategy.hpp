@@ -152,7 +152,8 @@ inline result<strategy> best_strategy(placement const& p, strategy_goal const& g
     auto const found = solve(program.minimizing(measures));
     if (found.is == solution::kind::infeasible)
         return error{fault::unreachable,
-                     "no strategy of this quorum system meets the limits: loosen one of them"};
+                     "no strategy (way to spread requests over the quorums) meets the limits on "
+                     "throughput, latency and nodes per request: loosen one of them"};
     if (found.is != solution::kind::optimal)
         return error{fault::too_large,
                      "rounding errors make the result unreliable: loosen a limit, or use input "

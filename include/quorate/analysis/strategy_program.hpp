@@ -39,7 +39,9 @@ struct strategy_goal {
 inline std::optional<error> check(strategy_goal const& goal) {
     for (auto const& limit : {goal.load_max, goal.latency_max, goal.network_max})
         if (limit && !is_within(*limit, 0, 1e15))
-            return bad_input("a load, latency or network limit must be from 0 to 1e15");
+            return bad_input(
+                "a load (work per node), latency or network limit (nodes per request) must be from "
+                "0 to 1e15");
     return std::nullopt;
 }
 
@@ -117,7 +119,8 @@ public:
                                                  (reads_.empty() ? "read" : "write") +
                                                  " quorum after losing any " +
                                                  std::to_string(goal_.resilience) +
-                                                 " of them: ask for less resilience"};
+                                                 " of them: ask for less resilience (failures that "
+                                                 "each contacted set must tolerate)"};
         auto const rows = mixes_.size() * p_.where.nodes.size() + 5;
         if (rows * (variables() + rows) > cells_max)
             return error{fault::too_large,

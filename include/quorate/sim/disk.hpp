@@ -80,18 +80,18 @@ struct direct_writes {
 
     using counter = std::pair<std::string_view, std::uint64_t direct_writes::*>;
     static constexpr std::array<counter, 12> counters() {
-        return {{{"confirmed", &direct_writes::confirmed},
-                 {"refused", &direct_writes::refused},
-                 {"cut_short", &direct_writes::cut_short},
-                 {"rejected", &direct_writes::rejected},
-                 {"failed", &direct_writes::failed},
-                 {"late", &direct_writes::late},
-                 {"early_signals", &direct_writes::early_signals},
-                 {"late_signals", &direct_writes::late_signals},
-                 {"refused_signals", &direct_writes::refused_signals},
-                 {"failed_waits", &direct_writes::failed_waits},
-                 {"without_signal", &direct_writes::without_signal},
-                 {"crashes", &direct_writes::crashes}}};
+        return {{{"completed", &direct_writes::confirmed},
+                 {"refused at submission", &direct_writes::refused},
+                 {"partly written", &direct_writes::cut_short},
+                 {"rejected after submission", &direct_writes::rejected},
+                 {"failed with an I/O error", &direct_writes::failed},
+                 {"completed late", &direct_writes::late},
+                 {"notified before completion", &direct_writes::early_signals},
+                 {"notified late", &direct_writes::late_signals},
+                 {"no descriptor for notifications", &direct_writes::refused_signals},
+                 {"failed waits for a notification", &direct_writes::failed_waits},
+                 {"awaited by a blocking call", &direct_writes::without_signal},
+                 {"interrupted by a crash", &direct_writes::crashes}}};
     }
     direct_writes& operator+=(direct_writes const& other) {
         for (auto const& c : counters()) this->*c.second += other.*c.second;

@@ -89,10 +89,12 @@ inline std::string describe(fleet_plan const& p) {
     return "settings of this run: " + n(p.groups) + " groups at first; " + n(p.changes) +
            " % of the operator's steps create, move or destroy one; no requests for " +
            n(p.idle / std::chrono::seconds{1}) + " s; at most " + n(p.options.awake_groups_max) +
-           " awake, " + n(p.options.wakes_per_second) + " wakes a second, log slack " +
-           n(p.options.log_slack_bytes >> 10U) + " KiB, small states up to " +
+           " groups active at once, " + n(p.options.wakes_per_second) +
+           " idle groups woken a second, log space reclaimed above an excess of " +
+           n(p.options.log_slack_bytes >> 10U) + " KiB, snapshots kept in the log up to " +
            n(p.options.small_state_bytes_max) + " bytes, " + n(p.options.disk_threads) +
-           " disk threads and " + n(p.chunk_bytes_per_ms) + " bytes of chunks per ms (0: no bound)";
+           " disk threads and " + n(p.chunk_bytes_per_ms) +
+           " snapshot bytes sent per ms (0: no bound)";
 }
 
 }  // namespace quorate::inline v1::sim

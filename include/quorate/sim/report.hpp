@@ -48,20 +48,20 @@ struct fleet_counts {
 
     using counter = std::pair<std::string_view, std::uint64_t fleet_counts::*>;
     static constexpr std::array<counter, 14> counters() {
-        return {{{"created", &fleet_counts::created},
-                 {"moved", &fleet_counts::moved},
-                 {"destroyed", &fleet_counts::destroyed},
-                 {"dropped", &fleet_counts::dropped},
-                 {"orphans", &fleet_counts::orphans},
-                 {"rests", &fleet_counts::rests},
-                 {"long_rests", &fleet_counts::long_rests},
-                 {"cleanings", &fleet_counts::cleanings},
-                 {"small_states", &fleet_counts::small_states},
-                 {"state_files", &fleet_counts::state_files},
-                 {"refusals", &fleet_counts::refusals},
-                 {"stops", &fleet_counts::stops},
-                 {"hung_disks", &fleet_counts::hung_disks},
-                 {"slow_disks", &fleet_counts::slow_disks}}};
+        return {{{"groups created", &fleet_counts::created},
+                 {"groups moved", &fleet_counts::moved},
+                 {"groups destroyed", &fleet_counts::destroyed},
+                 {"replicas deleted", &fleet_counts::dropped},
+                 {"leftover replicas deleted by the operator", &fleet_counts::orphans},
+                 {"idle replicas that paused heartbeats", &fleet_counts::rests},
+                 {"long idle periods", &fleet_counts::long_rests},
+                 {"host processes that reclaimed log space", &fleet_counts::cleanings},
+                 {"replicas with their snapshot inside the log", &fleet_counts::small_states},
+                 {"replicas with their snapshot in a file", &fleet_counts::state_files},
+                 {"writes rejected under overload", &fleet_counts::refusals},
+                 {"graceful host shutdowns", &fleet_counts::stops},
+                 {"hung disks", &fleet_counts::hung_disks},
+                 {"slow disks", &fleet_counts::slow_disks}}};
     }
 };
 
@@ -149,37 +149,40 @@ struct report {
 /// A few lines for people.
 inline std::string describe(report const& r) {
     auto const n = [](std::uint64_t v) { return std::to_string(v); };
-    auto out = "runs " + n(r.runs) + ", with enough activity " + n(r.counted) + "; events " +
-               n(r.events) + ", seconds of virtual time " +
-               n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) +
-               "\n  elections " + n(r.elections) + ", process kills " + n(r.kills) +
-               ", power losses " + n(r.power_losses) + ", connections " + n(r.network.connections) +
-               ", refused " + n(r.network.refused) + "\n  messages sent " + n(r.network.sent) +
-               ", lost " + n(r.network.lost) + ", duplicated " + n(r.network.duplicated) +
-               ", late " + n(r.network.straggled) + "\n  writes acknowledged " +
-               n(r.clients.acknowledged) + ", rejected " + n(r.clients.rejected) + ", unknown " +
-               n(r.clients.unknown) + "; reads " + n(r.clients.reads) + ", failed " +
-               n(r.clients.reads_failed) +
-               (r.sessions.tries == 0 ? ""
-                                      : "; in sessions " + n(r.sessions.writes) + " writes in " +
-                                            n(r.sessions.tries) + " attempts") +
-               "\n  membership changes done " + n(r.changes.done) + ", abandoned " +
-               n(r.changes.given_up) + ", unknown " + n(r.changes.unknown) + ", refused " +
-               n(r.changes.refused) + "; snapshots made " + n(r.snapshots.made) + ", received " +
-               n(r.snapshots.installed) + "\n  damaged logs repaired " + n(r.repairs.ended) +
-               " of " + n(r.repairs.begun) + ", refused " + n(r.repairs.refused) +
-               "\n  reads with a maximum age " + n(r.aged_reads.all) +
-               ", too early to be checked " + n(r.aged_reads.unchecked) + "\n  direct writes:";
+    auto out =
+        "What the simulation exercised (these counts are not errors):\n  simulated runs " +
+        n(r.runs) + ", with enough writes, reads and faults to count " + n(r.counted) +
+        "; events " + n(r.events) + ", seconds of virtual time " +
+        n(static_cast<std::uint64_t>(r.virtual_time / std::chrono::seconds{1})) + "\n  elections " +
+        n(r.elections) + ", process kills " + n(r.kills) + ", power losses " + n(r.power_losses) +
+        ", connections " + n(r.network.connections) + ", refused " + n(r.network.refused) +
+        "\n  messages sent " + n(r.network.sent) + ", lost " + n(r.network.lost) + ", duplicated " +
+        n(r.network.duplicated) + ", late " + n(r.network.straggled) + "\n  writes acknowledged " +
+        n(r.clients.acknowledged) + ", rejected " + n(r.clients.rejected) + ", unknown " +
+        n(r.clients.unknown) + "; reads " + n(r.clients.reads) + ", failed " +
+        n(r.clients.reads_failed) +
+        (r.sessions.tries == 0 ? ""
+                               : "; in sessions " + n(r.sessions.writes) + " writes in " +
+                                     n(r.sessions.tries) + " attempts") +
+        "\n  membership changes done " + n(r.changes.done) + ", abandoned " +
+        n(r.changes.given_up) + ", unknown " + n(r.changes.unknown) + ", refused " +
+        n(r.changes.refused) + "; snapshots made " + n(r.snapshots.made) + ", received " +
+        n(r.snapshots.installed) + "\n  damaged logs repaired " + n(r.repairs.ended) + " of " +
+        n(r.repairs.begun) + ", refused " + n(r.repairs.refused) +
+        "\n  reads that accept stale data up to an age " + n(r.aged_reads.all) +
+        ", unchecked as no write preceded them " + n(r.aged_reads.unchecked) +
+        "\n  asynchronous (O_DIRECT) disk writes exercised, with faults injected on purpose:";
     for (auto const& [name, count] : direct_writes::counters())
-        out += " " + std::string{name} + " " + n(r.direct.*count);
+        out += "\n    " + std::string{name} + " " + n(r.direct.*count);
     if (r.fleet.created != 0) {
-        out += "\n  groups:";
+        out += "\n  exercised on hosts with many Raft groups (not errors):";
         for (auto const& [name, count] : fleet_counts::counters())
-            out += " " + std::string{name} + " " + n(r.fleet.*count);
+            out += "\n    " + std::string{name} + " " + n(r.fleet.*count);
     }
-    out += "\n  injected faults:";
+    out += "\n  faults injected on purpose (A and B stand for any nodes):";
     for (std::size_t i = 0; i < fault_kinds; ++i)
-        out += " " + std::string{fault_names[i].name} + " " + n(r.struck[i]);
+        out += "\n    " + std::string{fault_names[i].name} + " " + n(r.struck[i]) + " (" +
+               std::string{fault_names[i].story} + ")";
     return out;
 }
 

@@ -171,11 +171,12 @@ private:
             auto const between = copy.now();
             auto const after = clock_.now();
             expect(before <= between && between <= after,
-                   "now: must never go back, and a copy must be the same clock");
+                   "now: must never go back, also when read from a copy of the clock");
         }
         auto const at = p.now() + step;
         expect(p.reach(at), "now: must advance when time passes");
-        expect(copy.now() >= at, "now: must never go back, and a copy must be the same clock");
+        expect(copy.now() >= at,
+               "now: must never go back, also when read from a copy of the clock");
     }
 
     void firing(probe& p) {
@@ -241,34 +242,36 @@ private:
             p.run();
             expect(stale.calls == before, what);
             expect(stale.handlers == 0,
-                   "a finished wait: its handler must be destroyed exactly once");
+                   "async_wait: once a wait has fired or been cancelled, its handler must be "
+                   "destroyed exactly once");
             if (again) {
                 expect(p.run_until([&] { return fresh.calls != 0; }),
-                       "a wait that replaced another: its handler must be called");
+                       "async_wait: a second wait on the same timer must have its handler called");
                 check(fresh, 1);
             }
         }
     }
     void endings(probe& p) {
-        silence(p, "cancel: the handler must never run", [](auto& t, instant, clock_wait&) {
-            t->cancel();
-            return false;
-        });
-        silence(p, "destruction: the handler must never run", [](auto& t, instant, clock_wait&) {
+        silence(p, "cancel: a cancelled wait's handler must never run",
+                [](auto& t, instant, clock_wait&) {
+                    t->cancel();
+                    return false;
+                });
+        silence(p, "a destroyed timer's handler must never run", [](auto& t, instant, clock_wait&) {
             t.reset();
             return false;
         });
-        silence(p, "async_wait: must replace the earlier wait",
+        silence(p, "async_wait: must cancel the timer's earlier wait",
                 [&](auto& t, instant at, clock_wait& fresh) {
                     p.wait(*t, at + step, fresh);
                     return true;
                 });
-        silence(p, "async_wait: must replace the earlier wait",
+        silence(p, "async_wait: must cancel the timer's earlier wait",
                 [&](auto& t, instant at, clock_wait& fresh) {
                     p.wait(*t, at - step, fresh);
                     return true;
                 });
-        silence(p, "cancel: the handler must never run",
+        silence(p, "cancel: a cancelled wait's handler must never run",
                 [&](auto& t, instant at, clock_wait& fresh) {
                     t->cancel();
                     t->cancel();
@@ -295,10 +298,11 @@ private:
                    "several timers: each handler must be called at its deadline");
             p.run();
             expect(waits[0]->calls + waits[1]->calls == 1,
-                   destroy ? "destruction: the handler must never run"
-                           : "cancel: the handler must never run");
+                   destroy ? "a destroyed timer's handler must never run"
+                           : "cancel: a cancelled wait's handler must never run");
             expect(waits[0]->handlers + waits[1]->handlers == 0,
-                   "a finished wait: its handler must be destroyed exactly once");
+                   "async_wait: once a wait has fired or been cancelled, its handler must be "
+                   "destroyed exactly once");
         }
     }
 
@@ -334,17 +338,21 @@ private:
             p.wait(b, p.now() + std::chrono::hours{24}, *late);
             p.reach(p.now() + step);
         }
-        expect(due->calls + late->calls == 0, "destruction: the handler must never run");
+        expect(due->calls + late->calls == 0, "a destroyed timer's handler must never run");
         expect(due->handlers + late->handlers == 0,
-               "a finished wait: its handler must be destroyed exactly once");
+               "async_wait: once a wait has fired or been cancelled, its handler must be destroyed "
+               "exactly once");
     }
 
     void check(clock_wait const& w, int calls) {
         expect(w.calls <= calls, "async_wait: the handler must be called only once");
         expect(!w.early, "async_wait: the handler must not be called before its deadline");
-        expect(!w.inside_call, "async_wait: the handler must not be called inside the call");
+        expect(!w.inside_call,
+               "async_wait: the handler must be posted, not called inside async_wait");
         expect(!w.off_executor, "async_wait: the handler must be called on the executor");
-        expect(w.handlers == 0, "a finished wait: its handler must be destroyed exactly once");
+        expect(w.handlers == 0,
+               "async_wait: once a wait has fired or been cancelled, its handler must be destroyed "
+               "exactly once");
     }
 
     Clock clock_;

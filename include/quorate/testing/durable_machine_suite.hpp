@@ -68,7 +68,7 @@ private:
                 continue;
             }
             commit(m);
-            expect_image("commit: a crash afterwards must leave this state and its position");
+            expect_image("commit: the committed state and its log position must survive a crash");
         }
         commit(m);
     }
@@ -85,7 +85,8 @@ private:
         commit(*other);
         expect_image("commit: a loaded state must survive a crash once it is committed");
         std::swap(m, *other);
-        expect_image("swap: must not change the state that a crash leaves");
+        expect_image(
+            "swap: replacing the state machine with a loaded one must not change the data on disk");
         other.reset();
         expect_image("destroy: destroying the old machine must not affect the new machine's data");
         expect(save(m) == state_, "swap: the machine must have the loaded state afterwards");

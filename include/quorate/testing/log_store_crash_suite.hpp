@@ -98,25 +98,30 @@ private:
             stage(store, lost, h);
             stage(store, crash_steps::ballot(9), h);
             if (!sync_all(store, h, [] { return true; }))
-                return complain("sync: fails in the run after the crash");
+                return complain("sync: fails after the store was reopened following a crash");
         }
         cut_();
         for (int again = 0; again < 2; ++again)
-            if (!recover(h, "data synced in the run after the crash is lost or damaged")) return;
+            if (!recover(h,
+                         "data that was synced after recovering from a crash is lost or damaged"))
+                return;
     }
     /// Opens the store and says how many records of the history its log holds.
     std::optional<std::size_t> recover(crash_history const& h, char const* if_lost) {
         auto&& store = make_();
         auto const [r, f] = store.open(crash_request_again);
         if (f) return refuse("open: fails", f.text);
-        if (!(r.start > start_)) complain("open: the start number did not increase after a crash");
+        if (!(r.start > start_))
+            complain("open: `start`, the count of opens, did not increase after a crash");
         if (store_ && *store_ != r.identity.store)
-            complain("open: the identity changed after a crash");
+            complain("open: the stored node, store or cluster ID changed after a crash");
         start_ = r.start;
         store_ = r.identity.store;
         failure error;
         auto const facts = facts_of(store, r, error);
-        if (error) return refuse("read: fails, or contradicts open", error.text);
+        if (error)
+            return refuse("read: after a crash, must return the entries that open reported",
+                          error.text);
         for (auto k = h.states.size(); k-- > h.promised;)
             if (h.states[k] == facts) return k;
         auto const was = std::ranges::find(h.states, facts) != h.states.end();

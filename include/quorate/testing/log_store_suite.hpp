@@ -87,13 +87,14 @@ private:
         std::uint64_t count = 0;
         for (auto const& r : runs) {
             auto const whole = check_run(first + count, r.count, r.bytes);
-            expect(whole.has_value() && r.first == first + count,
-                   "entries: must be consecutive, complete and intact");
+            expect(
+                whole.has_value() && r.first == first + count,
+                "the entries that load and read return must be consecutive, complete and intact");
             if (!whole) return count;
             for_each_entry(r, [&](entry_view const& e) { out.push_back(e.header.id()); });
             count += r.count;
         }
-        expect(count <= entries_max, "entries: must not exceed the requested number");
+        expect(count <= entries_max, "load and read must not return more entries than requested");
         return count;
     }
 
@@ -112,21 +113,22 @@ void identity(P p) {
         "open: must_exist must fail with store_not_found if the store was never created");
     auto const first = p.open();
     p.expect(first.created && first.start == start_number{1},
-             "a new store must report created, and start number 1");
+             "a new store must report created = true and start = 1 from its first open");
     p.expect(first.identity == store_identity{{3}, {7, 8}, {}},
-             "a new store must have the requested identity, and no cluster");
+             "a new store must report the identity that open was given, and no cluster ID");
     p.expect(first.last == log_index{} && first.terms.empty() && first.ballot == ballot{},
              "a new store must be empty");
     p.store().bind_cluster({5, 6});
-    p.expect(p.store().staged(), "staged: must be true after bind_cluster");
+    p.expect(p.store().staged(), "staged() must report unsynced changes after bind_cluster");
     p.sync();
-    p.expect(!p.store().staged(), "staged: must be false after everything was synced");
+    p.expect(!p.store().staged(),
+             "staged() must report no unsynced changes after everything was synced");
     p.store().close();
     auto const [second, f] = p.store().open({open_mode::create_if_missing, {3}, {9, 9}});
     p.expect(!f && !second.created && second.start == start_number{2},
-             "each open must raise the start number by one");
+             "each open must report a `start` (the count of opens) that is one higher");
     p.expect(second.identity == store_identity{{3}, {7, 8}, {5, 6}},
-             "the identity must be the same after reopening");
+             "open must report the node, store and cluster IDs that were stored before");
     p.store().close();
     p.expect(
         p.store().open({open_mode::must_exist, {4}, {9, 9}}).second.code == errc::store_foreign,
@@ -145,24 +147,29 @@ void ballots(P p) {
     p.store().truncate_after({0});
     p.sync();
     auto const r = p.reopen();
-    p.expect(r.ballot == ballot{{6}, {{4}, {4, 4}}}, "a truncation must keep the ballot");
+    p.expect(r.ballot == ballot{{6}, {{4}, {4, 4}}},
+             "a truncation must keep the saved term and vote");
     p.expect(r.last == log_index{} && r.terms.empty(), "truncate_after(0) must leave an empty log");
 }
 
 template <class P>
 void joined(P p) {
-    p.expect(p.open().joined == log_index{}, "a new store must report joined as 0");
+    p.expect(p.open().joined == log_index{},
+             "open must report joined = 0 until save_joined is called");
     p.append({1}, {1}, 4);
     p.store().save_joined({3});
-    p.expect(p.store().staged(), "staged: must be true after save_joined");
+    p.expect(p.store().staged(), "staged() must report unsynced changes after save_joined");
     p.sync();
     p.store().truncate_after({1});
     p.sync();
-    p.expect(p.reopen().joined == log_index{3}, "a truncation must keep the index of save_joined");
+    p.expect(p.reopen().joined == log_index{3},
+             "a truncation must not change the index passed to save_joined, which open reports");
     p.store().save_joined({1});
     p.sync();
-    p.expect(p.reopen().joined == log_index{1}, "open must report the newest save_joined");
-    p.expect(p.reopen().joined == log_index{1}, "save_joined must survive every reopening");
+    p.expect(p.reopen().joined == log_index{1},
+             "open must report in `joined` the index last passed to save_joined");
+    p.expect(p.reopen().joined == log_index{1},
+             "the index passed to save_joined must survive every reopening");
 }
 
 template <class P>
@@ -177,20 +184,23 @@ void entries(P p) {
     p.expect(p.fetch({1}, {212}, 7, 1U << 20U).size() == 212,
              "all entries must be readable, a few at a time");
     p.expect(p.read({1}, 1000, 1U << 20U).size() == 212, "read must return all synced entries");
-    p.expect(p.read({213}, 5, 1000).empty(), "read: must succeed, empty, after the end");
-    p.expect(p.read({0}, 5, 1000).empty(), "read: must succeed, empty, before the start");
+    p.expect(p.read({213}, 5, 1000).empty(),
+             "read: must succeed and return no entries for an index after the last entry");
+    p.expect(p.read({0}, 5, 1000).empty(),
+             "read: must succeed and return no entries for an index before the first entry");
     p.expect(p.fetch({20}, {20}, 1, 1).size() == 1,
              "at least one entry must be returned, even if it exceeds the byte limit");
     p.expect(p.read({20}, 100, 300).size() == 2, "read: must return all that fit in bytes_max");
     entry_runs runs;
-    p.expect(p.store().load({213}, 5, 1000, runs) == 0, "load: must return 0 after the end");
+    p.expect(p.store().load({213}, 5, 1000, runs) == 0,
+             "load: must return 0 entries for an index after the last entry");
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {1}}, {{2}, {11}}, {{3}, {13}}};
     p.expect(r.last == log_index{212} && r.terms == terms,
-             "open must report the last index and the runs of terms");
+             "open must report the last index, and each term in the log with its first index");
     p.expect(r.configurations.size() == 1 && r.configurations[0].at == log_id{{2}, {11}} &&
                  r.configurations[0].payload.size() == 33,
-             "open must report the configurations");
+             "open must report each configuration (membership) entry of the log, with its bytes");
     p.expect(p.fetch({1}, {212}, 1000, 1U << 20U).size() == 212,
              "all entries must be readable after reopening");
 }
@@ -212,14 +222,19 @@ void truncations(P p) {
     };
     // Each entry is read by itself: a longer read from the disk may go on into entries that a
     // staged truncation replaces.
-    p.expect(good(p.fetch({1}, {16}, 1, 1000)), "new entries must replace old ones before sync");
+    p.expect(good(p.fetch({1}, {16}, 1, 1000)),
+             "after truncate_after and append, the new entries must be returned even before sync");
     p.sync();
-    p.expect(good(p.fetch({1}, {16}, 4, 1000)), "new entries must replace old ones");
-    p.expect(good(p.read({1}, 100, 100000)), "read must not return replaced entries");
+    p.expect(
+        good(p.fetch({1}, {16}, 4, 1000)),
+        "after truncate_after, append and sync, the new entries must be returned, not the old");
+    p.expect(good(p.read({1}, 100, 100000)),
+             "read must not return entries that truncate_after removed");
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {1}}, {{2}, {11}}, {{3}, {14}}};
     p.expect(r.last == log_index{16} && r.terms == terms, "truncations must survive reopening");
-    p.expect(good(p.fetch({1}, {16}, 4, 1000)), "replaced entries must stay gone after open");
+    p.expect(good(p.fetch({1}, {16}, 4, 1000)),
+             "entries that truncate_after removed must stay gone after reopening");
     p.store().truncate_after({2});
     p.append({4}, {3}, 1);
     p.sync();
@@ -246,7 +261,8 @@ void preview(P p) {
     if (passed.empty()) return;
     for (log_id const id : p.read(passed.front().index, 100, 100000))
         p.expect(std::ranges::find(passed, id) != passed.end(),
-                 "open: once it calls the preview, it must pass every later entry of the log");
+                 "open: once it passes an entry to the preview callback, it must pass all later "
+                 "ones too");
 }
 
 /// Does `open` report these configurations, those of the base in front?
@@ -278,24 +294,28 @@ void compactions(P p) {
     p.sync();
     auto const base = make_base({{1}, {8}});
     p.store().compact_to(base);
-    p.expect(p.store().staged(), "staged: must be true after compact_to");
+    p.expect(p.store().staged(), "staged() must report unsynced changes after compact_to");
     entry_runs runs;
     p.expect(p.store().load({8}, 5, 1000, runs) == 0, "load: must return no compacted entries");
     p.sync();
-    p.expect(p.read({8}, 5, 1000).empty(), "read: must succeed, empty, at a compacted index");
-    p.expect(p.fetch({9}, {20}, 4, 1000).size() == 12, "entries after the base must be readable");
+    p.expect(p.read({8}, 5, 1000).empty(),
+             "read: must succeed and return no entries for an index that compact_to removed");
+    p.expect(p.fetch({9}, {20}, 4, 1000).size() == 12,
+             "the entries that compact_to did not remove must be readable");
     p.store().compact_to(make_base({{1}, {5}}));
     p.sync();
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {9}}, {{2}, {11}}};
     p.expect(r.base == base.at && r.last == log_index{20} && r.terms == terms,
-             "open must report the newest base, and the terms of the entries after it");
+             "open must report as `base` the highest entry passed to compact_to, and the later "
+             "entries' terms");
     p.expect(has_configurations(r, base, {{{2}, {11}}}),
-             "open must report the configurations of the base and those after it");
+             "open must report all membership configurations that were passed to compact_to, "
+             "followed by those still in the log");
     p.expect(r.ballot == vote && r.joined == log_index{4},
-             "a compaction must keep the ballot and the index of save_joined");
+             "a compaction must keep the saved term and vote, and the index passed to save_joined");
     p.expect(p.fetch({9}, {20}, 4, 1000).size() == 12,
-             "entries after the base must be readable after reopening");
+             "the entries that compact_to did not remove must be readable after reopening");
     auto const all = make_base({{2}, {20}});
     p.store().compact_to(all);
     p.append({4}, {21}, 2);
@@ -304,7 +324,8 @@ void compactions(P p) {
     auto const empty = p.reopen();
     p.expect(empty.base == all.at && empty.last == log_index{20} && empty.terms.empty() &&
                  has_configurations(empty, all, {}),
-             "compact_to must work for the last entry of the log");
+             "after compact_to of the last entry, open must report an empty log that ends at that "
+             "entry, and the configurations passed to compact_to");
     p.append({5}, {21}, 3);
     p.sync();
     p.expect(p.read({21}, 9, 1000).size() == 3, "append must work after a compaction");
@@ -325,27 +346,30 @@ void resets(P p) {
     p.expect(!p.store().sync(), "sync: must succeed");
     p.store().end_sync();
     entry_runs runs;
-    p.expect(p.store().load({10}, 5, 1000, runs) == 0, "load: must return 0 for reset entries");
+    p.expect(p.store().load({10}, 5, 1000, runs) == 0,
+             "load: must return 0 entries for an index that reset_to removed");
     p.expect(p.fetch({31}, {32}, 5, 1000).size() == 2, "append must work after a reset");
     p.sync();
-    p.expect(p.read({10}, 5, 1000).empty(), "read: must succeed, empty, before a reset point");
+    p.expect(p.read({10}, 5, 1000).empty(),
+             "read: must succeed and return no entries for an index that reset_to removed");
     auto const r = p.reopen();
     p.expect(r.base == above.at && r.last == log_index{32} &&
                  r.terms == std::vector<term_run>{{{3}, {31}}} && has_configurations(r, above, {}),
-             "reset_to must work for an entry that the log never had");
+             "after reset_to beyond the log's end, open must report that entry as `base`, the "
+             "configurations passed with it, and only the entries appended since");
     p.expect(r.ballot == vote && r.joined == log_index{4},
-             "a reset must keep the ballot and the index of save_joined");
+             "a reset must keep the saved term and vote, and the index passed to save_joined");
     auto const below = make_base({{2}, {7}});
     p.store().reset_to(below);
     p.sync();
     p.append({3}, {8}, 1);
     p.sync();
     p.expect(p.read({31}, 5, 1000).empty() && p.read({8}, 5, 1000).size() == 1,
-             "reset_to must work for an entry before the end of the log");
+             "reset_to an earlier index must discard all entries, and appends must continue there");
     auto const last = p.reopen();
     p.expect(
         last.base == below.at && last.last == log_index{8} && has_configurations(last, below, {}),
-        "open must report the newest reset");
+        "open must report the entry (as `base`) and configurations of the last reset_to");
 }
 
 template <class P>
@@ -356,12 +380,14 @@ void gathering(P p) {
     p.append({1}, {2}, 1);  // while the sync runs
     p.expect(!p.store().sync(), "sync: must succeed");
     p.store().end_sync();
-    p.expect(p.store().staged(), "staged: must be true after a change during a sync");
-    p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2, "staged entries must be readable");
+    p.expect(p.store().staged(),
+             "staged() must report unsynced changes after a change during a sync");
+    p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2,
+             "appended entries must be readable before they are synced");
     p.sync();
     p.store().release({2});
     p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2,
-             "released entries must still be readable, from memory or from the disk");
+             "entries must still be readable after release(), from memory or disk");
     p.sync();
     p.expect(p.reopen().last == log_index{2}, "all synced entries must survive reopening");
 }

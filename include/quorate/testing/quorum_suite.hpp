@@ -43,9 +43,9 @@ public:
     }
     void value() {
         Q copy = q_;
-        expect(copy == q_, "value: a copy must equal the original");
+        expect(copy == q_, "operator==: a copy of a quorum system must equal the original");
         copy = Q{};
-        expect(Q{} == copy, "value: default-constructed values must be equal");
+        expect(Q{} == copy, "operator==: default-constructed quorum systems must be equal");
     }
     /// Asks one rule along random chains of growing sets.
     void chains(question which) {
@@ -55,16 +55,16 @@ public:
             while (s != slot_set::first(count_)) {
                 s.insert(static_cast<std::size_t>(draw() % count_));
                 bool const now = quorums::decides(q_, which, s);
-                expect(now || !before, "rule: a superset of a quorum must be a quorum");
+                expect(now || !before, "commits, elects: a superset of a quorum must be a quorum");
                 expect(now == quorums::decides(q_, which, s),
-                       "rule: the same set must get the same answer each time");
+                       "commits, elects: the same set must get the same answer each time");
                 auto const strangers = slot_set{draw()} - slot_set::first(count_);
-                expect(
-                    now == quorums::decides(q_, which, s | strangers),
-                    "rule: bits of a slot_set beyond members().size() must not affect the answer");
+                expect(now == quorums::decides(q_, which, s | strangers),
+                       "commits, elects: bits of a slot_set beyond members().size() must not "
+                       "affect the answer");
                 before = now;
             }
-            expect(before, "rule: the set of all members must be a quorum");
+            expect(before, "commits, elects: the set of all members must be a quorum");
         }
     }
     /// Checks that the gates that the system describes decide as the system does.
@@ -73,10 +73,12 @@ public:
             auto const tree = q_.gates(which);
             if (!tree) return;
             expect((tree->members() - slot_set::first(count_)).empty(),
-                   "gates: must use only the slots of the system's members");
+                   "gates: the threshold rules that describe the system must refer only to its "
+                   "members");
             auto const agree = [&](slot_set s) {
-                expect(tree->decides(s) == quorums::decides(q_, which, s),
-                       "gates: must accept the same sets as the system");
+                expect(
+                    tree->decides(s) == quorums::decides(q_, which, s),
+                    "gates: its threshold rules must accept the same node sets as the system does");
             };
             if (count_ > quorums::truth_table::members_max)
                 for (int i = 0; i < 20000; ++i) agree(slot_set{draw() & draw_mask()});
@@ -157,7 +159,7 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
     probe.name();
     auto const laws = broken_laws<Terms>(q);
     for (broken_law const& b : laws.broken())
-        probe.findings.push_back("law: " + to_text(b, laws.nodes()));
+        probe.findings.push_back("unsafe quorum system: " + to_text(b, laws.nodes()));
     return probe.findings;
 }
 

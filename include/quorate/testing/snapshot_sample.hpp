@@ -89,7 +89,7 @@ std::string compare(Store& store, snapshot_sample const& s) {
     typename Store::source from;
     if (auto const f = store.pin(id, from)) return "the snapshot cannot be opened: " + f.text;
     if (from.id() != id || !snapshot_stores::is_same(from.head(), s.head))
-        return "wrong head: it differs from what was written";
+        return "wrong head: the snapshot's metadata differs from what was written";
     // From the last to the first, since a transfer may ask for any.
     for (auto n = s.chunks(); n-- != 0;) {
         snapshot_chunk c;

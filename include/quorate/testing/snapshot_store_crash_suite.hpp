@@ -177,12 +177,15 @@ private:
             if (!f) f = store.receive(sent.head, sent.id().digest, d);
             if (!f) f = write_chunks(d, sent, sent.chunks());
             if (!f) f = store.finish(d).second;
-            if (f) return complain("a new snapshot fails in the run after the crash", f.text);
+            if (f)
+                return complain("saving a new snapshot fails after recovering from a crash",
+                                f.text);
         }
         cut_();
         h.certain.push_back(fresh);
         h.certain.push_back(sent);
-        static_cast<void>(look(h, "a snapshot of the run after the crash is gone"));
+        static_cast<void>(
+            look(h, "a snapshot that was saved after recovering from a crash is gone"));
         auto&& store = make_();
         auto const found = store.open().first;
         for (auto const* list : {&found.whole, &found.parts})
@@ -219,7 +222,8 @@ public:
         auto cut = [&] { d.lose_power([](std::size_t) { return false; }); };
         snapshot_judge<decltype(make), decltype(cut)>{make, cut, where, findings}.judge(h);
         if (bytes_left_ < bytes_on(d))
-            findings.add("remove: bytes are left when all snapshots are removed", where);
+            findings.add("remove: files still take disk space when all snapshots are removed",
+                         where);
     }
     void open(crash_disk& d) {
         auto&& store = make_(crash_files{d});

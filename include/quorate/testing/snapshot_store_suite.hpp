@@ -48,8 +48,11 @@ public:
     void save(snapshot_sample const& s) {
         auto const [id, f] = save_sample(store, s);
         expect(!f, "finish: must succeed");
-        expect(id == s.id(), "finish: must return the log id and the digest of the chunks");
-        expect(compare(store, s).empty(), "pin, read: must return what was written");
+        expect(id == s.id(),
+               "finish: must return the snapshot's last log entry (term, index) and its chunks' "
+               "digest");
+        expect(compare(store, s).empty(),
+               "a snapshot opened with pin() must read back as it was written");
     }
     draft receive(snapshot_sample const& s, std::uint32_t chunks) {
         draft d;
@@ -90,7 +93,7 @@ void contents(P p) {
     p.expect(!p.store.pin(all[0].id(), from) && from.read(3, c).code == errc::store_corrupt,
              "read: a chunk after the last must fail with store_corrupt");
     p.expect(p.store.pin(make_sample(50, 9).id(), from).code == errc::store_not_found,
-             "pin: a missing snapshot must fail with store_not_found");
+             "pin: opening a missing snapshot for reading must fail with store_not_found");
 }
 
 template <class P>
@@ -99,7 +102,7 @@ void drafts(P p) {
     auto const s = make_sample(10, 250);
     typename P::draft d;
     p.expect(!p.store.begin(s.head, d) && snapshot_stores::is_same(d.head(), s.head),
-             "begin: the draft must have the given head");
+             "begin: the new, unfinished snapshot must have the metadata (head) that was passed");
     auto const refuses = [&](snapshot_chunk const& c, char const* what) {
         auto const before = d.chunks();
         p.expect(d.write(c).code == errc::store_corrupt && d.chunks() == before, what);
@@ -114,14 +117,17 @@ void drafts(P p) {
     p.expect(!write_chunks(d, s, 3), "write: must accept the right chunk after a wrong one");
     auto more = s.chunk(2);
     more.number = 3;
-    refuses(more, "write: a chunk after a short one must fail with store_corrupt");
+    refuses(more,
+            "write: only the last chunk may be short, so a chunk after it must fail with "
+            "store_corrupt");
     p.expect(p.store.list().empty(), "list: must not return a snapshot before finish");
     p.store.abandon(d);
-    p.expect(!p.store.begin(s.head, d) && !write_chunks(d, s, 1), "begin: must work after abandon");
+    p.expect(!p.store.begin(s.head, d) && !write_chunks(d, s, 1),
+             "begin: must work after an unfinished snapshot was abandoned");
     d = {};
     auto const found = p.open();
     p.expect(found.whole.empty() && found.parts.empty(),
-             "open: must not report an unfinished draft of begin");
+             "open: must not report a snapshot that was started with begin but never finished");
     p.save(s);
 }
 
@@ -135,15 +141,20 @@ void pins(P p) {
     {
         typename P::source one;
         typename P::source other;
-        p.expect(!p.store.pin(id, one) && !p.store.pin(id, other), "pin: must allow two readers");
+        p.expect(!p.store.pin(id, one) && !p.store.pin(id, other),
+                 "pin: must let two readers open the same snapshot at once");
         other = {};
-        p.expect(!p.store.remove(id) && p.has(id), "remove: must keep a pinned snapshot");
-        p.expect(compare(p.store, s).empty(), "remove: must leave a pinned snapshot intact");
+        p.expect(!p.store.remove(id) && p.has(id),
+                 "remove: must not delete a snapshot that a reader has open");
+        p.expect(compare(p.store, s).empty(),
+                 "remove: must leave a snapshot intact while a reader has it open");
         p.save(s);
         p.expect(!p.store.remove(id) && p.has(id),
-                 "remove: must keep a pinned snapshot, even if the same state was saved again");
+                 "remove: must not delete a snapshot that a reader has open, even if the same "
+                 "state was saved again");
     }
-    p.expect(!p.store.remove(id) && !p.has(id), "remove: must remove an unpinned snapshot");
+    p.expect(!p.store.remove(id) && !p.has(id),
+             "remove: must delete a snapshot once no reader has it open");
     p.expect(!p.store.remove(id), "remove: must succeed if the snapshot is already gone");
     p.expect(p.open().whole == std::vector{make_sample(20, 250).id()},
              "remove: after one of two snapshots was removed, open must list only the other");
@@ -177,7 +188,7 @@ void bad_transfers(P p) {
     for (auto const& wrong : {snapshot_digest{250, 2, 1}, snapshot_digest{250, 4, 1},
                               snapshot_digest{0, ~0U, 1}, snapshot_digest{~0ULL, 3, 1}})
         p.expect(p.store.receive(s.head, wrong, d).code == errc::store_corrupt,
-                 "receive: inconsistent sizes must fail with store_corrupt");
+                 "receive: snapshot metadata with inconsistent sizes must fail with store_corrupt");
     auto const lie = snapshot_digest{250, 3, promised.checksum ^ 1};
     p.expect(!p.store.receive(s.head, lie, d) && !write_chunks(d, s, 3) &&
                  p.store.finish(d).second.code == errc::store_corrupt,
@@ -190,7 +201,9 @@ void bad_transfers(P p) {
     auto other = s;
     other.head.version = 4;
     auto const fresh = p.receive(other, 0);
-    p.expect(fresh.chunks() == 0, "receive: must start over if the head differs");
+    p.expect(
+        fresh.chunks() == 0,
+        "receive: must restart at chunk 0 if the metadata differs from the partial snapshot's");
 }
 
 }  // namespace snapshot_store_cases

@@ -63,7 +63,9 @@ public:
         auto other = make_();
         saved_.push_back(save(other));
         for (std::size_t i = 0; i < commands_.size(); ++i) {
-            expect(apply(other, i) == results_[i], "apply: two machines must give equal results");
+            expect(apply(other, i) == results_[i],
+                   "apply: two machines must give equal results for equal commands; use no clock "
+                   "or randomness");
             saved_.push_back(save(other));
         }
         expect(saved_.back() == end,
@@ -84,7 +86,8 @@ public:
                    "apply: must not depend on static data or on data shared between machines");
             if (i == commands_.size() / 2) {
                 auto moved = std::move(a);
-                expect(save(moved) == saved_[i + 1], "move: must transfer the state");
+                expect(save(moved) == saved_[i + 1],
+                       "a moved-to state machine must have the state of the original");
                 a = std::move(moved);
             }
         }
@@ -118,7 +121,8 @@ public:
                    piece_bytes};
         m.save(out);
         out.flush();
-        expect(joined == saved_.back(), "save: must not inspect the writer's contents");
+        expect(joined == saved_.back(),
+               "save: must only append to the writer, and not depend on what it already holds");
         slow_giver giver{joined, 0, {}};
         reader in{{&giver, &slow_giver::next, joined.size()}};
         auto other = make_();

@@ -181,7 +181,7 @@ public:
                "send: the message must arrive in the other direction too");
         if (b.record.parcels.empty() || a.record.parcels.empty()) return;
         expect(b.record.parcels[0].message.from == probe::identity(1).self,
-               "on_parcel: must report the sender's ID and store");
+               "on_parcel: must report the sender's node ID and store ID");
         expect(b.record.parcels[0].message.body ==
                    decltype(message::body){messages::heartbeat{{1}, 2, {3}}},
                "on_parcel: must deliver the message unchanged");
@@ -189,7 +189,7 @@ public:
                "on_parcel: must report the sender's cluster");
         expect(has_peer(a, 2) && has_peer(b, 1), "on_peer: must be called on both sides");
         expect(!a.record.called_inside && !b.record.called_inside,
-               "receiver: must not be called inside a call to the transport");
+               "the receiver's callbacks must be posted, not run inside a call to the transport");
         expect(a.record.lost.empty() && a.record.refused.empty(),
                "receiver: must not get on_lost or on_refused for a healthy connection");
         a.close();
@@ -224,9 +224,10 @@ public:
                "on_peer: must be called on both sides");
         if (a.record.peers.empty() || b.record.peers.empty()) return;
         expect(b.record.peers[0].configuration == probe::identity(1).configuration,
-               "on_peer: must report the configuration that the peer passed to listen");
+               "on_peer: must report the membership configuration that the peer passed to listen");
         expect(a.record.peers[0].configuration == log_id{{5}, {9}},
-               "on_peer: must report the configuration that the peer last passed to introduce");
+               "on_peer: must report the membership configuration that the peer last passed to "
+               "introduce");
         expect(a.record.peers[0].address == b.address() && b.record.peers[0].address == a.address(),
                "on_peer: must report the address that the peer advertises");
         expect(b.record.peers[0].answered_at == a.address(),
@@ -247,7 +248,8 @@ public:
         expect(!std::ranges::any_of(a.record.peers.begin() + static_cast<std::ptrdiff_t>(met),
                                     a.record.peers.end(), answers),
                "disconnect: the peer must not be dialled again");
-        expect(a.record.lost.empty(), "disconnect: the caller must not get on_lost");
+        expect(a.record.lost.empty(),
+               "disconnect: on_lost must not be called on the side that disconnected");
     }
 
     /// Checks that a question is answered, and that no connection comes of it or ends by it.
@@ -261,10 +263,12 @@ public:
         auto const met = a.record.peers.size() + b.record.peers.size();
         a.ask(2, b.address());
         expect(a.run_until([&] { return a.record.answers.size() == 1; }),
-               "ask: must lead to on_answer");
+               "ask: a query for a peer's identity must end in a call of on_answer");
         a.ask(3, b.address());
         if (!a.run_until([&] { return a.record.answers.size() == 2; }))
-            return expect(false, "ask: must lead to on_answer even if the peer refuses");
+            return expect(false,
+                          "ask: a query for a peer's identity must end in a call of on_answer even "
+                          "if the peer refuses");
         auto const& [peer, why] = a.record.answers[0];
         expect(why == errc::ok && peer.who == probe::identity(2).self &&
                    peer.answered_at == b.address(),
@@ -273,7 +277,7 @@ public:
                "on_answer: must report wrong_identity if another node answers");
         expect(a.deliver(b, messages::timeout_now{}) && b.record.lost.empty() &&
                    a.record.lost.empty() && met == a.record.peers.size() + b.record.peers.size(),
-               "ask: must not affect existing connections");
+               "ask: a query for a peer's identity must not affect existing connections");
     }
 
     void bytes_beside() {

@@ -173,24 +173,25 @@ BOOST_AUTO_TEST_CASE(our_own_clocks_pass) {
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(findings(wrong::nothing).empty());
-    BOOST_TEST(
-        finds(wrong::goes_back, "now: must never go back, and a copy must be the same clock"));
+    BOOST_TEST(finds(wrong::goes_back,
+                     "now: must never go back, also when read from a copy of the clock"));
     BOOST_TEST(finds(wrong::copies_stand_still,
-                     "now: must never go back, and a copy must be the same clock"));
-    BOOST_TEST(
-        finds(wrong::calls_inside, "async_wait: the handler must not be called inside the call"));
+                     "now: must never go back, also when read from a copy of the clock"));
+    BOOST_TEST(finds(wrong::calls_inside,
+                     "async_wait: the handler must be posted, not called inside async_wait"));
     BOOST_TEST(
         finds(wrong::early, "async_wait: the handler must not be called before its deadline"));
     BOOST_TEST(
         finds(wrong::off_executor, "async_wait: the handler must be called on the executor"));
-    BOOST_TEST(finds(wrong::cancels_nothing, "cancel: the handler must never run"));
-    BOOST_TEST(finds(wrong::replaces_nothing, "async_wait: must replace the earlier wait"));
-    BOOST_TEST(finds(wrong::outlives_its_timer, "destruction: the handler must never run"));
-    BOOST_TEST(finds(wrong::queued_ones_run, "cancel: the handler must never run"));
+    BOOST_TEST(finds(wrong::cancels_nothing, "cancel: a cancelled wait's handler must never run"));
+    BOOST_TEST(finds(wrong::replaces_nothing, "async_wait: must cancel the timer's earlier wait"));
+    BOOST_TEST(finds(wrong::outlives_its_timer, "a destroyed timer's handler must never run"));
+    BOOST_TEST(finds(wrong::queued_ones_run, "cancel: a cancelled wait's handler must never run"));
     BOOST_TEST(
         finds(wrong::forgets_the_past, "async_wait: a deadline in the past must expire at once"));
     BOOST_TEST(finds(wrong::keeps_handlers,
-                     "a finished wait: its handler must be destroyed exactly once"));
+                     "async_wait: once a wait has fired or been cancelled, its handler must be "
+                     "destroyed exactly once"));
     BOOST_TEST(finds(wrong::calls_twice, "async_wait: the handler must be called only once"));
     BOOST_TEST(finds(wrong::is_no_work,
                      "async_wait: a pending wait must count as work of the execution context"));

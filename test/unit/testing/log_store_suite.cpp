@@ -125,41 +125,48 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
     BOOST_TEST(finds(wrong::forgets_truncations,
                      "terms and votes: truncate_after(0) must leave an empty log"));
-    BOOST_TEST(
-        finds(wrong::takes_ballots_along, "terms and votes: a truncation must keep the ballot"));
+    BOOST_TEST(finds(wrong::takes_ballots_along,
+                     "terms and votes: a truncation must keep the saved term and vote"));
     BOOST_TEST(finds(wrong::takes_joined_along,
-                     "save_joined: a truncation must keep the index of save_joined"));
-    BOOST_TEST(finds(wrong::keeps_the_first_joined,
-                     "save_joined: open must report the newest save_joined"));
+                     "save_joined: a truncation must not change the index passed to save_joined, "
+                     "which open reports"));
     BOOST_TEST(
-        finds(wrong::forgets_joined, "save_joined: save_joined must survive every reopening"));
-    BOOST_TEST(finds(wrong::always_staged,
-                     "its identity: staged: must be false after everything was synced"));
+        finds(wrong::keeps_the_first_joined,
+              "save_joined: open must report in `joined` the index last passed to save_joined"));
+    BOOST_TEST(finds(wrong::forgets_joined,
+                     "save_joined: the index passed to save_joined must survive every reopening"));
+    BOOST_TEST(finds(
+        wrong::always_staged,
+        "its identity: staged() must report no unsynced changes after everything was synced"));
     BOOST_TEST(finds(wrong::takes_any_node,
                      "its identity: open: must fail with store_foreign on another node's store"));
-    BOOST_TEST(finds(wrong::counts_no_starts,
-                     "its identity: each open must raise the start number by one"));
+    BOOST_TEST(finds(
+        wrong::counts_no_starts,
+        "its identity: each open must report a `start` (the count of opens) that is one higher"));
     BOOST_TEST(finds(wrong::forgets_configurations,
-                     "appending and reading: open must report the configurations"));
-    BOOST_TEST(finds(wrong::gives_too_many,
-                     "appending and reading: entries: must not exceed the requested number"));
+                     "appending and reading: open must report each configuration (membership) "
+                     "entry of the log, with its bytes"));
+    BOOST_TEST(
+        finds(wrong::gives_too_many,
+              "appending and reading: load and read must not return more entries than requested"));
     BOOST_TEST(finds(wrong::gives_none,
                      "appending and reading: at least one entry must be returned, even if it "
                      "exceeds the byte limit"));
     BOOST_TEST(finds(wrong::says_fails, "appending and reading: read: must succeed"));
     BOOST_TEST(finds(wrong::loses_released,
-                     "appending during a sync: released entries must still be readable, from "
-                     "memory or from the disk"));
-    BOOST_TEST(finds(
-        wrong::forgets_compactions,
-        "compaction: open must report the newest base, and the terms of the entries after it"));
+                     "appending during a sync: entries must still be readable after release(), "
+                     "from memory or disk"));
+    BOOST_TEST(finds(wrong::forgets_compactions,
+                     "compaction: open must report as `base` the highest entry passed to "
+                     "compact_to, and the later entries' terms"));
     BOOST_TEST(finds(wrong::keeps_what_is_compacted,
                      "compaction: load: must return no compacted entries"));
-    BOOST_TEST(
-        finds(wrong::forgets_base_configurations,
-              "compaction: open must report the configurations of the base and those after it"));
+    BOOST_TEST(finds(wrong::forgets_base_configurations,
+                     "compaction: open must report all membership configurations that were passed "
+                     "to compact_to, followed by those still in the log"));
     BOOST_TEST(finds(wrong::resets_ballots,
-                     "reset_to: a reset must keep the ballot and the index of save_joined"));
+                     "reset_to: a reset must keep the saved term and vote, and the index passed to "
+                     "save_joined"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

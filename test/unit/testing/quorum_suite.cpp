@@ -110,7 +110,7 @@ BOOST_AUTO_TEST_CASE(our_own_systems_pass) {
 
 BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
     BOOST_TEST(contains(found<5>(wrong::not_closed), "a superset of a quorum must be a quorum"));
-    BOOST_TEST(contains(found<5>(wrong::not_closed), "law: "));
+    BOOST_TEST(contains(found<5>(wrong::not_closed), "unsafe quorum system: "));
     BOOST_TEST(contains(found(wrong::counts_strangers), "beyond members().size() must not affect"));
     BOOST_TEST(contains(found(wrong::moody), "must get the same answer each time"));
     BOOST_TEST(contains(found(wrong::no_quorum), "the set of all members must be a quorum"));
@@ -118,7 +118,8 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
     BOOST_TEST(contains(found(wrong::forgets), "encoding: "));
     BOOST_TEST(contains(found(wrong::takes_any_bytes), "encoding: "));
     BOOST_TEST(
-        contains(found<3, true>(wrong::gates), "gates: must accept the same sets as the system"));
+        contains(found<3, true>(wrong::gates),
+                 "gates: its threshold rules must accept the same node sets as the system does"));
 }
 
 BOOST_AUTO_TEST_CASE(each_flaw_of_a_large_system_is_found) {
@@ -128,8 +129,11 @@ BOOST_AUTO_TEST_CASE(each_flaw_of_a_large_system_is_found) {
     BOOST_TEST(contains(found<20>(wrong::moody), "must get the same answer each time"));
     BOOST_TEST(contains(found<20>(wrong::no_quorum), "the set of all members must be a quorum"));
     BOOST_TEST(
-        contains(found<20>(wrong::disjoint), "gates: must accept the same sets as the system"));
-    BOOST_TEST(contains(found<20>(wrong::gates), "gates: must accept the same sets as the system"));
+        contains(found<20>(wrong::disjoint),
+                 "gates: its threshold rules must accept the same node sets as the system does"));
+    BOOST_TEST(
+        contains(found<20>(wrong::gates),
+                 "gates: its threshold rules must accept the same node sets as the system does"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -141,23 +141,24 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
         wrong::trusts_the_sender,
         "receiving invalid snapshots: finish: a digest that differs from the announced one must "
         "fail with store_corrupt"));
-    BOOST_TEST(finds(
-        wrong::trusts_sizes,
-        "receiving invalid snapshots: receive: inconsistent sizes must fail with store_corrupt"));
+    BOOST_TEST(finds(wrong::trusts_sizes,
+                     "receiving invalid snapshots: receive: snapshot metadata with inconsistent "
+                     "sizes must fail with store_corrupt"));
     BOOST_TEST(finds(wrong::ignores_the_head,
-                     "receiving invalid snapshots: receive: must start over if the head differs"));
-    BOOST_TEST(
-        finds(wrong::removes_pinned,
-              "removal of snapshots that pin() holds open: remove: must keep a pinned snapshot"));
-    BOOST_TEST(finds(
-        wrong::removes_nothing,
-        "removal of snapshots that pin() holds open: remove: must remove an unpinned snapshot"));
+                     "receiving invalid snapshots: receive: must restart at chunk 0 if the "
+                     "metadata differs from the partial snapshot's"));
+    BOOST_TEST(finds(wrong::removes_pinned,
+                     "removal of snapshots that pin() holds open: remove: must not delete a "
+                     "snapshot that a reader has open"));
+    BOOST_TEST(finds(wrong::removes_nothing,
+                     "removal of snapshots that pin() holds open: remove: must delete a snapshot "
+                     "once no reader has it open"));
     BOOST_TEST(
         finds(wrong::gives_empty_chunks,
               "saving and listing: read: a chunk after the last must fail with store_corrupt"));
-    BOOST_TEST(
-        finds(wrong::forgets_the_index,
-              "saving and listing: finish: must return the log id and the digest of the chunks"));
+    BOOST_TEST(finds(wrong::forgets_the_index,
+                     "saving and listing: finish: must return the snapshot's last log entry (term, "
+                     "index) and its chunks' digest"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -193,8 +193,11 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
                      "load: damaged bytes must make the reader fail, not throw an exception"));
     BOOST_TEST(
         finds(wrong::apply_throws, "apply: must not throw, because that would stop every node"));
-    BOOST_TEST(finds(wrong::draws, "apply: two machines must give equal results"));
-    BOOST_TEST(finds(wrong::moves_badly, "move: must transfer the state"));
+    BOOST_TEST(finds(wrong::draws,
+                     "apply: two machines must give equal results for equal commands; use no clock "
+                     "or randomness"));
+    BOOST_TEST(
+        finds(wrong::moves_badly, "a moved-to state machine must have the state of the original"));
     BOOST_TEST(finds(wrong::broken_by_damage,
                      "load: an intact snapshot must load correctly after a damaged one"));
     BOOST_TEST(

@@ -96,10 +96,12 @@ bool finds(wrong what, char const* expected) {
 BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::nothing, nullptr));
     BOOST_TEST(finds(wrong::alters_bodies, "on_parcel: must deliver the body unchanged"));
-    BOOST_TEST(finds(wrong::swaps_the_pair, "on_parcel: must report the sender's ID and store"));
+    BOOST_TEST(
+        finds(wrong::swaps_the_pair, "on_parcel: must report the sender's node ID and store ID"));
     BOOST_TEST(finds(wrong::takes_without_limit, "send: must return false once its queue is full"));
-    BOOST_TEST(finds(wrong::answers_inside,
-                     "receiver: must not be called inside a call to the transport"));
+    BOOST_TEST(
+        finds(wrong::answers_inside,
+              "the receiver's callbacks must be posted, not run inside a call to the transport"));
     BOOST_TEST(finds(wrong::forgets_the_cluster, "on_parcel: must report the sender's cluster"));
     BOOST_TEST(finds(wrong::loses_silently, "on_lost: must be called when a peer closes"));
     BOOST_TEST(finds(wrong::mistakes_who_dialled,

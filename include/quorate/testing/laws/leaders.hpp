@@ -25,7 +25,7 @@ inline std::string one_leader(term t, reign const& known, reign const& now) {
     if (known == now) return {};
     auto const again = known.who.id != now.who.id         ? ""
                        : known.who.store != now.who.store ? ", with another store"
-                                                          : ", in another run";
+                                                          : ", after a restart";
     return "term " + text(t) + " has two leaders: " + text(known.who.id) + " and " +
            text(now.who.id) + again;
 }

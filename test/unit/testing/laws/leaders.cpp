@@ -17,7 +17,7 @@ BOOST_AUTO_TEST_CASE(a_term_has_one_leader_in_one_run) {
     BOOST_TEST(one_leader({3}, {node(1), {1}}, {node(1, 2), {1}}) ==
                "term 3 has two leaders: 1 and 1, with another store");
     BOOST_TEST(one_leader({3}, {node(1), {1}}, {node(1), {2}}) ==
-               "term 3 has two leaders: 1 and 1, in another run");
+               "term 3 has two leaders: 1 and 1, after a restart");
     BOOST_TEST(one_leader({(2U << 24U) + 1}, {node(1), {1}}, {node(2), {1}}) ==
                "term 2.1 has two leaders: 1 and 2");
 }
