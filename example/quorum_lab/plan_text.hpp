@@ -99,8 +99,8 @@ public:
         auto const all = analysis::leaders_of(p);
         out_ << "Network times by leader. commit: until a quorum has a write; forward: from a "
                 "client's node to\nthe leader and back; latency: the mean of a request; election: "
-                "until it leads and commits;\npriority: the leader priority to set (the highest "
-                "leads).\n";
+                "until it leads and commits.\nGive each node the priority shown: the highest one "
+                "leads.\n";
         table t{{"commit", "forward", "latency", "election", "priority"}};
         for (auto const& l : all)
             t.row("led by " + where_.name_of(l.node), {ms(l.commit), ms(l.forward), ms(l.latency),
