@@ -397,6 +397,9 @@ BOOST_FIXTURE_TEST_CASE(a_disk_that_hangs_before_the_first_command_is_noticed, t
     list.front().priority = 1;
     BOOST_REQUIRE(!create(1, {7}, list));
     BOOST_REQUIRE(eventually([&] { return leader({7}) == 1 && all_rest(); }));
+    // An idle log writes its mark after 100 ms, which would reveal the hang too. The test passes
+    // without this pause, but would then check nothing.
+    std::this_thread::sleep_for(500ms);
 
     std::promise<void> repair;
     boost::asio::post(second_disk, [repaired = repair.get_future()] { repaired.wait(); });

@@ -125,7 +125,9 @@ template <class Store>
                 for_each_entry(run, [&](entry_view const& e) { scan.take(e); });
         };
         if (auto f = call_machine([] { return "decoded the commands of the log"; }, take_all))
-            return f;
+            return {f.code, f.text +
+                                "; the node cannot start: if memory was short, start it again "
+                                "with more, and otherwise start the program that wrote them"};
         after = runs.back().last();
     }
     return scan.verdict();

@@ -214,7 +214,9 @@ private:
             return "";
         }
         if (find(r.to) || votes(r.to))
-            return name(r.to) + " is a member already; choose another, or remove " + name(r.id);
+            return "cannot move from " + name(r.id) + " to " + name(r.to) +
+                   ", which is a member already; choose another target, or just remove " +
+                   name(r.id);
         bool const is_spread = r.hosted_group && has_spread_priorities(r.hosted_group);
         if (votes(r.id)) {
             auto moved = with_seat_moved(wanted_.quorum, r.id, r.to);
