@@ -329,7 +329,7 @@ BOOST_AUTO_TEST_CASE(a_move_can_be_repeated_but_merges_no_members) {
     BOOST_TEST(moved(now, 9, 3).soon);
     now.committed = true;
     BOOST_TEST(moved(now, 9, 3).done);
-    BOOST_TEST(is(moved(now, 1, 4).error, "node 4 is a member already"));
+    BOOST_TEST(is(moved(now, 1, 4).error, "node 4, which is a member already"));
     BOOST_TEST(is(moved(now, 1, 1).error, "its own place"));
     BOOST_TEST(is(moved(now, 8, 9).error, "node 8 is not a member"));
     BOOST_TEST(is(moved(now, 1, 9, {}, "h:2").error, "the address of node 2"));
