@@ -80,7 +80,8 @@ public:
                               e.report.bytes, " bytes, ", ms(e.report.took), " ms"}));
     }
     void on(events::snapshot_installed const& e) {
-        write(codecs::concat({"has caught up to log index ", e.at.index.value,
+        // Released demos match "goes on .* with a snapshot of".
+        write(codecs::concat({"has caught up, and goes on from log index ", e.at.index.value,
                               " with a snapshot of node ", e.from.value}));
     }
     void on(events::disk_used const& e) {

@@ -99,7 +99,7 @@ failure why_replica_is_missing(Engine const& engine, group_id group) {
 
 template <class Engine>
 callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const& hints,
-                        group_id group, creation_request r, callback<cluster_answer> done) {
+                        group_id group, creation_request const& r, callback<cluster_answer> done) {
     typename Engine::quorum system{};
     auto const refuse = [&](cluster_answer a) {
         boost::asio::post(engine->executor(), [done, a = std::move(a)] { done(a); });

@@ -13,10 +13,11 @@ namespace quorate::inline v1::service {
 
 /// The node or the host that a port serves. A single node is treated as a host with one replica.
 struct port_owner : owner_handle {
-    // NOLINTBEGIN(google-explicit-constructor): either one is an owner
+    // Either one converts to an owner, which copies their common part.
+    // NOLINTBEGIN(google-explicit-constructor,cppcoreguidelines-slicing)
     port_owner(node_handle n) : owner_handle{n}, node{std::move(n)} {}
     port_owner(host_handle h) : owner_handle{h}, host{std::move(h)} {}
-    // NOLINTEND(google-explicit-constructor)
+    // NOLINTEND(google-explicit-constructor,cppcoreguidelines-slicing)
 
     /// See `host_handle`. A single node is also found without a group.
     std::optional<node_handle> find(group_id group) const {
