@@ -77,9 +77,11 @@ public:
         fleet_.at(n).node->async_drop(g.id(), begin(g, n, [](error_code) {}));
     }
 
-    /// Repeats the calls that have failed or were lost in a crash.
+    /// Repeats the calls that have failed or were lost in a crash. Ignores groups that a test has
+    /// added by itself, which must come after those of `create`.
     void resume() {
-        for (auto& g : fleet_.groups()) {
+        for (std::size_t i = 0; i < tasks_.size(); ++i) {
+            auto& g = fleet_.groups()[i];
             if (phase_of(g) == phase::creating) continue_creation(g);
             if (phase_of(g) == phase::destroying) continue_destruction(g);
         }
