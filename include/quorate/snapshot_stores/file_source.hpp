@@ -35,7 +35,7 @@ failure read_part(Files& files, typename Files::file const& file, std::uint64_t 
     return f;
 }
 
-/// Reads what stands in front of the chunks, from the first byte on. `read_next(size, bytes)`
+/// Reads the header that precedes the chunks, from the first byte on. `read_next(size, bytes)`
 /// replaces `bytes` by the next ones. `path` is for the text of a failure.
 template <class ReadNext>
 failure read_head(ReadNext read_next, std::string const& path, snapshot_head& out,
