@@ -159,8 +159,9 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
     };
     h.find = [engine, hints](group_id g) { return service::handle_of_replica(engine, g, hints); };
     h.why_missing = [engine](group_id g) { return service::why_replica_is_missing(*engine, g); };
-    h.create = [engine, hints](group_id g, creation_request r, callback<cluster_answer> done) {
-        return service::create_group(engine, hints, g, std::move(r), std::move(done));
+    h.create = [engine, hints](group_id g, creation_request const& r,
+                               callback<cluster_answer> done) {
+        return service::create_group(engine, hints, g, r, std::move(done));
     };
     h.destroy = [engine](group_id g, callback<error_code> done) {
         service::destroy_group(engine, g, std::move(done));
