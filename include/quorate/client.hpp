@@ -15,6 +15,8 @@
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/machines/result_types.hpp>
+#include <quorate/machines/tagged_result.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/node/retry.hpp>
 #include <quorate/service/client/call.hpp>
@@ -64,7 +66,8 @@ class client {
 
 public:
     using command = typename M::command;
-    using result = typename M::result;
+    /// Of a `command` whose alternative is not known at compile time.
+    using result = result_of<M>;
     /// The type of the answer to one of the queries of `M`.
     template <class Query>
     using answer = typename service::answer_type<M, Query>::type;
@@ -125,12 +128,26 @@ public:
     /// `total` does nothing once the write was sent.
     template <class Token>
     auto async_propose(command const& c, time_limit timeout, Token&& token) {
-        return start<result, errc::outcome_unknown>({}, timeout.value, c,
-                                                    std::forward<Token>(token));
+        return start<result, errc::outcome_unknown, machines::stored_result<M>>(
+            {}, timeout.value, c, std::forward<Token>(token));
     }
     template <class Token>
     auto async_propose(command const& c, Token&& token) {
         return async_propose(c, engine_->default_timeout(), std::forward<Token>(token));
+    }
+
+    /// The same for one alternative of `command`, if `M` declares an `apply` for each.
+    ///
+    /// Completes with the type that this `apply` returns. Signature: void(error_code, result_of<M,
+    /// Command>), or void(error_code) if that is void.
+    template <machines::typed_command<M> Command, class Token>
+    auto async_propose(Command c, time_limit timeout, Token&& token) {
+        return start<result_of<M, Command>, errc::outcome_unknown, machines::stored_result<M>>(
+            {}, timeout.value, command(std::move(c)), std::forward<Token>(token));
+    }
+    template <machines::typed_command<M> Command, class Token>
+    auto async_propose(Command c, Token&& token) {
+        return async_propose(std::move(c), engine_->default_timeout(), std::forward<Token>(token));
     }
 
     /// Asks one of the queries of `M`, linearizably: the answer reflects every write that was
@@ -211,14 +228,14 @@ private:
     client(service::client_engine::pointer engine, group_id group)
         : engine_{std::move(engine)}, handle_{engine_->add_group(group)} {}
 
-    template <class Value, errc IfMalformed, class Payload, class Token>
+    template <class Value, errc IfMalformed, class Stored = Value, class Payload, class Token>
     auto start(service::client_call call, std::optional<duration> timeout, Payload&& payload,
                Token&& token) {
         call.client = handle_;
         using signature = typename driver::propose_signature<Value>::type;
         return driver::initiate<Token, signature>(
-            service::initiate_client_call<Value, IfMalformed>{{engine_}, call, timeout}, token,
-            std::forward<Payload>(payload));
+            service::initiate_client_call<Value, IfMalformed, Stored>{{engine_}, call, timeout},
+            token, std::forward<Payload>(payload));
     }
     template <class Query, class Token>
     auto read(Query query, service::read_mode const& mode, time_limit timeout, Token&& token) {

@@ -8,20 +8,24 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/binary.hpp>
+#include <quorate/codecs/contents.hpp>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/fingerprint.hpp>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/obstacles.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/since.hpp>
+#include <quorate/user.hpp>
 #include <vector>
 
 /// Turns typed values into bytes and back, without a codec written by the user: commands, results,
 /// snapshots.
 ///
 /// Supported: bool, integers, enums with a fixed underlying type, float, double, std::string,
-/// vector, array, optional, variant, pair, tuple, map, set, std::chrono durations and time points,
-/// the library's ids, aggregates of these, and types that have the hook
+/// vector, deque, array, optional, variant, pair, tuple, map, set, std::chrono durations and time
+/// points, the library's ids, `since`, `user`, aggregates of these, and types that have the hook
 ///
 ///     void encode(quorate::writer&) const;
 ///     static std::optional<T> decode(quorate::reader&);  // total: nothing for bytes that are no T
@@ -34,7 +38,7 @@
 /// otherwise damaged bytes could ask for all the memory.
 namespace quorate::inline v1::codecs {
 
-/// The first byte of a whole encoded value.
+/// The first byte of a whole encoded value that sets no `since` field.
 inline constexpr std::uint8_t codec_version = 1;
 
 }  // namespace quorate::inline v1::codecs
@@ -85,15 +89,55 @@ void get_typed(reader& in, T& value) {
     quorate::decode(in, value);
 }
 
+/// Whether the encoding of `T` may depend on the release.
+template <class T>
+concept growing = codable<T> && contents_of<T>.may_grow();
+
+/// Writes a whole value without its fields after the release `newest`. The first byte is the lowest
+/// release that holds the rest (rule: values-name-their-release).
+template <class T>
+void write_whole(writer& out, T const& value, [[maybe_unused]] std::uint8_t newest) {
+    if constexpr (growing<T>) {
+        writer spare;
+        auto& to = field_access::can_rewind(out) ? out : spare;
+        auto const begin = to.size();
+        filter_scope const filter{to, {.release = 0, .noted_max = newest}};
+        while (filter->release < filter->needed) {
+            filter->release = filter->needed;
+            field_access::rewind(to, begin);
+            to.u8(filter->release);
+            codecs::write(to, value);
+        }
+        if (&to == &spare) out.bytes(spare.view());
+    } else {
+        out.u8(codec_version);
+        quorate::encode(out, value);
+    }
+}
+
+/// Reads the rest of a whole value, whose first byte is `release`. The reader fails unless the
+/// value has a field of that release, so it fails for a release that this program does not know.
+template <class T>
+void read_whole(reader& in, std::uint8_t release, T& value) {
+    if constexpr (growing<T>) {
+        filter_scope const filter{in, {.release = release}};
+        if (release != 0) codecs::read(in, value);
+        if (filter->needed != release) in.fail();
+    } else {
+        if (release == codec_version) quorate::decode(in, value);
+        else in.fail();
+    }
+}
+
 }  // namespace quorate::inline v1::codecs
 
 namespace quorate::inline v1 {
 
-/// Writes a whole value: the version, then the encoding.
+/// Writes a whole value: the lowest release that has all its `since` fields that are not `T{}`,
+/// which is 1 if there is none, and then the value as that release encodes it.
 template <class T>
 void encode_value(writer& out, T const& value) {
-    out.u8(codecs::codec_version);
-    quorate::encode(out, value);
+    codecs::write_whole(out, value, codecs::all_releases);
 }
 template <class T>
 std::vector<std::byte> encode_value(T const& value) {
@@ -107,8 +151,7 @@ std::vector<std::byte> encode_value(T const& value) {
 template <class T>
 bool decode_value(bytes_view bytes, T& value) {
     reader in{bytes};
-    if (in.u8() != codecs::codec_version) return false;
-    quorate::decode(in, value);
+    codecs::read_whole(in, in.u8(), value);
     return in.done();
 }
 template <class T>
@@ -121,7 +164,7 @@ std::optional<T> decode_value(bytes_view bytes) {
 /// A hash of the structure of T, that is of kinds and nesting; the same for every compiler. Nodes
 /// compare it in the handshake, so that no node gets commands that it would read otherwise. Two
 /// types with one fingerprint have one encoding, but for hooks without a static `name`: what they
-/// do is not seen here.
+/// do is not seen here. It omits `since` fields, which the fingerprints of markers cover.
 template <class T>
 constexpr std::uint64_t fingerprint() {
     static_assert(check_codec<T>());

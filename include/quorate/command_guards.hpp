@@ -4,6 +4,7 @@
 #define QUORATE_COMMAND_GUARDS_HPP
 
 #include <concepts>
+#include <quorate/machines/markers.hpp>
 #include <quorate/optional_members.hpp>
 #include <type_traits>
 #include <variant>
@@ -137,7 +138,9 @@ public:
     /// Whether every command reaches the guard.
     static constexpr bool covers_all() {
         if constexpr (takes<command>) return true;
-        else return sizeof...(Alternative) != 0 && (takes<Alternative> && ...);
+        else
+            return sizeof...(Alternative) != 0 &&
+                   ((marker<Alternative> || takes<Alternative>)&&...);
     }
 
     static constexpr guard_fault fault() {

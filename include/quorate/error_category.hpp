@@ -86,8 +86,8 @@ inline char const* to_string(errc e) {
         case errc::certificate_invalid:
             return "a TLS certificate or its key cannot be used; check their files";
         case errc::level_too_low:
-            return "this command is not enabled yet; upgrade all servers, then raise the level "
-                   "(quoratectl upgrade)";
+            return "this command, or a field that it sets, is not enabled yet; upgrade all "
+                   "servers, then raise the level (quoratectl upgrade)";
         case errc::log_cut:
             return "the log lacks that position; read the current state, and continue from there";
         case errc::no_lease:

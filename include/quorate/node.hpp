@@ -17,6 +17,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
+#include <quorate/machines/result_types.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/announced_address.hpp>
 #include <quorate/node/check_policies.hpp>
@@ -61,7 +62,8 @@ class node : public former_calls<node<Machine, Policies>> {
 public:
     using machine_type = Machine;
     using command = typename Machine::command;
-    using result = typename Machine::result;
+    /// Of a `command` whose alternative is not known at compile time.
+    using result = result_of<Machine>;
     using executor_type = typename Policies::executor;
     /// An open snapshot, as backups/take.hpp gives it; snapshot_store.hpp says how it is read.
     using backup = typename source_of<typename Policies::snapshot_store>::type;
@@ -204,6 +206,18 @@ public:
         using signature = typename driver::propose_signature<result>::type;
         return driver::initiate<Token, signature>(
             driver::initiate_propose<engine_type, Machine>{engine_}, token, c);
+    }
+    /// The same for one alternative of `command`, if the machine has an `apply` for each.
+    ///
+    /// Completes with the type that this `apply` returns. Signature: void(error_code,
+    /// result_of<Machine, Command>), or void(error_code) if that is void.
+    template <machines::typed_command<Machine> Command, class Token = default_token>
+    auto async_propose(Command c, Token&& token = default_token()) {
+        using own_result = result_of<Machine, Command>;
+        using signature = typename driver::propose_signature<own_result>::type;
+        return driver::initiate<Token, signature>(
+            driver::initiate_propose<engine_type, Machine, own_result>{engine_}, token,
+            command(std::move(c)));
     }
 
     /// Asks the state machine, linearizably: the query sees every write that was acknowledged

@@ -5,8 +5,13 @@
 
 #include <concepts>
 #include <cstdint>
+#include <quorate/codec.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/context.hpp>
+#include <quorate/machines/check_types.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/machines/result_types.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -39,6 +44,23 @@ struct renewal {
     }
 };
 
+template <class M, class... More>
+concept returns_result_with = requires(M& m, typename M::command c, More const&... more) {
+    { m.apply(std::move(c), more...) } -> std::convertible_to<typename M::result>;
+};
+template <class M>
+concept returns_result = returns_result_with<M, entry_place> || returns_result_with<M> ||
+                         returns_result_with<M, context>;
+
+template <class M>
+concept declares_save_or_load =
+    requires(M& m, writer& out) { m.save(out); } || requires(M& m, reader& in) { m.load(in); } ||
+    requires { requires !std::is_member_object_pointer_v<decltype(&M::save)>; } ||
+    requires { requires !std::is_member_object_pointer_v<decltype(&M::load)>; };
+/// The state of such a machine is its fields, in order.
+template <class M>
+concept saves_fields = std::is_aggregate_v<M> && !declares_save_or_load<M>;
+
 }  // namespace quorate::inline v1::machines
 
 namespace quorate::inline v1 {
@@ -48,6 +70,13 @@ namespace quorate::inline v1 {
 /// so `apply` must depend on nothing but the state and the command; otherwise the nodes' states
 /// come apart. After a restart the log is applied again to a fresh machine: from its beginning, or
 /// behind the newest snapshot.
+///
+/// A machine has a member type `command`, usually a std::variant, and one `apply` for each of its
+/// alternatives. Each takes its command by value or by const reference, and optionally a `context
+/// const&`. It returns any type that can be encoded, or void, and callers get that type
+/// (`result_of`). In the older form, a machine has a member type `result` and one `apply` for the
+/// whole command. It can change to the newer form, but must keep `result`
+/// (doc/changing_a_service.md).
 ///
 /// If `apply` throws, the node stops with machine_failed. The command stands in the log, so every
 /// node applies it and stops, each time it starts, until the program has a machine that does not
@@ -65,19 +94,9 @@ namespace quorate::inline v1 {
 /// variant; one "yes" suffices. Only the leader asks it, and only while it rejects writes.
 template <class M>
 concept state_machine =
-    std::movable<M> &&
-    requires {
-        typename M::command;
-        typename M::result;
-    } &&
-    (
-        requires(M& m, typename M::command command) {
-            { m.apply(std::move(command)) } -> std::convertible_to<typename M::result>;
-        } ||
-        requires(M& m, typename M::command command, entry_place const& at) {
-            { m.apply(std::move(command), at) } -> std::convertible_to<typename M::result>;
-        }) &&
-    (std::is_void_v<typename M::result> || std::default_initializable<typename M::result>);
+    std::movable<M> && requires { typename M::command; } &&
+    (machines::returns_result<M> || machines::applies_each<M>)&&std::default_initializable<
+        machines::value_of<machines::shared_result_of<M>>>;
 
 /// A refinement: `apply(command, entry_place)` is told where the command stands. The place is the
 /// same on all nodes, so it may become part of the state: as the number of an order, or to refuse a
@@ -108,6 +127,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 ///    `load` must not change what they point to: the old machine may still be running;
 /// 4. the default constructor. This loses the settings of a machine that was passed to the node, so
 ///    such a node reports events::machine_warning when it starts.
+///
+/// An aggregate that has neither `save` nor `load` does not need them: its fields are encoded in
+/// order, as by `out(first, second, ...)`.
 ///
 /// `save` writes the whole state, and equal states give equal bytes. `load` replaces the whole
 /// state by what was saved. On damaged bytes it must end with a failed reader, not throw, and leave
@@ -198,8 +220,63 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
 
 namespace quorate::inline v1::machines {
 
-/// Whether a single `admissible` takes the first alternative of a variant. `get` is found by
-/// argument-dependent lookup, so that this header need not include <variant>.
+template <class M>
+concept freezes = freezable_machine<M> || (saves_fields<M> && requires(M const& m) {
+                      { m.freeze() } -> std::same_as<M>;
+                  });
+
+template <class M, class Command>
+concept takes_lvalue = requires(M& m, Command& c) { m.apply(c); } ||
+                       requires(M& m, Command& c) { m.apply(c, context{}); };
+
+/// The compiler shows the command beside the message.
+template <class M, class Command>
+consteval bool check_apply_of() {
+    constexpr bool is_missing = !marker<Command> && !applies<M, Command>;
+    if constexpr (is_missing) {
+        constexpr bool changes_command =
+            takes_lvalue<M, Command> || takes_lvalue<M, typename M::command>;
+        static_assert(!changes_command,
+                      "state_machine: apply takes its command as T&; make it T or T const&, "
+                      "because the node passes it as an rvalue");
+        static_assert(changes_command,
+                      "state_machine: needs a public apply for the command shown here, such as "
+                      "bool apply(my_command const&)");
+    }
+    return true;
+}
+template <class M>
+consteval bool check_apply() {
+    if constexpr (applies_whole<M>) {
+        // Named, since clang prints what is asked in front of the sentence.
+        constexpr bool is_result = returns_result<M>;
+        static_assert(is_result,
+                      "state_machine: the return type of apply does not match the member type "
+                      "result; change one of them");
+        return true;
+    } else {
+        return []<class... Command>(codecs::type_list<Command...>) {
+            return (check_apply_of<M, Command>() && ...);
+        }(alternatives_of<typename M::command>{});
+    }
+}
+
+/// Checks what a machine saves.
+template <class M, class Command = typename M::command>
+consteval bool check_state() {
+    static_assert(snapshottable_machine<M> || saves_fields<M>,
+                  "state_machine: needs void save(writer&) const and void load(reader&); only an "
+                  "aggregate may omit both");
+    if constexpr (has_markers<Command> && !embeds_machine<M> && requires { M::snapshot_version; })
+        static_assert(M::snapshot_version < (1U << release_shift),
+                      "state_machine: with quorate::release markers, snapshot_version must be "
+                      "below 2^22, because the higher bits name the release");
+    if constexpr (!saves_fields<M>) return true;
+    else if constexpr (codable<M>) return check_fields_have_markers<M, newest_release<Command>>();
+    else return check_codec<M>();
+}
+
+/// Whether a single `admissible` takes the first alternative of a variant.
 template <class M>
 constexpr bool admits_first_alternative() {
     if constexpr (requires { &M::admissible; })
@@ -237,7 +314,7 @@ constexpr void warn_of_ignored_apply() {
 /// Warns of the optional members that check_state_machine does not refuse, but a node would ignore.
 template <class M>
 constexpr void warn_of_ignored_members() {
-    if constexpr (state_machine<M>) warn_of_ignored_apply<M>();
+    if constexpr (state_machine<M> && applies_whole<M>) warn_of_ignored_apply<M>();
     if constexpr (!requires(M& m, std::uint32_t level) { m.use_level(level); })
         QUORATE_WARN_IF_DECLARED(M, use_level,
                                  "state_machine: use_level is ignored; it must be public void "
@@ -259,7 +336,7 @@ constexpr void warn_of_ignored_members() {
             M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");
     // A single public freeze, commit or position of a wrong form is an error. Private members often
     // have these names, so only a call shows that an overload was meant for the node.
-    if constexpr (!freezable_machine<M> && requires(M& m) { m.freeze(); })
+    if constexpr (!freezes<M> && requires(M& m) { m.freeze(); })
         QUORATE_WARN(M,
                      "state_machine: freeze is ignored; it must be const, and return a value with "
                      "void save(writer&) const");
@@ -298,26 +375,7 @@ consteval bool check_state_machine() {
                   "state_machine: the type must not be const, because commands change the state");
     static_assert(
         requires { typename M::command; }, "state_machine: needs a member type command");
-    static_assert(
-        requires { typename M::result; },
-        "state_machine: needs a member type result (which may be void)");
-    constexpr bool is_placing = placing_machine<M>;
-    constexpr bool changes_command = !is_placing && requires(M& m, typename M::command& c) {
-        m.apply(c);
-    } && !requires(M& m, typename M::command c) { m.apply(std::move(c)); };
-    static_assert(!changes_command,
-                  "state_machine: apply takes its command as T&; make it T or T const&, because "
-                  "the node passes it as an rvalue");
-    constexpr bool applies =
-        is_placing || requires(M& m, typename M::command c) { m.apply(std::move(c)); };
-    static_assert(applies, "state_machine: needs result apply(command)");
-    // Named, since clang prints what is asked in front of the sentence.
-    constexpr bool returns_result = is_placing || requires(M& m, typename M::command c) {
-        { m.apply(std::move(c)) } -> std::convertible_to<typename M::result>;
-    };
-    static_assert(returns_result,
-                  "state_machine: the return type of apply does not match the member type result; "
-                  "change one of them");
+    static_assert(machines::check_apply<M>() && machines::check_types<M>());
     // A member function of that name that cannot be asked so would never be asked.
     constexpr bool has_admissible = requires { &M::admissible; };
     constexpr bool can_be_asked = requires(typename M::command const& c) {
@@ -335,13 +393,16 @@ consteval bool check_state_machine() {
                   "state_machine: must be movable, because the node takes ownership of it; hold "
                   "members that cannot move, such as a std::mutex, in a std::unique_ptr");
     static_assert(
-        std::is_void_v<typename M::result> || std::default_initializable<typename M::result>,
+        std::default_initializable<machines::value_of<machines::shared_result_of<M>>>,
         "state_machine: its result must be void or default-initializable, because a failed call "
         "passes a default value; give it a default constructor");
-    static_assert(snapshottable_machine<M>,
-                  "state_machine: needs void save(writer&) const and void load(reader&)");
+    static_assert(machines::check_state<M>());
+    if constexpr (batching_machine<M> && machines::tags_results<M>)
+        static_assert(!machines::result_list<M>::has_own,
+                      "state_machine: apply for batches needs every command to return the member "
+                      "type result; remove that apply, or return result");
     constexpr bool has_freeze = requires { &M::freeze; };
-    static_assert(!has_freeze || freezable_machine<M>,
+    static_assert(!has_freeze || machines::freezes<M>,
                   "state_machine: freeze must be const, take no parameters, and return a movable "
                   "value that has void save(writer&) const");
     constexpr bool has_position = requires { &M::position; } || requires { &M::commit; };
@@ -386,6 +447,32 @@ template <class M>
 constexpr std::uint32_t version_of() {
     if constexpr (requires { M::snapshot_version; }) return M::snapshot_version;
     else return 0;
+}
+
+/// The version of the bytes that a machine writes at this level.
+template <class M>
+std::uint32_t version_at([[maybe_unused]] std::uint32_t level) {
+    if constexpr (requires { M::snapshot_version_at(level); }) {
+        static_assert(std::is_convertible_v<decltype(M::snapshot_version_at(level)), std::uint32_t>,
+                      "state_machine: snapshot_version_at must return std::uint32_t");
+        return M::snapshot_version_at(level);
+    } else return version_of<M>();
+}
+
+template <class M>
+concept has_constant_first_level = requires {
+    requires !requires { requires std::is_member_pointer_v<decltype(&M::level_at_first)>; };
+    typename std::integral_constant<std::uint32_t, static_cast<std::uint32_t>(M::level_at_first)>;
+};
+/// The machine's `level_at_first`, or else the number of its commands.
+template <class M>
+constexpr std::uint32_t declared_first_level() {
+    if constexpr (requires { M::level_at_first; }) {
+        static_assert(has_constant_first_level<M>,
+                      "state_machine: level_at_first must be static constexpr std::uint32_t");
+        if constexpr (has_constant_first_level<M>) return M::level_at_first;
+        else return 0;
+    } else return alternatives_of<typename M::command>::size;
 }
 
 /// All bits that a wrapper adds to a level.

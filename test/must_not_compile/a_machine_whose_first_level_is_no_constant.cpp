@@ -6,6 +6,7 @@
 
 struct counter {
     using command = int;
+    void apply(command) {}
     std::uint32_t level_at_first = 1;
 };
 auto const level = quorate::driver::level_at_first<counter>();

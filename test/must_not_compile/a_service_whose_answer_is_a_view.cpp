@@ -1,4 +1,4 @@
-// error: the return type of an `answer` cannot be encoded; .* instead of std::string_view
+// error: the `answer` of the query shown here returns a view or pointer.* such as std::string
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/service/machine/interface.hpp>

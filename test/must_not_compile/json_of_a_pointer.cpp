@@ -1,4 +1,4 @@
-// error: quorate codec: the field .*cannot be encoded; use
+// error: quorate codec: the field .*it is a view or pointer
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/json.hpp>

@@ -28,7 +28,9 @@ MEMBERS = {
     "bits": {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "core/ring",
              "macros/push", "macros/pop"},
     "contracts": {"log_store", "snapshot_store", "transport", "clock", "state_machine", "codec",
-                  "entropy", "observer", "log_stores/files"},
+                  "entropy", "observer", "log_stores/files", "command_guards", "machines/adapted",
+                  "machines/check_types", "machines/markers", "machines/result_types",
+                  "machines/signatures", "machines/tagged_result", "machines/user_fields"},
     # The contracts about who decides: the only ones that the protocol knows.
     "decisions": {"quorum_system", "quorum_kind", "term_policy"},
     "analysis": TO_ANALYSIS | {"membership/survival"},

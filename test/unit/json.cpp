@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <limits>
 #include <map>
 #include <optional>
@@ -368,6 +369,36 @@ BOOST_AUTO_TEST_CASE(the_memory_of_a_default_is_released) {
     BOOST_TEST_REQUIRE(!from_json(R"([{"numbers":[],"text":""}])", read_values));
     BOOST_TEST(read_values[0].numbers.capacity() < value.numbers.size());
     BOOST_TEST(read_values[0].text.capacity() < value.text.size());
+}
+
+BOOST_AUTO_TEST_CASE(a_later_field_may_be_absent_and_a_user_always_is) {
+    struct order {
+        quorate::since<2, int> count{5};
+        quorate::user by{"ann"};
+    };
+    order read;
+    BOOST_TEST(!from_json("{}", read));
+    BOOST_TEST(to_json(read) == "{}");
+    BOOST_TEST(!from_json(R"({"count":7})", read));
+    BOOST_TEST(to_json(read) == R"({"count":7})");
+    auto const output = json_schema<order>(json_schema_for::output);
+    BOOST_TEST(output.find(R"(int32-output"}},"required":[]}})") != std::string::npos, output);
+
+    using marked = std::variant<bool, quorate::release<2>, quorate::release<3>, int>;
+    marked c;
+    BOOST_TEST(from_json(R"({"":{}})", c).text ==
+               "the body: unknown alternative ''; expected one of bool, int32");
+    BOOST_TEST(json_schema<marked>().find(R"("")") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_deque_is_read_as_a_vector_is_and_its_memory_counts) {
+    std::deque<std::deque<char>> texts;
+    BOOST_TEST(!from_json(R"([{"base64":"YWI="}])", texts));
+    BOOST_TEST((texts == std::deque<std::deque<char>>{{'a', 'b'}}));
+    BOOST_TEST(to_json(texts) == R"([{"base64":"YWI="}])");
+    std::vector<std::deque<int>> lists;
+    BOOST_TEST((from_json("[[],[],[]]", lists, {.value_bytes_max = 10'000}).code ==
+                errc::request_too_large));
 }
 
 // test/json_schema checks the meaning of schemas, with an independent validator.

@@ -7,6 +7,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/machines/adapted.hpp>
 #include <quorate/types.hpp>
 #include <string>
 
@@ -53,7 +54,7 @@ failure load_into_new(Make&& make, trial_state const& s) {
     auto const thrown =
         driver::call_machine([] { return "was being constructed to check a backup"; },
                              [&] {
-                                 auto machine = make();
+                                 machines::plain_form<decltype(make())> machine(make());
                                  bad = driver::load_machine(machine, s.in, s.version);
                              });
     return thrown ? thrown : bad;

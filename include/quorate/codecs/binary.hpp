@@ -11,6 +11,8 @@
 #include <cstdint>
 #include <cstring>
 #include <iterator>
+#include <quorate/codecs/default_value.hpp>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/codecs/obstacles.hpp>
@@ -87,6 +89,15 @@ void write_elements(writer& out, Container const& values) {
         for (auto const& value : values) codecs::write(out, value);
 }
 
+template <unsigned Release, class T>
+void write_since(writer& out, since<Release, T> const& field) {
+    auto& filter = field_access::filter(out);
+    if (Release <= filter.release) codecs::write(out, *field);
+    else if (filter.needed < Release && Release <= filter.noted_max &&
+             !codecs::is_default(*field, filter.noted_max))
+        filter.need(Release);
+}
+
 template <class T>
 void write(writer& out, T const& value) {
     constexpr kind is = shape<T>::is;
@@ -112,7 +123,8 @@ void write(writer& out, T const& value) {
     else if constexpr (is == kind::duration)
         write_scalar<encoded_count<typename T::rep>>(out, value.count());
     else if constexpr (is == kind::time_point) codecs::write(out, value.time_since_epoch());
-    else value.encode(out);
+    else if constexpr (is == kind::since) codecs::write_since(out, value);
+    else if constexpr (is == kind::hook) value.encode(out);
 }
 
 /// Reads a count of elements that take at least `least` bytes each. The reader fails if the bytes
@@ -124,18 +136,19 @@ inline std::size_t read_count(reader& in, std::size_t least) {
     return 0;
 }
 
-template <class T, class Allocator>
-void read_sequence(reader& in, std::vector<T, Allocator>& values) {
+template <class Sequence, class T = typename Sequence::value_type>
+void read_sequence(reader& in, Sequence& values) {
     auto const count = read_count(in, least_size<T>());
     values.clear();
-    if constexpr (byte_like<T>) {
+    if constexpr (byte_like<T> && std::ranges::contiguous_range<Sequence>) {
         auto const part = in.bytes(count);
         values.resize(part.size());
         if (!part.empty()) std::memcpy(values.data(), part.data(), part.size());
     } else {
         // Reserves no more memory than there are bytes left. An element may be far larger in memory
         // than on the wire, so a count alone must not claim memory for all of them.
-        values.reserve(std::min(count, in.remaining() / sizeof(T) + 1));
+        if constexpr (requires { values.reserve(count); })
+            values.reserve(std::min(count, in.remaining() / sizeof(T) + 1));
         for (std::size_t i = 0; i < count && in.ok(); ++i) {
             T value{};
             codecs::read(in, value);
@@ -221,6 +234,17 @@ Duration read_duration(reader& in) {
     return value;
 }
 
+template <unsigned Release, class T>
+void read_since(reader& in, since<Release, T>& field) {
+    auto& filter = field_access::filter(in);
+    if (filter.release < Release) {
+        *field = T{};  // the object may have been used before (rule: absent-fields-are-default)
+    } else {
+        filter.need(Release);
+        codecs::read(in, *field);
+    }
+}
+
 template <class T>
 void read(reader& in, T& value) {
     constexpr kind is = shape<T>::is;
@@ -240,6 +264,8 @@ void read(reader& in, T& value) {
         with_parts(value, [&](auto&... part) { (codecs::read(in, part), ...); });
     else if constexpr (is == kind::duration) value = read_duration<T>(in);
     else if constexpr (is == kind::time_point) value = T{read_duration<typename T::duration>(in)};
+    else if constexpr (is == kind::since) codecs::read_since(in, value);
+    else if constexpr (is == kind::release) in.fail();  // a marker is no command
     else if (auto decoded = T::decode(in)) value = *std::move(decoded);
     else in.fail();
 }

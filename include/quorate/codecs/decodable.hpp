@@ -36,7 +36,9 @@ constexpr bool all_always_decode(type_list<Parts...> /*parts*/) {
 template <class T>
 constexpr bool always_decodes() {
     using parts = typename shape<T>::parts;
-    if constexpr (shape<T>::is == kind::hook || shape<T>::is == kind::variant) return false;
+    if constexpr (shape<T>::is == kind::hook || shape<T>::is == kind::variant ||
+                  shape<T>::is == kind::release)
+        return false;
     else if constexpr (shape<T>::is == kind::enumeration) return !checked_enum<T>;
     else if constexpr (ordered_container<T>)
         return plainly_ordered<T> && all_always_decode(parts{});
@@ -83,6 +85,10 @@ bool surely_decodes([[maybe_unused]] T const& value) {
         return hook_check<T>::surely_decodes(value);
     } else if constexpr (is == kind::enumeration) {
         return codecs::is_accepted(value);
+    } else if constexpr (is == kind::release) {
+        return false;
+    } else if constexpr (is == kind::since) {
+        return codecs::surely_decodes(*value);
     } else if constexpr (is == kind::optional) {
         return !value || codecs::surely_decodes(*value);
     } else if constexpr (is == kind::variant) {

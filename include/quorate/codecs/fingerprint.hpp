@@ -59,11 +59,19 @@ constexpr std::string_view clock_name() {
     else return {};
 }
 
-/// Adds kind, extent and parts of T to the hash, recursively. A type with the hook adds its static
-/// `name` if it has one, a duration its unit, and a time point its clock.
+/// False for a `since` field of a later release.
 template <class T>
-constexpr void describe(fnv& hash) {
+constexpr bool exists_in(std::uint32_t release) {
+    return shape<T>::is != kind::since || shape<T>::extent <= release;
+}
+
+/// Adds kind, extent and parts of T to the hash, recursively, as they are in this release. A type
+/// with the hook adds its static `name` if it has one, a duration its unit, and a time point its
+/// clock.
+template <class T>
+constexpr void describe(fnv& hash, std::uint32_t release = 1) {
     using s = shape<T>;
+    if (!exists_in<T>(release)) return;
     hash.byte(static_cast<std::uint8_t>(s::is));
     hash.number(s::extent);
     if constexpr (s::is == kind::hook) {
@@ -74,10 +82,10 @@ constexpr void describe(fnv& hash) {
     } else if constexpr (s::is == kind::time_point) {
         hash.text(clock_name<typename T::clock>());
     }
-    []<class... P>(type_list<P...>, fnv& h) {
-        h.number(sizeof...(P));
-        (describe<P>(h), ...);
-    }(typename s::parts{}, hash);
+    [&]<class... P>(type_list<P...>) {
+        hash.number((0U + ... + (exists_in<P>(release) ? 1U : 0U)));
+        (describe<P>(hash, release), ...);
+    }(typename s::parts{});
 }
 
 }  // namespace quorate::inline v1::codecs

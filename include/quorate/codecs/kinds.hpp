@@ -9,12 +9,15 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <limits>
 #include <map>
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/since.hpp>
 #include <quorate/types.hpp>
+#include <quorate/user.hpp>
 #include <set>
 #include <string>
 #include <tuple>
@@ -50,6 +53,9 @@ enum class kind : std::uint8_t {
     hook = 13,        // the type says its own bytes
     duration = 14,    // part: the count as it is encoded
     time_point = 15,  // part: the duration since the clock's epoch
+    since = 16,       // extent: the release
+    release = 17,     // extent: its number
+    signature = 18,   // parts: a command and its return type; only described, never encoded
 };
 
 template <class... T>
@@ -125,6 +131,8 @@ template <class Traits, class Allocator>
 struct shape<std::basic_string<char, Traits, Allocator>> : shape_of<kind::string, 0> {};
 template <class T, class Allocator>
 struct shape<std::vector<T, Allocator>> : shape_of<kind::sequence, 0, T> {};
+template <class T, class Allocator>
+struct shape<std::deque<T, Allocator>> : shape_of<kind::sequence, 0, T> {};
 template <class T, std::size_t Size>
 struct shape<std::array<T, Size>> : shape_of<kind::array, static_cast<std::uint32_t>(Size), T> {};
 template <class T>
@@ -145,6 +153,13 @@ template <class Tag>
 struct shape<strong_number<Tag>> : shape_of<kind::product, 0, std::uint64_t> {};
 template <class Tag>
 struct shape<strong_uuid<Tag>> : shape_of<kind::product, 0, std::uint64_t, std::uint64_t> {};
+template <unsigned Release, class T>
+struct shape<since<Release, T>> : shape_of<kind::since, Release, T> {};
+template <unsigned Number>
+struct shape<release<Number>> : shape_of<kind::release, Number> {};
+// The extent gives it another fingerprint than a struct whose name a client could have chosen.
+template <>
+struct shape<user> : shape_of<kind::product, 1, std::string> {};
 
 /// The type in which the count of a duration is encoded. Every integer takes 64 bits, because
 /// standard libraries choose different widths for types such as std::chrono::hours.

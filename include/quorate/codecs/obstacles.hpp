@@ -8,7 +8,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <quorate/codecs/contents.hpp>
 #include <quorate/codecs/kinds.hpp>
+#include <string_view>
 #include <type_traits>
 
 // Hides macros of other libraries from this header.
@@ -25,8 +27,48 @@ enum class obstacle : std::uint8_t {
     recursive,
     half_hook,
     empty_element,
-    no_default
+    no_default,
+    unordered,
+    view,
+    since_outside_struct,
+    since_in_key
 };
+
+template <class T>
+concept unordered_container = requires {
+    typename T::hasher;
+    typename T::key_type;
+};
+template <class T>
+concept view_type = std::is_pointer_v<T> || std::ranges::enable_borrowed_range<T>;
+
+/// Why a type that has no shape cannot be encoded.
+template <class T>
+constexpr obstacle why_unsupported() {
+    if constexpr (unordered_container<T>) return obstacle::unordered;
+    else if constexpr (view_type<T>) return obstacle::view;
+    else if constexpr (std::is_aggregate_v<T> && !std::is_move_assignable_v<T>)
+        return obstacle::constant;
+    else return obstacle::unsupported;
+}
+
+/// Only a struct can omit a part in JSON. Keys that differ only in a later field would be equal
+/// without it. Precondition: no part has an obstacle.
+template <class T, class First, class... Rest>
+constexpr obstacle misplaced_since(type_list<First, Rest...> /*parts*/) {
+    if constexpr ((shape<T>::is == kind::map || shape<T>::is == kind::set) &&
+                  1 < contents_of<First>.newest_field)
+        return obstacle::since_in_key;
+    else if constexpr (((shape<First>::is == kind::since) || ... ||
+                        (shape<Rest>::is == kind::since)))
+        return shape<T>::is == kind::product && std::is_aggregate_v<T>
+                   ? obstacle::none
+                   : obstacle::since_outside_struct;
+    else return obstacle::none;
+}
+template <class T>
+concept has_misplaced_since = (1 < contents_of<T>.newest_field) &&
+                              (misplaced_since<T>(typename shape<T>::parts{}) != obstacle::none);
 
 template <class T, class... Path>
 constexpr obstacle obstacle_to();
@@ -51,7 +93,8 @@ constexpr std::size_t least_size() {
         return sum(typename s::parts{});
     else if constexpr (s::is == kind::array) return s::extent * sum(typename s::parts{});
     else if constexpr (s::is == kind::variant) return 1 + least(typename s::parts{});
-    else if constexpr (s::is == kind::hook) return 0;
+    else if constexpr (s::is == kind::hook || s::is == kind::since || s::is == kind::release)
+        return 0;
     else if constexpr (s::is == kind::optional) return 1;
     else if constexpr (s::extent != 0) return s::extent & 127U;
     else return 4;  // a length
@@ -66,12 +109,11 @@ constexpr obstacle obstacle_to() {
     if constexpr (std::is_const_v<T> || std::is_volatile_v<T>) return obstacle::constant;
     else if constexpr ((std::same_as<T, Path> || ...)) return obstacle::recursive;
     else if constexpr (half_hooked<T>) return obstacle::half_hook;
-    else if constexpr (s::is == kind::none)
-        return std::is_aggregate_v<T> && !std::is_move_assignable_v<T> ? obstacle::constant
-                                                                       : obstacle::unsupported;
+    else if constexpr (s::is == kind::none) return why_unsupported<T>();
     else if constexpr (!std::default_initializable<T>) return obstacle::no_default;
     else if constexpr (first_obstacle<T, Path...>(typename s::parts{}) != obstacle::none)
         return first_obstacle<T, Path...>(typename s::parts{});
+    else if constexpr (has_misplaced_since<T>) return misplaced_since<T>(typename s::parts{});
     else if constexpr (s::is == kind::sequence || s::is == kind::set)
         return []<class P>(type_list<P>) {
             return shape<P>::is != kind::hook && least_size<P>() == 0 ? obstacle::empty_element
@@ -144,6 +186,22 @@ struct report {
     static_assert(not_because<Field, obstacle::no_default>,
                   "quorate codec: the field shown as field<struct, position from 0, type> cannot "
                   "be encoded: it is not default-initializable; give it a default constructor");
+    static_assert(not_because<Field, obstacle::unordered>,
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: the order of an unordered container differs between replicas; use "
+                  "std::map or std::set instead");
+    static_assert(not_because<Field, obstacle::view>,
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: it is a view or pointer, which would dangle; use a type that owns "
+                  "its data, such as std::string or std::vector");
+    static_assert(not_because<Field, obstacle::since_outside_struct>,
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: since<> is an alternative or element, but must be the whole type "
+                  "of a struct's field; append a new alternative without since<>");
+    static_assert(not_because<Field, obstacle::since_in_key>,
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: its key has a since<> field, so earlier releases would merge "
+                  "different keys; put the new field into a map's value");
     static constexpr bool made = true;
 };
 

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
@@ -94,6 +95,8 @@ public:
     }
 
 private:
+    friend codecs::field_access;
+
     template <class T>
     T get() {
         T v{};
@@ -133,6 +136,7 @@ private:
     bytes_view rest_;             // of this piece
     std::vector<pieces> pieces_;  // one, or none if all bytes are here
     bool failed_ = false;
+    codecs::field_filter fields_;
 };
 
 }  // namespace quorate::inline v1

@@ -33,7 +33,10 @@ namespace quorate::inline v1::codecs {
         case kind::array: return concat({"array<", parts, ", ", extent, ">"});
         case kind::optional: return concat({"optional<", parts, ">"});
         case kind::variant: return concat({"variant<", parts, ">"});
-        case kind::product: return concat({"{", parts, "}"});
+        case kind::product: return extent == 0 ? concat({"{", parts, "}"}) : "user";
+        case kind::since: return concat({"since<", extent, ", ", parts, ">"});
+        case kind::release: return concat({"release<", extent, ">"});
+        case kind::signature: return concat({"(command, result) ", parts});
         case kind::map: return concat({"map<", parts, ">"});
         case kind::set: return concat({"set<", parts, ">"});
         case kind::hook: return name.empty() ? "hook" : concat({"hook \"", name, "\""});

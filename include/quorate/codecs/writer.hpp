@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <cstring>
 #include <memory>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
@@ -43,7 +44,7 @@ public:
         size_ += v.size();
     }
     /// Keeps the memory.
-    void clear() { size_ = 0; }
+    void truncate(std::size_t size) { size_ = size; }
     std::size_t size() const { return size_; }
     bytes_view view() const { return {data_.get(), size_}; }
 
@@ -95,7 +96,7 @@ public:
     void flush() {
         if (!to_.take || out_.size() == 0) return;
         to_.take(to_.self, out_.view());
-        out_.clear();
+        clear();
     }
     /// A length as u32, then the characters. Precondition: fewer than 2^32 of them.
     void text(std::string_view v) {
@@ -121,9 +122,11 @@ public:
     /// What was written and not handed on; valid until the writer is next changed.
     bytes_view view() const { return out_.view(); }
     std::size_t size() const { return out_.size(); }
-    void clear() { out_.clear(); }
+    void clear() { out_.truncate(0); }
 
 private:
+    friend codecs::field_access;
+
     template <class T>
     void put(T v) {
         bytes(std::as_bytes(std::span{&v, 1}));
@@ -141,6 +144,7 @@ private:
     codecs::byte_buffer out_;  // never more than piece_bytes_
     codecs::piece_taker to_;
     std::size_t piece_bytes_ = ~std::size_t{0};
+    codecs::field_filter fields_;
 };
 
 }  // namespace quorate::inline v1

@@ -56,6 +56,10 @@ public:
         std::lock_guard const lock{guard_};
         return status_.cluster;
     }
+    std::uint32_t level() const {
+        std::lock_guard const lock{guard_};
+        return status_.level;
+    }
     /// How far the store is opened, and the machine loaded.
     work_progress& opening() { return opening_; }
 

@@ -259,13 +259,19 @@ void running_engine<Policies>::start_job(lane which) {
     link_.hold();
     auto& memory = job_memory_[static_cast<std::size_t>(which)];
     if (!memory) memory = new job_memory;
-    auto const& where = which == lane::machine ? options_.machine : options_.disk;
+    // Without an executor of its own, the machine has a job only to reset fields of its state.
+    auto const& where =
+        which == lane::machine && options_.machine ? options_.machine : options_.disk;
     blocking_job<running_engine> job{pointer{this}, job_allocator<std::byte>{memory}, which};
-    if constexpr (queues_snapshot_jobs<Policies>)
+    if constexpr (queues_snapshot_jobs<Policies>) {
         if (which != lane::disk && which != lane::machine)
             return Policies::post_snapshot_job(options_, std::move(job),
                                                replica_.queue_snapshot_job(which),
                                                replica_.progress_of(which));
+        static constexpr work_progress unknown;  // so a reset that hangs loses its turn
+        if (which == lane::machine && !options_.machine)
+            return Policies::post_snapshot_job(options_, std::move(job), true, &unknown);
+    }
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));
 }
@@ -318,6 +324,10 @@ QUORATE_OF_ENGINE void engine<Policies>::destroy(engine const* e) noexcept {
 template <class Policies>
 QUORATE_OF_ENGINE node_status engine<Policies>::status() const {
     return static_cast<running_engine<Policies> const*>(this)->replica_.status();
+}
+template <class Policies>
+QUORATE_OF_ENGINE std::uint32_t engine<Policies>::level() const {
+    return static_cast<running_engine<Policies> const*>(this)->replica_.level();
 }
 template <class Policies>
 QUORATE_OF_ENGINE log_position engine<Policies>::seen() const {

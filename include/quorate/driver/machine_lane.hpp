@@ -102,7 +102,9 @@ public:
           // A shared log keeps all entries in memory, so none need be retained here.
           cursor_{log_stores::log_sharer<store_type> ? 0 : options.core.inflight_bytes_max},
           // Without an executor for the machine, heartbeats and timers run between two turns.
-          turn_length_{options.core.heartbeat_interval / 10} {}
+          turn_length_{options.core.heartbeat_interval / 10} {
+        turn_.isolates_resets = true;
+    }
 
     machine_traits const& traits() const { return hosted_.traits(); }
     /// For the jobs that save and load the state.
@@ -130,6 +132,8 @@ public:
             applied_bytes_ += store_type::mark_bytes;
     }
     bool is_busy() const { return busy_; }
+    /// Whether the next turn only resets fields of the state, and may block.
+    bool is_reset_next() const { return !busy_ && turn_.is_reset_next; }
 
     /// No turn begins while the machine must rest, since its state is being saved.
     void rest(bool must) { rests_ = must; }
@@ -152,6 +156,7 @@ public:
         hosted_.replace();
         cursor_.restart_at(at);
         turn_.past = past;
+        turn_.is_reset_next = false;
         point_ = never;
         runs_.reset();
         read_.reset();

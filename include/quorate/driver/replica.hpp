@@ -99,6 +99,7 @@ public:
     // ---- from any thread
 
     node_status status() const { return says_.board().copy(); }
+    std::uint32_t level() const { return says_.board().level(); }
     log_position seen() const { return {says_.board().cluster(), machine_.seen().get()}; }
     write_budget& budget() { return waiters_.budget(); }
 
@@ -347,10 +348,13 @@ private:
     template <class Engine>
     bool use_machine(Engine& engine) {
         if (!is_open() || !pump_.works()) return false;
+        // A reset loads into the machine at work, which may share data with a frozen state.
+        bool const resets = machine_.is_reset_next();
+        if (resets && snapshots_.is_saving()) return false;
         if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),
                             network_.cluster(), pump_.now()))
             return false;
-        if (options_.machine) return engine.start_job(lane::machine), false;
+        if (options_.machine || resets) return engine.start_job(lane::machine), false;
         machine_.run();
         end_turn();
         return !pump_.bad() && machine_.has_more(*pump_.raft());

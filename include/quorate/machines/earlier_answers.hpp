@@ -24,6 +24,20 @@ struct window_limits {
     static constexpr std::uint32_t total_bytes = 16U << 20U;
 };
 
+/// Writes 0, or the answer as a whole value. Its bytes and its size therefore do not change when
+/// the cluster is upgraded (rule: kept-results-keep-their-release).
+template <class Answer>
+void save_answer(writer& out, std::optional<Answer> const& answer) {
+    if (answer) quorate::encode_value(out, *answer);
+    else out.u8(0);
+}
+template <class Answer>
+void load_answer(reader& in, std::optional<Answer>& answer) {
+    answer.reset();
+    if (auto const release = in.u8(); release != 0)
+        codecs::read_whole(in, release, answer.emplace());
+}
+
 /// The answers that sessions keep in addition to their last one. Each session has a queue, and all
 /// queues share one pool, so memory is allocated only when the pool grows to a new maximum.
 template <class Answer>
@@ -47,8 +61,8 @@ public:
 
     std::size_t encoded_size(std::optional<Answer> const& answer) {
         if (!answer) return 0;
-        scratch_.out(*answer);
-        auto const size = scratch_.out.size();
+        quorate::encode_value(scratch_.out, *answer);
+        auto const size = scratch_.out.size() - 1;                   // without the release
         if (window_limits::session_bytes < size) scratch_.out = {};  // releases the memory
         else scratch_.out.clear();
         return size;
@@ -96,14 +110,17 @@ public:
 
     void save(writer& out, queue const& q) const {
         out(q.count);
-        for (auto slot = q.first, left = q.count; left != 0; slot = pool_[slot].next, --left)
-            out(pool_[slot].digest, pool_[slot].answer);
+        for (auto slot = q.first, left = q.count; left != 0; slot = pool_[slot].next, --left) {
+            out(pool_[slot].digest);
+            machines::save_answer(out, pool_[slot].answer);
+        }
     }
     /// Fills an empty queue. The reader fails if the answers exceed a limit.
     void load(reader& in, queue& q) {
         for (auto left = in.u32(); left != 0 && in.ok(); --left) {
             entry e;
-            in(e.digest, e.answer);
+            in(e.digest);
+            machines::load_answer(in, e.answer);
             if (!in.ok()) return;
             auto const bytes = encoded_size(e.answer);
             if (!session_has_room(q, bytes) || !pool_has_room(bytes)) return in.fail();

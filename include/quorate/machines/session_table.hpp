@@ -291,14 +291,16 @@ private:
         out.u32(static_cast<std::uint32_t>(rows_.size()));
     }
     void save_row(writer& out, row const& r, table_form form) const {
-        out(r.id.cluster, r.id.number, r.last, r.digest, r.used_at, r.use, r.answer);
+        out(r.id.cluster, r.id.number, r.last, r.digest, r.used_at, r.use);
+        machines::save_answer(out, r.answer);
         if (form == table_form::plain) return;
         out(r.owner.value);
         earlier_.save(out, r.earlier);
     }
     bool load_row(reader& in, std::uint32_t slot, table_form form) {
         auto& r = rows_[slot];
-        in(r.id.cluster, r.id.number, r.last, r.digest, r.used_at, r.use, r.answer);
+        in(r.id.cluster, r.id.number, r.last, r.digest, r.used_at, r.use);
+        machines::load_answer(in, r.answer);
         if (form == table_form::windowed) {
             in(r.owner.value);
             earlier_.load(in, r.earlier);

@@ -4,6 +4,7 @@
 #define QUORATE_MACHINES_SESSIONS_HPP
 
 #include <algorithm>
+#include <array>
 #include <boost/throw_exception.hpp>
 #include <chrono>
 #include <concepts>
@@ -14,16 +15,22 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/decodable.hpp>
+#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/command_guards.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/machines/result_types.hpp>
 #include <quorate/machines/session_records.hpp>
 #include <quorate/machines/session_table.hpp>
+#include <quorate/machines/tagged_result.hpp>
+#include <quorate/machines/user_fields.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
 #include <stdexcept>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -150,6 +157,9 @@ public:
             auto const has_command = in.u8();
             if (1 < has_command) in.fail();
             if (has_command == 1) c.digest_ = decode_own(in, in.u8(), o.what.emplace());
+            if constexpr (names_user<Command>)
+                if (o.what && in.ok())
+                    if (auto const digest = digest_without_users(*o.what)) c.digest_ = digest;
             in(o.session.cluster, o.session.number, o.number, o.time);
         } else if (number == open_number) in(c.what.template emplace<2>().time);
         else if (number == limit_number) in(c.what.template emplace<3>().most);
@@ -166,13 +176,16 @@ public:
         return std::get_if<0>(&what);
     }
 
-    /// Of the bytes of the command in a `once`, as the log has them; 0: there is none.
+    /// Of the bytes of the command in a `once`, as the log has them, but without the names in its
+    /// `user` fields; 0: there is none.
     std::uint64_t digest() const {
         auto const* const o = std::get_if<1>(&what);
         if (digest_ != 0 || !o || !o->what) return digest_;
-        writer out;  // nobody has decoded this
-        encode_own(out, *o->what);
-        return digest_of(std::to_integer<std::uint8_t>(out.view().front()), out.view().subspan(1));
+        // Nobody has decoded this.
+        if constexpr (names_user<Command>)
+            if (Command copy{}; decode_value(encode_value(*o->what), copy))
+                if (auto const digest = digest_without_users(copy)) return digest;
+        return digest_of(*o->what);
     }
 
     /// The level that a log needs for these bytes, which begin behind the version of the codec.
@@ -253,6 +266,28 @@ private:
         if (!in.ok()) return 0;
         return digest_of(number, before.first(before.size() - in.rest().size()));
     }
+    /// 0 if all names are empty. A write gets a name only after the upgrade that added the field,
+    /// but its retry must still be the same command (rule: digests-ignore-the-user).
+    static std::uint64_t digest_without_users(Command& c) {
+        std::array<std::string, codecs::contents_of<Command>.users> names;
+        auto const swap_names = [&] {
+            std::size_t next = 0;
+            machines::for_each_user(c,
+                                    [&](user& field, unsigned) { field.name.swap(names[next++]); });
+        };
+        swap_names();
+        auto const is_empty = [](std::string const& name) { return name.empty(); };
+        auto const digest = std::ranges::all_of(names, is_empty) ? 0 : digest_of(c);
+        swap_names();
+        return digest;
+    }
+    static std::uint64_t digest_of(Command const& c) {
+        codecs::encoding_buffer buffer;
+        encode_value(buffer.out, c);
+        reader in{buffer.out.view().subspan(1)};
+        auto const number = is_variant ? in.u8() : std::uint8_t{0};
+        return digest_of(number, in.rest());
+    }
     static std::uint64_t digest_of(std::uint8_t number, bytes_view bytes) {
         std::uint64_t const sum = codecs::crc32c(number, bytes);
         return (sum << 32U) | (bytes.size() + 1);
@@ -268,7 +303,7 @@ class session_result {
 public:
     using value = std::conditional_t<std::is_void_v<Result>, std::monostate, Result>;
     /// Without sessions it has no bytes.
-    static constexpr bool may_be_absent = std::is_void_v<Result>;
+    static constexpr bool may_be_absent = machines::may_be_absent<Result>;
 
     session_outcome outcome = session_outcome::executed;
     value what{};          ///< if it was executed
@@ -285,6 +320,19 @@ public:
         if constexpr (!std::is_void_v<Result>) in(r.what);
         if (in.remaining() != 0) in(r.outcome, r.session.cluster, r.session.number);
         return in.ok() ? std::optional{std::move(r)} : std::nullopt;
+    }
+};
+
+template <class From>
+struct result_converter<session_result<From>> {
+    template <class To>
+    static bool convert(session_result<From>& from, session_result<To>& to) {
+        to.outcome = from.outcome;
+        to.session = from.session;
+        if constexpr (std::is_void_v<To>) return true;
+        else
+            return from.outcome != session_outcome::executed ||
+                   machines::convert_result(from.what, to.what);
     }
 };
 
@@ -331,17 +379,17 @@ public:
                   "put_session_record(std::uint32_t, bytes_view) and std::vector<std::byte> "
                   "session_record(std::uint32_t) const");
 
-    using command = machines::session_command<typename M::command>;
-    using result = machines::session_result<typename M::result>;
     // See wrapping_machine.
-    using wrapped = M;
+    using wrapped = machines::plain_form<M>;
+    using command = machines::session_command<typename M::command>;
+    using result = machines::session_result<typename wrapped::result>;
     static constexpr std::uint32_t level_bit = levels::with_sessions;
     static constexpr std::uint32_t version_bit = 1U << 31U;
     static constexpr std::uint32_t second_level_bit = levels::with_session_window;
     /// None if the machine's own version uses this bit; the saved table names its form, too.
     static constexpr std::uint32_t second_version_bit = (1U << 30U) & ~machines::version_of<M>();
     static constexpr std::uint32_t snapshot_version =
-        machines::version_of<M>() | version_bit | second_version_bit;
+        machines::version_of<wrapped>() | version_bit | second_version_bit;
     static_assert(!machines::wrapper_uses<M>(level_bit | second_level_bit,
                                              version_bit | second_version_bit),
                   "sessions: the wrapped machine must not use bits 8 and 9 of the level or bits 30 "
@@ -355,7 +403,9 @@ public:
     = default;
     explicit sessions(M machine) : machine_{std::move(machine)} {}
 
-    M const& machine() const { return machine_; }
+    M const& machine() const { return machines::machine_in<M>(machine_); }
+    /// The release of the cluster after the last command (quorate::release).
+    std::uint8_t release() const { return machines::release_of(machine_); }
     /// The number of open sessions, and the limit that `limit_sessions` sets.
     std::size_t session_count() const { return table_.in_use(); }
     std::uint32_t session_limit() const { return table_.limit(); }
@@ -399,7 +449,7 @@ public:
     sessions fresh() const
         requires requires(M const& m) { m.fresh(); }
     {
-        return sessions{machine_.fresh()};
+        return sessions{machine().fresh()};
     }
 
     /// The sessions that changed are a part of the machine's transaction
@@ -436,13 +486,13 @@ public:
         save(out, has_sessions_, saved_form(), table_, machine_);
     }
     auto freeze() const
-        requires freezable_machine<M>
+        requires freezable_machine<wrapped>
     {
         struct frozen {
             bool has_sessions;
             form layout;
             table table_then;
-            decltype(std::declval<M const&>().freeze()) machine;
+            decltype(std::declval<wrapped const&>().freeze()) machine;
             void save(writer& out) const {
                 sessions::save(out, has_sessions, layout, table_then, machine);
             }
@@ -459,7 +509,7 @@ public:
         if constexpr (durable_machine<M>) table_.change_all();
         auto const inner = version & ~(version_bit | second_version_bit);
         if constexpr (requires { machine_.load(in, inner); })
-            if (inner != machines::version_of<M>()) return machine_.load(in, inner);
+            if (inner != machines::version_of<wrapped>()) return machine_.load(in, inner);
         machine_.load(in);
     }
     /// Whether the last `load` had sessions to read. Their results precede the machine's state, so
@@ -497,7 +547,7 @@ private:
     /// the program has used owners or windows.
     form saved_form() const { return form_ ? *form_ : table_.smallest_form(); }
     value execute(typename M::command&& c, entry_place const& at) {
-        if constexpr (std::is_void_v<typename M::result>)
+        if constexpr (std::is_void_v<typename wrapped::result>)
             return machines::apply(machine_, std::move(c), at), value{};
         else return machines::apply(machine_, std::move(c), at);
     }
@@ -514,7 +564,7 @@ private:
         machine.save(out);
     }
 
-    M machine_{};
+    wrapped machine_{};
     table table_;
     bool lacks_records_ = false;  ///< a state was found without them, at a level not yet known
     std::optional<machine_position> position_ = load_stored_sessions();
@@ -526,6 +576,15 @@ private:
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::machines {
+
+template <class M>
+struct caller_results<sessions<M>> {
+    template <class Command>
+    static constexpr bool is_typed = typed_command<Command, M>;
+    template <class Command>
+    using type = session_result<
+        result_of<M, std::conditional_t<is_typed<Command>, Command, typename M::command>>>;
+};
 
 // The wrapper has no settings of its own, so it is renewed as its machine is.
 template <class M>

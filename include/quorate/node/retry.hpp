@@ -22,6 +22,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
+#include <quorate/machines/result_types.hpp>
 #include <quorate/time.hpp>
 #include <type_traits>
 #include <utility>
@@ -87,8 +88,6 @@ struct time_limit {
 template <class Node>
 class same_command {
 public:
-    using signature = typename driver::propose_signature<typename Node::result>::type;
-
     same_command(typename Node::command c, repeatable kind) : command_{std::move(c)}, kind_{kind} {}
 
     static bool begin() { return true; }
@@ -146,8 +145,9 @@ auto proposer_of(Node& n) {
     }
 }
 
-/// A composed operation that proposes what its steps say until they, or the time, end.
-template <class Node, class Steps>
+/// A composed operation that proposes what its steps say until they, or the time, end. It completes
+/// with a `Wanted`.
+template <class Node, class Steps, class Wanted>
 struct repeated_write {
     using result = typename Node::result;
     using timer_type =
@@ -203,10 +203,18 @@ private:
     template <class Self, class... Given>
     void end(Self& self, error_code why, Given... given) {
         timer.reset();  // the handler may destroy the timer's context
-        if constexpr (std::is_same_v<typename Steps::signature, void(error_code)>)
+        if constexpr (std::is_void_v<Wanted>) {
             self.complete(why);
-        else if constexpr (sizeof...(Given) == 0) self.complete(why, steps.told(result{}));
-        else self.complete(why, steps.told(std::move(given)...));
+        } else {
+            auto whole = steps.told(result(std::move(given)...));
+            if constexpr (std::is_same_v<decltype(whole), Wanted>) {
+                self.complete(why, std::move(whole));
+            } else {
+                Wanted value{};
+                if (!why && !machines::convert_result(whole, value)) why = errc::outcome_unknown;
+                self.complete(why, std::move(value));
+            }
+        }
     }
     /// False if this was the last try.
     template <class Self>
@@ -228,12 +236,12 @@ private:
     }
 };
 
-template <class Node, class Steps, class Token>
+template <class Wanted, class Node, class Steps, class Token>
 auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
-    using operation = repeated_write<Node, Steps>;
+    using operation = repeated_write<Node, Steps, Wanted>;
     auto const executor = node.get_executor();
     clocks::steady clock;
-    return boost::asio::async_compose<Token, typename Steps::signature>(
+    return boost::asio::async_compose<Token, typename driver::propose_signature<Wanted>::type>(
         operation{retries::proposer_of(node), std::move(steps), clock.now() + patience.value,
                   std::make_unique<typename operation::timer_type>(executor),
                   static_cast<std::uint64_t>(clock.now().time_since_epoch().count())},
@@ -255,8 +263,20 @@ template <class Node, class Token = typename Node::default_token>
 auto async_propose_until(Node& node, typename Node::command command, retries::time_limit patience,
                          repeatable kind = repeatable::counts_twice,
                          Token&& token = typename Node::default_token()) {
-    return retries::start(node, retries::same_command<Node>{std::move(command), kind}, patience,
-                          std::forward<Token>(token));
+    return retries::start<typename Node::result>(
+        node, retries::same_command<Node>{std::move(command), kind}, patience,
+        std::forward<Token>(token));
+}
+
+/// The same for one alternative, with the result of its own `apply`.
+template <class Node, machines::typed_command<typename Node::machine_type> Command,
+          class Token = typename Node::default_token>
+auto async_propose_until(Node& node, Command command, retries::time_limit patience,
+                         repeatable kind = repeatable::counts_twice,
+                         Token&& token = typename Node::default_token()) {
+    return retries::start<result_of<typename Node::machine_type, Command>>(
+        node, retries::same_command<Node>{std::move(command), kind}, patience,
+        std::forward<Token>(token));
 }
 
 /// The same for a command that counts twice.
@@ -264,6 +284,12 @@ template <class Node, class Token>
     requires(!std::convertible_to<Token, repeatable>)
 auto async_propose_until(Node& node, typename Node::command command, retries::time_limit patience,
                          Token&& token) {
+    return async_propose_until(node, std::move(command), patience, repeatable::counts_twice,
+                               std::forward<Token>(token));
+}
+template <class Node, machines::typed_command<typename Node::machine_type> Command, class Token>
+    requires(!std::convertible_to<Token, repeatable>)
+auto async_propose_until(Node& node, Command command, retries::time_limit patience, Token&& token) {
     return async_propose_until(node, std::move(command), patience, repeatable::counts_twice,
                                std::forward<Token>(token));
 }

@@ -31,10 +31,7 @@ template <class Machine>
 class session_steps {
 public:
     using command = typename Machine::command;
-    using result = typename Machine::result;
     using own_command = typename Machine::wrapped::command;
-    using own_result = typename Machine::wrapped::result;
-    using signature = typename driver::propose_signature<own_result>::type;
 
     session_steps(session_place& at, own_command what) : at_{&at}, what_{std::move(what)} {}
 
@@ -46,7 +43,8 @@ public:
         return once<own_command>{at_->id, at_->number, what_};
     }
     /// See same_command.
-    std::optional<duration> take(error_code& why, result const& r) {
+    template <class Result = typename Machine::result>
+    std::optional<duration> take(error_code& why, Result const& r) {
         bool const is_own = at_->id && !at_->is_unsettled;
         if (why) {
             is_unsure_ = is_unsure_ || (is_own && outcome_of(why) == outcome::unknown);
@@ -83,7 +81,10 @@ public:
         // An earlier write is not settled, so this one was not sent.
         else if (outcome_of(why) == outcome::unknown) why = errc::no_leader;
     }
-    static auto told(result given) { return std::move(given.what); }
+    template <class Result>
+    static auto told(Result given) {
+        return std::move(given.what);
+    }
 
 private:
     std::optional<duration> pause(error_code& why) {
@@ -129,9 +130,11 @@ class session {
     static_assert(
         wrapping_machine<typename Node::machine_type>,
         "session: this state machine does not support sessions; use node<sessions<your_machine>>");
+    using wrapped = typename Node::machine_type::wrapped;
+    using steps = retries::shared_session_steps<typename Node::machine_type>;
 
 public:
-    using command = typename Node::machine_type::wrapped::command;
+    using command = typename wrapped::command;
 
     explicit session(Node& node) : node_{node} {}
     session(session const&) = delete;
@@ -142,17 +145,23 @@ public:
     /// in flight. The session may be destroyed before this completes, and so may the node under the
     /// rule of `async_propose_until`.
     ///
-    /// Signature: void(error_code, M::result), or void(error_code) if that is void. Errors: those
-    /// of `node::async_propose`. After outcome_unknown the command was executed once or not at all;
-    /// after any other one it was not executed. session_busy: another write of this session is
-    /// under way. queue_full: also if the cluster has too many sessions. Cancellation: as
+    /// Signature: void(error_code, result_of<M>), or void(error_code) if that is void. Errors:
+    /// those of `node::async_propose`. After outcome_unknown the command was executed once or not
+    /// at all; after any other one it was not executed. session_busy: another write of this session
+    /// is under way. queue_full: also if the cluster has too many sessions. Cancellation: as
     /// async_propose_until.
     template <class Token = typename Node::default_token>
     auto async_propose(command c, retries::time_limit patience,
                        Token&& token = typename Node::default_token()) {
-        using steps = retries::shared_session_steps<typename Node::machine_type>;
-        return retries::start(node_, steps{at_, std::move(c)}, patience,
-                              std::forward<Token>(token));
+        return retries::start<result_of<wrapped>>(node_, steps{at_, std::move(c)}, patience,
+                                                  std::forward<Token>(token));
+    }
+    /// The same for one alternative of `command`, with the result of its own `apply`.
+    template <machines::typed_command<wrapped> Command, class Token = typename Node::default_token>
+    auto async_propose(Command c, retries::time_limit patience,
+                       Token&& token = typename Node::default_token()) {
+        return retries::start<result_of<wrapped, Command>>(node_, steps{at_, std::move(c)},
+                                                           patience, std::forward<Token>(token));
     }
 
 private:

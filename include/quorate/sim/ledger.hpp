@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/machines/adapted.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/oracles.hpp>
 #include <quorate/sim/world.hpp>
@@ -41,8 +42,10 @@ inline std::uint64_t command_number(bytes_view payload) {
 /// all nodes must share.
 template <class Machine>
 class ledger {
+    using plain = machines::plain_form<Machine>;
+
 public:
-    static constexpr bool says_nothing = std::is_void_v<typename Machine::result>;
+    static constexpr bool says_nothing = std::is_void_v<typename plain::result>;
 
     struct command {
         std::uint64_t number = 0;  ///< unique, not 0
@@ -50,7 +53,7 @@ public:
     };
     struct result {
         place at;
-        std::conditional_t<says_nothing, bool, typename Machine::result> told{};
+        std::conditional_t<says_nothing, bool, typename plain::result> told{};
     };
 
     ledger() = default;
@@ -66,16 +69,16 @@ public:
     /// A machine under the same observation.
     ledger fresh() const { return oracle_ ? ledger{*oracle_, *owner_} : ledger{}; }
     place at() const { return place_; }
-    Machine const& machine() const { return machine_; }
+    Machine const& machine() const { return machines::machine_in<Machine>(machine_); }
 
     void save(writer& out) const { save(place_, machine_, out); }
     /// It can be frozen if its machine can.
     auto freeze() const
-        requires freezable_machine<Machine>
+        requires freezable_machine<plain>
     {
         struct frozen {
             place at;
-            decltype(std::declval<Machine const&>().freeze()) machine;
+            decltype(std::declval<plain const&>().freeze()) machine;
             void save(writer& out) const { ledger::save(at, machine, out); }
         };
         return frozen{place_, machine_.freeze()};
@@ -94,12 +97,15 @@ private:
         machine.save(out);
     }
 
-    Machine machine_{};
+    plain machine_{};
     place place_;
     witness* oracle_ = nullptr;
     process* owner_ = nullptr;
 };
 
 }  // namespace quorate::inline v1::sim
+
+template <class Machine>
+inline constexpr bool quorate::machines::embeds_machine<quorate::sim::ledger<Machine>> = true;
 
 #endif

@@ -31,7 +31,8 @@ inline constexpr std::uint64_t session_clients_max = 8;
 /// session_clients_max.
 template <class W, class Machine>
 concept counted_workload =
-    wrapping_machine<Machine> && requires(typename Machine::wrapped const& m, std::uint64_t id) {
+    wrapping_machine<Machine> &&
+    requires(machines::declared_machine<typename Machine::wrapped> const& m, std::uint64_t id) {
         { W::once(id) } -> std::same_as<typename Machine::wrapped::command>;
         { W::times(m, id) } -> std::same_as<std::uint64_t>;
     };

@@ -10,6 +10,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
 #include <quorate/types.hpp>
@@ -32,7 +33,7 @@ namespace quorate::inline v1::testing {
 template <class Place>
 class durable_machine_probe : public finding_list {
 public:
-    using machine = decltype(std::declval<Place&>().open());
+    using machine = machines::plain_form<decltype(std::declval<Place&>().open())>;
     using command = typename machine::command;
     using bytes = std::vector<std::byte>;
 
@@ -41,7 +42,7 @@ public:
     void run(std::vector<command> const& commands) {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
         {
-            auto m = place_.open();
+            machine m(place_.open());
             expect(m.position() == machine_position{},
                    "position: a new machine must return machine_position{}");
             commit(m);  // the first entries of a log are no commands
@@ -50,7 +51,7 @@ public:
             exchange(m);
             apply_all(m);
         }
-        auto const again = place_.open();
+        machine const again(place_.open());
         expect(again.position() == committed_, "position: must survive a clean shutdown");
         expect(save(again) == state_, "open: must restore the last committed state");
     }
@@ -98,7 +99,7 @@ private:
         expect(save(m) == state_, "commit: must not change the state");
     }
     void expect_image(char const* what) {
-        auto const left = place_.image();
+        machine const left(place_.image());
         expect(left.position() == committed_, what);
         expect(committed_ == machine_position{} || save(left) == state_, what);
     }

@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/splitmix64.hpp>
+#include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
 #include <span>
@@ -294,7 +295,8 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     static_assert(check_state_machine<machine>());
     static_assert(check_codec<Command>());
     if (commands.empty()) return {"commands: pass at least one sample command"};
-    state_machine_probe<Make> probe{make, commands, scope};
+    auto make_plain = [&] { return machines::plain_form<machine>(make()); };
+    state_machine_probe<decltype(make_plain)> probe{make_plain, commands, scope};
     probe.straight();
     probe.beside();
     probe.snapshots();

@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/driver/calls/encoding_buffer.hpp>
+#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <string>
 
@@ -36,7 +36,7 @@ BOOST_AUTO_TEST_CASE(a_codec_may_submit_another_command) {
     driver::write_budget budget{10, 1000};
     auto const push = [&](busy_command const& c) {
         driver::pending_write write;
-        driver::encoding_buffer buffer;
+        codecs::encoding_buffer buffer;
         encode_value(buffer.out, c);
         BOOST_TEST((inbox.push(buffer.out.view(), write, budget, 100, [] {}) == errc::ok));
     };

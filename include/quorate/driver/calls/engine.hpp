@@ -46,6 +46,8 @@ public:
     /// A number that names an operation, so that it can be cancelled.
     std::uint64_t next_id() { return last_id_.fetch_add(1, std::memory_order_relaxed) + 1; }
     QUORATE_OF_ENGINE node_status status() const;
+    /// `node_status::level`, without a copy of the status.
+    QUORATE_OF_ENGINE std::uint32_t level() const;
     QUORATE_OF_ENGINE log_position seen() const;
     /// `node_options::disk`, for blocking work that is done on behalf of this node.
     QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> disk() const;

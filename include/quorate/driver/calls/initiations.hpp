@@ -14,14 +14,17 @@
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/decodable.hpp>
+#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/command_guards.hpp>
-#include <quorate/driver/calls/encoding_buffer.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/machines/result_types.hpp>
+#include <quorate/machines/tagged_result.hpp>
 #include <quorate/membership/era.hpp>
 #include <quorate/node/changes.hpp>
 #include <quorate/node/office.hpp>
@@ -173,7 +176,8 @@ struct query_map {
         void const* const given = std::get<1>(in);
         auto const answer = [&]() -> decltype(auto) {
             auto const& asked = *static_cast<asked_machine const*>(given);
-            return driver::ask(query, *static_cast<Machine const*>(asked.machine), asked.applied);
+            auto const& plain = *static_cast<machines::plain_form<Machine> const*>(asked.machine);
+            return driver::ask(query, machines::machine_in<Machine>(plain), asked.applied);
         };
         if constexpr (std::is_void_v<value>) {
             BOOST_TRY {
@@ -204,8 +208,8 @@ struct result_map {
         } else {
             Result value = given.value ? std::move(*static_cast<Result*>(given.value)) : Result{};
             // The leader may have the program before a wrapper, with a result that is void.
-            if constexpr (requires { Result::may_be_absent; })
-                if (!why && !given.value && Result::may_be_absent && given.encoded.empty())
+            if constexpr (machines::may_be_absent<Result>)
+                if (!why && !given.value && given.encoded.empty())
                     return driver::with_code(why, Result{});
             // The write was applied elsewhere, but its result does not decode. So what it gave is
             // not known here.
@@ -216,20 +220,42 @@ struct result_map {
     }
 };
 
-template <class Engine, class Machine>
+/// Calls `Map`, and converts the result to the type that the caller expects. That fails only for a
+/// result of an earlier program, whose `apply` could return more alternatives.
+template <class Map, class Wanted>
+struct converting_map {
+    template <class In>
+    auto operator()(In in) const {
+        auto given = Map{}(std::move(in));
+        if constexpr (std::is_void_v<Wanted>) {
+            return driver::with_code(std::get<0>(given));
+        } else {
+            Wanted value{};
+            if (std::get<0>(given) || machines::convert_result(std::get<1>(given), value))
+                return driver::with_code(std::get<0>(given), std::move(value));
+            return driver::with_code(errc::outcome_unknown, Wanted{});
+        }
+    }
+};
+/// `Map` gives a `Stored`.
+template <class Map, class Stored, class Wanted>
+using map_to = std::conditional_t<std::same_as<Stored, Wanted>, Map, converting_map<Map, Wanted>>;
+
+template <class Engine, class Machine, class Result = result_of<Machine>>
 struct initiate_propose : initiation<Engine> {
     using initiation<Engine>::engine;
 
     template <class Handler>
     void operator()(Handler&& handler, typename Machine::command const& command) const {
+        using stored = typename machines::plain_form<Machine>::result;
         using operation_type =
             handler_operation<std::decay_t<Handler>, typename Engine::executor_type,
-                              result_map<typename Machine::result>, error_code, write_result>;
+                              map_to<result_map<stored>, stored, Result>, error_code, write_result>;
         auto const id = connect_cancellation<&Engine::cancel>(handler, engine);
         auto op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
         if (!machines::is_admissible<Machine>(command))
             return complete(op, errc::command_refused, write_result{});
-        encoding_buffer buffer;
+        codecs::encoding_buffer buffer;
         encode_value(buffer.out, command);
         // (rule: only-decodable-commands)
         if (!codecs::decodes_again(command, buffer.out.view()))

@@ -115,6 +115,7 @@ struct changes {
     std::optional<duration> confirm_after{};
     changes_operation op{};
     std::uint64_t id = 0;
+    bool wants_configurations = false;  ///< with `confirm_after`, they count as commands do
 };
 /// Until when no other node is in office than this one, in this term.
 struct sole_office {

@@ -66,6 +66,10 @@ struct machine_turn {
     std::uint64_t save_at = ~std::uint64_t{0};
     seen_index seen;          ///< by callers of this node, in any turn
     bool has_callers = true;  ///< somebody waits for results
+    /// An entry that resets fields of the state takes as long as a save. If this is true, that
+    /// entry gets a turn without other entries and reads (rule: resets-leave-the-strand).
+    bool isolates_resets = false;
+    bool is_reset_next = false;  ///< the next turn is such a turn
     /// They may run when `last` is applied.
     std::vector<pending_read> reads;
     std::size_t answered = 0;  ///< so many of the reads, from the first one on, have run
@@ -195,6 +199,7 @@ public:
     template <class Clock>
     void run(machine_turn& t, Clock& clock) {
         auto const before = taken_ = t.applied;
+        bool const is_reset = t.is_reset_next;
         auto thrown =
             call_machine([&] { return last_words(t, taken_); }, [&] { apply_all(t, clock); });
         if constexpr (durable_machine<Machine>)
@@ -206,7 +211,7 @@ public:
             if constexpr (takes_batches) indices_.clear(), batch_.clear();  // there was one batch
         }
         t.seen.rise(t.applied);
-        if (t.bad || t.applied < t.last || t.reads.empty()) return;
+        if (t.bad || t.applied < t.last || t.reads.empty() || is_reset) return;
         // Reads have as much time again. Otherwise slow commands would keep them waiting for ever.
         auto const now = clock.now();
         due_handlers answered;
@@ -247,6 +252,9 @@ private:
     using result = typename Machine::result;
     static constexpr bool returns = !std::is_void_v<result>;
     static constexpr bool takes_batches = batching_machine<Machine>;
+    using inner = typename innermost<Machine>::type;
+    static constexpr bool may_reset =
+        machines::is_adapted<inner> && requires { requires inner::resets_state; };
     static constexpr std::uint32_t steps_max = 16;
     static constexpr std::size_t kept_max = 64U << 10U;  ///< bytes of a command
 
@@ -259,11 +267,24 @@ private:
             for_each_entry(run, [&](entry_view const& e) {
                 if (is_over || t.bad || e.header.index != next(taken_) || t.last < e.header.index)
                     return;
+                if constexpr (may_reset)
+                    if (t.isolates_resets && resets_state(e, t.past.era.level)) {
+                        is_over = true;
+                        t.is_reset_next = !t.is_reset_next;
+                        return t.is_reset_next ? void() : take(e, t);
+                    }
                 if constexpr (!takes_batches) is_over = !steps.next(clock);
                 if (!is_over) take(e, t);
                 is_over = is_over || t.save_at <= t.past.payload_bytes;
             });
         apply_batch(t);
+    }
+
+    /// Whether the entry begins a later release than `level`. At the first entry, the state is new.
+    static bool resets_state(entry_view const& e, std::uint32_t level) {
+        constexpr auto release_at = machines::release_at<typename inner::command>;
+        return e.header.kind == entry_kind::configuration && e.header.index != log_index{1} &&
+               release_at(level) < release_at(membership::era_of(e.payload).level);
     }
 
     /// Applies the entry, or lets it wait for others behind it.

@@ -12,6 +12,7 @@
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -124,15 +125,20 @@ public:
     /// `has_settings`: the user has constructed this machine, so it may differ from a default one.
     template <class Machine>
     static hosted_machine host(Machine machine, bool has_settings = false) {
-        renewing_factory<Machine> factory{machine};
-        auto hosted = host_with(std::move(machine), std::move(factory));
-        hosted.loses_settings_ = has_settings && !machines::renewal<Machine>::keeps_settings;
-        return hosted;
+        if constexpr (machines::plain_machine<Machine>) {
+            renewing_factory<Machine> factory{machine};
+            auto hosted = host_with(std::move(machine), std::move(factory));
+            hosted.loses_settings_ = has_settings && !machines::renewal<Machine>::keeps_settings;
+            return hosted;
+        } else return host(adapted<Machine>{std::move(machine)}, has_settings);
     }
     /// Two durable machines must not share their storage, so only the first is from the factory.
     template <class Machine, class Factory>
     static hosted_machine host_from(Factory factory) {
         if constexpr (durable_machine<Machine>) return host(factory());
+        else if constexpr (!machines::plain_machine<Machine>)
+            return host_from<adapted<Machine>>(
+                [make = std::move(factory)]() mutable { return adapted<Machine>{make()}; });
         else {
             Machine first = factory();
             return host_with(std::move(first), std::move(factory));

@@ -11,6 +11,8 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/machines/markers.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -82,12 +84,7 @@ std::uint32_t snapshot_version_at(std::uint32_t level) {
         auto const inner = level & ~machines::level_bits_of<Machine>();
         return snapshot_version_at<typename Machine::wrapped>(inner) |
                machines::version_bits_of<Machine>(level);
-    } else if constexpr (requires { Machine::snapshot_version_at(level); }) {
-        static_assert(
-            std::is_convertible_v<decltype(Machine::snapshot_version_at(level)), std::uint32_t>,
-            "state_machine: snapshot_version_at must return std::uint32_t");
-        return Machine::snapshot_version_at(level);
-    } else return machines::version_of<Machine>();
+    } else return machines::version_at<Machine>(level);
 }
 
 /// Lets a machine write its state, or what it froze of it.
@@ -104,18 +101,35 @@ failure save_machine(Saved const& machine, writer& out) {
 template <class Machine>
 concept loads_older = requires(Machine& fresh, reader& in, std::uint32_t v) { fresh.load(in, v); };
 
-/// `store_version` if a machine knows none of the bytes of this version.
-template <class Machine>
-failure check_state_version(std::uint32_t version) {
-    if constexpr (wrapping_machine<Machine>)
-        return check_state_version<typename Machine::wrapped>(
-            version & ~machines::version_bits_of<Machine>());
-    constexpr auto newest = machines::version_of<Machine>();
-    if (version == newest || (version < newest && loads_older<Machine>)) return {};
+[[gnu::cold]] inline failure unknown_state_version(std::uint32_t version, std::uint32_t newest,
+                                                   unsigned release) {
+    unsigned const saved = machines::release_in(version);
+    if (release < saved && (newest & machines::release_bits) == 0)
+        return {errc::store_version,
+                codecs::concat({"the saved state has version ", version, ", which is release ",
+                                saved, " of the state machine, but this program has release ",
+                                release, "; run a newer program"})};
     return {errc::store_version,
             codecs::concat({"the saved state has version ", version,
                             ", but this program's state machine has snapshot_version ", newest,
                             "; run a program that can load it"})};
+}
+
+/// `store_version` if a machine knows none of the bytes of this version.
+template <class Machine>
+failure check_state_version(std::uint32_t version) {
+    if constexpr (wrapping_machine<Machine>) {
+        return check_state_version<typename Machine::wrapped>(
+            version & ~machines::version_bits_of<Machine>());
+    } else {
+        using declared = machines::declared_machine<Machine>;
+        constexpr auto release = machines::newest_release<typename declared::command>;
+        constexpr auto newest = machines::version_of<declared>();
+        if (release != 1 && machines::release_in(version) <= release)
+            version &= ~machines::release_bits;
+        if (version == newest || (version < newest && loads_older<declared>)) return {};
+        return unknown_state_version(version, newest, release);
+    }
 }
 
 /// A snapshot does not name the type of its sessions' results, so both causes are possible.

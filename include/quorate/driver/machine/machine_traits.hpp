@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_MACHINE_MACHINE_TRAITS_HPP
 #define QUORATE_DRIVER_MACHINE_MACHINE_TRAITS_HPP
 
+#include <algorithm>
 #include <array>
 #include <boost/core/no_exceptions_support.hpp>
 #include <cassert>
@@ -15,6 +16,9 @@
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/machines/signatures.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <string>
@@ -99,11 +103,15 @@ struct machine_traits {
 /// wrappers around it add to a level.
 template <class Machine>
 struct innermost {
-    using type = Machine;
+    using type = machines::plain_form<Machine>;
     static constexpr std::uint32_t wrappers = 0;
 };
 template <wrapping_machine Machine>
 struct innermost<Machine> {
+    static_assert(!machines::has_markers<typename Machine::wrapped::command> ||
+                      machines::plain_machine<typename Machine::wrapped>,
+                  "state_machine: a wrapper needs the plain form of a machine with "
+                  "quorate::release markers; wrap quorate::adapted<your_machine>");
     using type = typename innermost<typename Machine::wrapped>::type;
     static constexpr std::uint32_t wrappers =
         machines::level_bits_of<Machine>() | innermost<typename Machine::wrapped>::wrappers;
@@ -131,32 +139,27 @@ struct first_alternatives<std::variant<T...>, Count, std::index_sequence<I...>> 
     using type = std::variant<std::variant_alternative_t<I, std::variant<T...>>...>;
 };
 
-template <class Machine>
-concept has_constant_first_level = requires {
-    requires !requires { requires std::is_member_pointer_v<decltype(&Machine::level_at_first)>; };
-    typename std::integral_constant<std::uint32_t,
-                                    static_cast<std::uint32_t>(Machine::level_at_first)>;
-};
-
 /// See `level_at_first` in state_machine.hpp.
 template <class Machine>
 constexpr std::uint32_t level_at_first() {
-    using inner = typename innermost<Machine>::type;
-    if constexpr (requires { inner::level_at_first; }) {
-        static_assert(has_constant_first_level<inner>,
-                      "state_machine: level_at_first must be static constexpr std::uint32_t");
-        if constexpr (has_constant_first_level<inner>) return inner::level_at_first;
-        else return 0;
-    } else return static_cast<std::uint32_t>(fingerprints<numbered_command<Machine>>.size());
+    return machines::declared_first_level<typename innermost<Machine>::type>();
 }
 
 template <class Machine>
 std::uint32_t level_of(bytes_view command) {
-    if constexpr (wrapping_machine<Machine>) return Machine::level_of(command);
+    std::uint32_t level = 1;
+    if constexpr (wrapping_machine<Machine>) level = Machine::level_of(command);
     // Behind the version of the codec stands the index of a variant.
     else if (is_variant<typename Machine::command> && 1 < command.size())
-        return std::to_integer<std::uint32_t>(command[1]) + 1;
-    else return 1;
+        level = std::to_integer<std::uint32_t>(command[1]) + 1;
+    using own = typename innermost<Machine>::type::command;
+    if constexpr (machines::has_markers<own>) {
+        // (rule: new-fields-need-their-level)
+        auto const of_fields =
+            machines::level_of_release(machines::alternatives_of<own>{}, reader{command}.u8());
+        level = std::max(level, (level & ~levels::alternatives) | of_fields);
+    }
+    return level;
 }
 
 /// Precondition: the command has this alternative; a command that is no variant has only the first.
@@ -178,16 +181,28 @@ std::string result_text(std::uint32_t) {
     else return codecs::type_text<Result>();
 }
 
-template <class Machine>
+template <class Declared>
 constexpr machine_traits traits_of() {
+    using Machine = machines::plain_form<Declared>;
+    using inner = typename innermost<Machine>::type;
+    using own = machines::declared_machine<inner>;
     using command = numbered_command<Machine>;
-    using result = typename innermost<Machine>::type::result;
+    using result = machines::shared_result_of<own>;
     constexpr auto at_first = level_at_first<Machine>();
     using first_command = typename first_alternatives<command, at_first>::type;
     machine_traits traits{};
     if constexpr (std::is_void_v<result>) traits.fingerprint = fingerprint<first_command>();
     else traits.fingerprint = fingerprint<std::pair<first_command, result>>();
-    traits.commands = known_types::of(fingerprints<command>, innermost<Machine>::wrappers);
+    if constexpr (machines::tags_results<own>) {
+        traits.commands =
+            known_types::of(machines::signature_fingerprints<own, is_variant<command>>,
+                            innermost<Machine>::wrappers);
+        traits.command_text = machines::signatures<own>::text;
+        if (!machines::has_result<own>) traits.fingerprint = traits.commands.fingerprint;
+    } else {
+        traits.commands = known_types::of(fingerprints<command>, innermost<Machine>::wrappers);
+        if constexpr (codable<command>) traits.command_text = command_text<command>;
+    }
     traits.results = known_types::of(fingerprints<result>);
     traits.level_at_first = at_first;
     traits.level_of = level_of<Machine>;
@@ -201,7 +216,6 @@ constexpr machine_traits traits_of() {
         typename Machine::command decoded{};
         return decode_value(bytes, decoded);
     };
-    if constexpr (codable<command>) traits.command_text = command_text<command>;
     if constexpr ((innermost<Machine>::wrappers & levels::with_sessions) != 0)
         traits.stored_result_text = result_text<result>;
     return traits;

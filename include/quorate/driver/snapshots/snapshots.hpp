@@ -244,6 +244,7 @@ public:
         if (sender_->queue().places().empty()) receiver_.tidy();
         lose(sender_->take_failure());
     }
+    bool is_saving() const { return maker_ && maker_->is_busy(); }
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
@@ -286,7 +287,6 @@ private:
             [this](node_id to) { return is_send_queued_ || network_.is_snapshot_queued(to); });
     }
     bool is_at_work() const { return pump_.works() && !is_stopped_; }
-    bool is_saving() const { return maker_ && maker_->is_busy(); }
     bool is_due() const {
         return machine_.is_at_point() ||
                schedule_.is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());

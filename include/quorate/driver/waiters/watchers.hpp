@@ -39,6 +39,7 @@ struct watcher {
     bool asked_to_confirm = false;           ///< that question was asked at `confirm_at` or later
     std::optional<log_index> confirmed{};    ///< the answer to such a question
     std::optional<instant> failing_since{};  ///< no question has been answered since then
+    bool wants_configurations = false;
 };
 
 /// The node's options that say when watchers ask the leader.
@@ -63,6 +64,7 @@ public:
         times_ = times;
         watcher w{std::move(r.op), r.id, r.after, ++last_number_, r.after.at};
         w.ask_at = raft.commit() < w.after.at ? in(times_.doubt_after) : instant::max();
+        w.wants_configurations = r.wants_configurations;
         if (r.confirm_after) {
             w.confirm_at = in(*r.confirm_after);
             w.ask_at = raft.leader() ? std::min(w.ask_at, *w.confirm_at) : now_;
@@ -181,7 +183,9 @@ private:
         bool has_command = false;
         for (auto const& run : given.runs)
             for_each_entry(run, [&](entry_view const& e) {
-                has_command = has_command || e.header.kind == entry_kind::command;
+                has_command =
+                    has_command || e.header.kind == entry_kind::command ||
+                    (w.wants_configurations && e.header.kind == entry_kind::configuration);
             });
         if (w.confirm_at && !has_command) {
             w.after = {own, at};

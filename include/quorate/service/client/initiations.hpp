@@ -8,13 +8,14 @@
 #include <boost/core/no_exceptions_support.hpp>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/driver/calls/encoding_buffer.hpp>
+#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/machines/tagged_result.hpp>
 #include <quorate/service/client/call.hpp>
 #include <quorate/service/client/client_engine.hpp>
 #include <quorate/service/machine/interface.hpp>
@@ -46,7 +47,8 @@ struct reply_map {
             // An exception would take the other calls of this batch with it.
             BOOST_TRY {
                 Value value{};
-                if (why || decode_value(bytes, value))
+                if (why || (machines::may_be_absent<Value> && bytes.empty()) ||
+                    decode_value(bytes, value))
                     return driver::with_code(why, std::move(value));
                 text = "the reply does not decode; build the client with the server's types";
             }
@@ -69,18 +71,18 @@ struct call_canceller {
     }
 };
 
-/// Sends a command or a query, and completes with a `Value`.
-template <class Value, errc IfMalformed>
+/// Sends a command or a query, and completes with a `Value`. The server sends it as a `Stored`.
+template <class Value, errc IfMalformed, class Stored = Value>
 struct initiate_client_call : driver::initiation<client_engine> {
     client_call call;                 ///< without payload and deadline
     std::optional<duration> timeout;  ///< counts from the initiation
 
     template <class Handler, class Payload>
     void operator()(Handler&& handler, Payload const& payload) const {
-        using operation_type =
-            driver::handler_operation<std::decay_t<Handler>, executor_type,
-                                      reply_map<Value, IfMalformed>, error_code, bytes_view>;
-        driver::encoding_buffer buffer;
+        using map = driver::map_to<reply_map<Stored, IfMalformed>, Stored, Value>;
+        using operation_type = driver::handler_operation<std::decay_t<Handler>, executor_type, map,
+                                                         error_code, bytes_view>;
+        codecs::encoding_buffer buffer;
         encode_value(buffer.out, payload);
         auto whole = call;
         whole.payload = buffer.out.view();

@@ -90,13 +90,22 @@ bool accepts_json_number(std::uint64_t bits) {
     return in.ok();
 }
 
+template <class Since>
+std::uint64_t is_json_field_set(void const* value) {
+    return codecs::is_default(**static_cast<Since const*>(value)) ? 0 : 1;
+}
+
 template <class T>
 std::string get_json_bytes(void const* value) {
     auto const& v = *static_cast<T const*>(value);
     writer out;
     bytes_view bytes;
     if constexpr (codecs::hooked<T>) v.encode(out), bytes = out.view();
-    else bytes = std::as_bytes(std::span{v.data(), v.size()});
+    else if constexpr (requires { v.data(); }) bytes = std::as_bytes(std::span{v.data(), v.size()});
+    else {
+        for (auto const byte : v) out(byte);
+        bytes = out.view();
+    }
     return std::string{std::string_view{reinterpret_cast<char const*>(bytes.data()), bytes.size()}};
 }
 template <class T>
@@ -112,7 +121,10 @@ bool set_json_bytes(void* value, std::string_view bytes) {
             v.shrink_to_fit();  // the memory of a default member initializer is not accounted for
         }
         if (v.size() != bytes.size()) return false;
-        if constexpr (codecs::least_size<T>() != 0)
+        if constexpr (!requires { v.data(); })
+            for (std::size_t i = 0; i != bytes.size(); ++i)
+                v[i] = static_cast<typename T::value_type>(bytes[i]);
+        else if constexpr (codecs::least_size<T>() != 0)
             if (!bytes.empty()) std::memcpy(v.data(), bytes.data(), bytes.size());
         return true;
     }
@@ -123,7 +135,9 @@ void each_json_part(void const* value, json_visitor<void const*> const& visit) {
     using enum codecs::kind;
     constexpr auto is = codecs::shape<T>::is;
     auto const& v = *static_cast<T const*>(value);
-    if constexpr (is == product) {
+    if constexpr (is == since) {
+        visit(0, std::addressof(*v));
+    } else if constexpr (is == product || is == release) {
         codecs::with_parts(v, [&](auto const&... part) {
             [[maybe_unused]] std::size_t index = 0;
             static_cast<void>((visit(index++, std::addressof(part)) && ...));
@@ -168,7 +182,10 @@ bool fill_json_parts(void* value, std::size_t n, json_visitor<void*> const& visi
     using enum codecs::kind;
     constexpr auto is = codecs::shape<T>::is;
     auto& v = *static_cast<T*>(value);
-    if constexpr (is == product) {
+    if constexpr (is == since) {
+        v = T{};
+        return n == 0 || visit(0, std::addressof(*v));
+    } else if constexpr (is == product || is == release) {
         void* field = nullptr;
         codecs::with_parts(v, [&](auto&... part) {
             void* const fields[] = {std::addressof(part)..., nullptr};
@@ -190,7 +207,7 @@ bool fill_json_parts(void* value, std::size_t n, json_visitor<void*> const& visi
         v.clear();
         if constexpr (is == sequence) {
             v.shrink_to_fit();  // the memory of a default member initializer is not accounted for
-            v.reserve(n);
+            if constexpr (requires { v.reserve(n); }) v.reserve(n);
         }
         for (std::size_t i = 0; i < n; ++i)
             if (!service::add_json_element(v, visit)) return false;

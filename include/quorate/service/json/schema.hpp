@@ -110,6 +110,7 @@ private:
             case json_form::uuid:
                 return matching(is_input() ? "^[0-9a-fA-F]{32}$" : "^[0-9a-f]{32}$");
             case json_form::object: return named(type.name, object(type.names, type.parts));
+            case json_form::since: return describe(*type.parts[0]);
             case json_form::tuple: return tuple(type.parts);
             case json_form::array:
             case json_form::list:
@@ -231,24 +232,30 @@ private:
         return end(out.field("additionalProperties", false));
     }
 
-    /// An optional field of a struct may be absent from input. An alternative may not.
+    /// An optional field of a struct may be absent from input, and a `since` field also from
+    /// output. A later release may add fields to output.
     std::string object(std::span<std::string_view const> names,
                        std::span<json_type const* const> fields, bool is_alternative = false) {
         auto out = begin("object");
         out.key("properties").begin_object();
         for (std::size_t i = 0; i < names.size(); ++i)
-            out.key(names[i]).literal(describe(*fields[i]));
+            if (!fields[i]->is_hidden) out.key(names[i]).literal(describe(*fields[i]));
         out.end_object().key("required").begin_array();
-        for (std::size_t i = 0; i < names.size(); ++i)
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            if (fields[i]->is_hidden || fields[i]->form == json_form::since) continue;
             if (is_alternative || !is_input() || fields[i]->form != json_form::optional)
                 out.value(names[i]);
-        return end(out.end_array().field("additionalProperties", false));
+        }
+        out.end_array();
+        if (is_alternative || is_input()) out.field("additionalProperties", false);
+        return end(out);
     }
     std::string variant(json_type const& type) {
         json_writer out;
         out.begin_object().key("oneOf").begin_array();
         for (std::size_t i = 0; i < type.parts.size(); ++i)
-            out.literal(object(type.names.subspan(i, 1), type.parts.subspan(i, 1), true));
+            if (!type.parts[i]->is_hidden)
+                out.literal(object(type.names.subspan(i, 1), type.parts.subspan(i, 1), true));
         return end(out.end_array());
     }
 

@@ -24,6 +24,7 @@ enum class json_form : std::uint8_t {
     bytes,  ///< also a type with the hook
     uuid,
     object,
+    since,  ///< it has the JSON of its part; `get_number` is 0 if that is `T{}`, and may be omitted
     // The name of each of the following is completed by the names of its parts.
     tuple,
     array,
@@ -63,10 +64,12 @@ struct json_type {
     static constexpr std::size_t any_size = SIZE_MAX;
 
     json_form form{};
+    bool is_hidden = false;  ///< as a field or alternative, JSON lacks it: a `user` or a marker
     std::string_view name{};
-    std::size_t memory = 0;       ///< sizeof(T)
-    std::size_t depth = 0;        ///< how deep its JSON can be nested
-    std::size_t size = any_size;  ///< elements of an array; bytes of a number in the codec
+    std::size_t memory = 0;        ///< sizeof(T)
+    std::size_t empty_memory = 0;  ///< what a container allocates without elements
+    std::size_t depth = 0;         ///< how deep its JSON can be nested
+    std::size_t size = any_size;   ///< elements of an array; bytes of a number in the codec
     std::span<json_type const* const> parts{};
     std::span<std::string_view const> names{};  ///< of fields, alternatives or enumerators
     std::span<std::uint64_t const> values{};    ///< of enumerators
@@ -85,8 +88,8 @@ struct json_type {
     /// Visits the fields, the elements, each key and then its value, or the present alternative.
     void (*each)(void const*, json_visitor<void const*> const&) = nullptr;
     /// Visits field `n`; or makes and visits alternative `n`; or replaces the content of a
-    /// container or optional by `n` elements, and visits each. False if the visitor returned false,
-    /// or if a key is repeated.
+    /// container, optional or `since` by `n` elements, and visits each. False if the visitor
+    /// returned false, or if a key is repeated.
     bool (*fill)(void*, std::size_t n, json_visitor<void*> const&) = nullptr;
 };
 

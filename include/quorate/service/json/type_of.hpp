@@ -66,10 +66,11 @@ template <class... T>
 inline constexpr std::array<std::string_view, sizeof...(T)> json_alternative_names{
     json_alternative_name<T>.view()...};
 
+/// Markers have empty names, which do not count.
 constexpr bool are_distinct(std::span<std::string_view const> names) {
     for (std::size_t i = 0; i < names.size(); ++i)
         for (std::size_t k = 0; k < i; ++k)
-            if (names[i] == names[k]) return false;
+            if (names[i] == names[k] && !names[i].empty()) return false;
     return true;
 }
 
@@ -150,6 +151,7 @@ constexpr std::size_t json_depth_of_composite(json_type const& type) {
     if (type.form == json_form::uuid) return 0;
     std::size_t inner = 0;
     for (auto const* const part : type.parts) inner = std::max(inner, part->depth);
+    if (type.form == json_form::since) return inner;
     if (type.form == json_form::optional && !wraps_its_value(type)) return inner;
     return inner + (type.form == json_form::map ? 2 : 1);
 }
@@ -165,8 +167,16 @@ constexpr json_type make_json_composite(codecs::type_list<Part...>) {
     };
     if constexpr (is_strong_uuid<T>) {
         call(json_form::uuid, service::json_id_name(T{}));
+    } else if constexpr (is == since) {
+        call(json_form::since, {});
+        type.is_hidden = (json_type_of<Part>.is_hidden && ...);
+        type.get_number = &is_json_field_set<T>;
+    } else if constexpr (is == release) {
+        call(json_form::object, {});
+        type.is_hidden = true;
     } else if constexpr (is == product && codecs::codable_aggregate<T>) {
         call(json_form::object, json_name_of<T>("object"));
+        type.is_hidden = std::same_as<T, user>;
         type.names = []<std::size_t... Index>(std::index_sequence<Index...>) {
             return std::span<std::string_view const>{json_field_names<T, Index...>};
         }(std::index_sequence_for<Part...>{});
@@ -205,6 +215,9 @@ constexpr json_type make_json_type() {
         type = make_json_bytes<T>();
     else type = service::make_json_composite<T>(parts{});
     type.memory = sizeof(T);
+    // A deque takes a block of up to 4 KiB or 16 elements, depending on the standard library.
+    if constexpr (is == sequence && !requires(T& values) { values.capacity(); })
+        type.empty_memory = 4096 + 16 * sizeof(typename T::value_type);
     return type;
 }
 

@@ -55,6 +55,7 @@ private:
     static constexpr std::size_t node_bytes = 48;
 
     bool read(json_type const& type, void* value) {
+        if (!allocate(type.empty_memory, 1)) return false;
         switch (type.form) {
             case json_form::boolean: return read_boolean(type, value);
             case json_form::integer:
@@ -64,6 +65,7 @@ private:
             case json_form::bytes: return read_bytes(type, value);
             case json_form::uuid: return read_uuid(type, value);
             case json_form::object: return read_object(type, value);
+            case json_form::since: return read_part(type, value, 1);
             case json_form::tuple: return read_tuple(type, value);
             case json_form::array:
             case json_form::list:
@@ -165,18 +167,18 @@ private:
             }
             if (!index)
                 return fail("unknown field " + in_quotes(token().text) + "; expected " +
-                            (seen.empty() ? "no fields" : "one of " + listed(type)));
+                            (listed(type).empty() ? "no fields" : "one of " + listed(type)));
             if (seen[*index]) return fail("is given twice") || within(type.names[*index]);
             seen[*index] = true;
             advance();
             if (!read_part(type, value, *index)) return within(type.names[*index]);
         }
         for (std::size_t i = 0; i < seen.size(); ++i) {
-            if (seen[i] || is_lenient_) continue;
             auto const& field = *type.parts[i];
-            if (field.form != json_form::optional)
+            if (seen[i] || is_lenient_ || field.is_hidden) continue;
+            if (field.form != json_form::optional && field.form != json_form::since)
                 return fail("is missing") || within(type.names[i]);
-            // Absent means null, even if the field has a default member initializer.
+            // Absent means null or T{}, even if the field has a default member initializer.
             type.fill(value, i, [&](std::size_t, void* part) { return read_part(field, part, 0); });
         }
         return advance();
@@ -283,16 +285,21 @@ private:
         return false;
     }
 
+    static bool is_offered(json_type const& type, std::size_t name) {
+        return type.form == json_form::enumeration || !type.parts[name]->is_hidden;
+    }
     static std::optional<std::size_t> index_of(json_type const& type, std::string_view name) {
         auto const found = std::ranges::find(type.names, name);
         if (found == type.names.end()) return std::nullopt;
-        return static_cast<std::size_t>(found - type.names.begin());
+        auto const index = static_cast<std::size_t>(found - type.names.begin());
+        return is_offered(type, index) ? std::optional{index} : std::nullopt;
     }
     static std::string listed(json_type const& type) {
         constexpr std::size_t shown_max = 32;
         std::string list;
         for (std::size_t i = 0; i < std::min(type.names.size(), shown_max); ++i)
-            if (type.form != json_form::enumeration || type.accepts(type.values[i]))
+            if (type.form == json_form::enumeration ? type.accepts(type.values[i])
+                                                    : is_offered(type, i))
                 list.append(list.empty() ? "" : ", ").append(type.names[i]);
         return type.names.size() > shown_max ? list + ", ..." : list;
     }

@@ -46,6 +46,12 @@ public:
             case json_form::array:
             case json_form::list:
             case json_form::set: write_elements(type, value); break;
+            case json_form::since:
+                type.each(value, [&](std::size_t, void const* part) {
+                    write(*type.parts[0], part);
+                    return true;
+                });
+                break;
             case json_form::map: write_map(type, value); break;
             case json_form::optional: write_optional(type, value); break;
         }
@@ -82,8 +88,11 @@ private:
     void write_members(json_type const& type, void const* value) {
         out_.begin_object();
         type.each(value, [&](std::size_t index, void const* part) {
+            auto const& member = *type.parts[index];
+            if (member.is_hidden || (member.form == json_form::since && !member.get_number(part)))
+                return true;
             out_.key(type.names[index]);
-            write(*type.parts[index], part);
+            write(member, part);
             return true;
         });
         out_.end_object();

@@ -103,6 +103,7 @@ public:
         bool const has_owner = w.owner && (w.session || w.is == client_write::kind::open_session);
         if (has_owner && !allows_owners_) {
             c.bytes.assign(chars_of(w.command));
+            c.caller.assign(w.caller);
             c.without_owner = w;
             c.without_owner->owner = {};
         }
@@ -156,6 +157,7 @@ private:
         bool is_late = false;
         bool changes_sessions = false;
         std::optional<client_write> without_owner;  ///< its command is in `bytes`
+        std::string caller;                         ///< of that write
         std::string bytes;                          ///< of the query
 
         std::shared_ptr<call_desk> desk;
@@ -171,6 +173,7 @@ private:
         auto& c = *unused_.back();
         unused_.pop_back();
         c.label = label;
+        c.result.release = label.release;
         c.kind = kind;
         c.to = std::move(to);
         c.deadline = {};
@@ -191,7 +194,8 @@ private:
         c.is_late = true;
         if (c.id != 0) c.node.cancel(c.id);
     }
-    void propose(call& c, client_write const& w) {
+    void propose(call& c, client_write w) {
+        if (machine_.needs_level) w.level = c.node.level();
         failure bad = refuse_write(w, machine_.operations.has_sessions);
         entry_.clear();
         if (!bad) {
@@ -275,8 +279,9 @@ private:
             return {};
         }
         BOOST_TRY {
-            if (!machine_.answer(asked.machine, bytes_of(c.bytes), c.result.value))
-                return unknown_query();
+            if (auto const bad = machine_.answer(asked.machine, bytes_of(c.bytes), c.result);
+                bad != errc::ok)
+                return refusal_of_query(bad);
         }
         BOOST_CATCH(...) { return machine_threw("answering the query"); }
         BOOST_CATCH_END
@@ -321,6 +326,7 @@ private:
         allows_owners_ = allows_owners_ || (!c.error && !nodes_.is_host());
         if (c.error.code != errc::level_too_low || c.is_late) return false;
         w->command = bytes_of(c.bytes);
+        w->caller = c.caller;
         c.error = {};
         c.desk = shared_from_this();
         propose(c, *w);

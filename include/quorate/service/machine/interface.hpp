@@ -5,8 +5,14 @@
 
 #include <array>
 #include <concepts>
+#include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/machines/check_types.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/machines/result_types.hpp>
+#include <quorate/machines/signatures.hpp>
 #include <span>
 #include <type_traits>
 #include <utility>
@@ -16,25 +22,14 @@
 /// may be the state machine or a struct that declares nothing else:
 ///
 ///     using command = ...;
-///     using result = ...;
+///     Result apply(Command const&);       // for each command; a declaration is enough
+///     using result = ...;                 // optional; the result of commands without an `apply`
 ///     using query = ...;                  // optional; one type, or a std::variant of them
 ///     Answer answer(Query const&) const;  // for each of those types; a declaration is enough
 namespace quorate::inline v1::service {
 
-template <class T>
-inline constexpr bool is_variant = false;
-template <class... T>
-inline constexpr bool is_variant<std::variant<T...>> = true;
-
-/// The alternatives of a variant, or else the type itself.
-template <class T>
-struct alternatives {
-    using type = codecs::type_list<T>;
-};
-template <class... T>
-struct alternatives<std::variant<T...>> {
-    using type = codecs::type_list<T...>;
-};
+using machines::alternatives;
+using machines::is_variant;
 
 template <class M>
 concept has_queries = requires { typename M::query; };
@@ -63,32 +58,40 @@ concept query_of = []<class... Q>(codecs::type_list<Q...>) {
     return (std::same_as<Query, Q> || ...);
 }(typename query_list<M>::type{});
 
-template <class M, class... Query>
-constexpr bool has_codable_answers(codecs::type_list<Query...>) {
-    return (codable<answer_of<M, Query>> && ...);
+template <class M, class Query>
+consteval bool check_query() {
+    using answer = answer_of<M, Query>;
+    constexpr auto release = machines::newest_release<typename M::command>;
+    static_assert(codecs::obstacle_to<answer>() != codecs::obstacle::view,
+                  "service: the `answer` of the query shown here returns a view or pointer, which "
+                  "a client cannot keep; return a type that owns its data, such as std::string");
+    if constexpr (codecs::view_type<answer>) return true;
+    else
+        return check_codec<answer>() && machines::check_message_type<Query, release>() &&
+               machines::check_message_type<answer, release>();
 }
 
 /// Fails to compile, with the reason, unless `M` has the members that are listed above.
 template <class M>
 consteval bool check_interface() {
-    constexpr bool has_types = requires {
-        typename M::command;
-        typename M::result;
-    };
+    constexpr bool has_types = machines::has_result<M> || machines::applies_each<M>;
     static_assert(
-        has_types,
-        "service: the state machine must declare `using command = ...;` and `using result = ...;`");
+        has_types && requires { typename M::command; },
+        "service: the state machine must declare `using command = ...;`, and an `apply` "
+        "for each command or `using result = ...;`");
     constexpr bool has_answers = []<class... Q>(codecs::type_list<Q...>) {
+        static_assert(!(machines::marker<Q> || ...),
+                      "service: quorate::release<N> belongs in `command`; a new query needs none");
         return (answers<M, Q> && ...);
     }(typename query_list<M>::type{});
     static_assert(has_answers,
                   "service: each type of `query` needs a member `Answer answer(Query const&) "
                   "const` in the state machine, which is public and does not return void");
-    if constexpr (has_answers)
-        static_assert(has_codable_answers<M>(typename query_list<M>::type{}),
-                      "service: the return type of an `answer` cannot be encoded; return a type of "
-                      "doc/commands.md, such as std::string instead of std::string_view");
-    return has_types && has_answers;
+    if constexpr (has_types && has_answers)
+        return machines::check_types<M>() && []<class... Q>(codecs::type_list<Q...>) {
+            return (check_query<M, Q>() && ...);
+        }(typename query_list<M>::type{});
+    else return false;
 }
 
 /// For commands, results and queries: the fingerprints of the first alternative, of the first two,
@@ -97,6 +100,9 @@ struct interface_types {
     std::span<std::uint64_t const> commands{};
     std::span<std::uint64_t const> results{};
     std::span<std::uint64_t const> queries{};
+    /// The fields that a client knows if it has so many commands (codecs::field_filter::release).
+    /// Null if the command has no markers.
+    std::uint8_t (*release_of)(std::size_t commands) = nullptr;
 };
 
 /// Whether the alternatives that both lists have are the same, so that either side may have
@@ -122,9 +128,22 @@ constexpr auto query_prints_of(codecs::type_list<Query...>) {
 template <class M>
 inline constexpr auto query_prints = query_prints_of<M>(typename query_list<M>::type{});
 
+template <class M, class Command = typename M::command>
+constexpr interface_types make_interface() {
+    interface_types types{{}, type_prints<machines::shared_result_of<M>>, query_prints<M>};
+    if constexpr (machines::tags_results<M>)
+        types.commands = machines::signature_fingerprints<M, is_variant<Command>>;
+    else types.commands = type_prints<Command>;
+    if constexpr (machines::has_markers<Command>)
+        types.release_of = [](std::size_t commands) {
+            auto const level = commands < levels::alternatives ? commands : levels::alternatives;
+            return machines::fields_of_release<Command>(
+                machines::release_at<Command>(static_cast<std::uint32_t>(level)));
+        };
+    return types;
+}
 template <class M>
-inline constexpr interface_types interface_of{type_prints<typename M::command>,
-                                              type_prints<typename M::result>, query_prints<M>};
+inline constexpr interface_types interface_of = make_interface<M>();
 
 }  // namespace quorate::inline v1::service
 

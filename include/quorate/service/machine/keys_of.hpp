@@ -121,7 +121,8 @@ void add_changed_keys(entry_run const& run, watch_keys& keys) {
         if (keys.has_all() || e.header.kind != entry_kind::command ||
             !decode_value(e.payload, command))
             return keys.add_all();
-        if constexpr (std::is_same_v<Machine, M>) function::call(command, keys);
+        if constexpr (std::is_same_v<typename Machine::command, typename M::command>)
+            function::call(command, keys);
         else if (auto const* const own = command.own_command()) function::call(*own, keys);
     });
 }

@@ -205,7 +205,8 @@ private:
                        .lowest = p.number,
                        .owner = session_owner::named(r.caller),
                        .command = body_.view(),
-                       .may = r.may};
+                       .may = r.may,
+                       .caller = r.caller};
         if (route.is == machine_route::kind::open_session) w.is = client_write::kind::open_session;
         if (route.is == machine_route::kind::close_session)
             w.is = client_write::kind::close_session;

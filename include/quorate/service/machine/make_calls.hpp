@@ -48,10 +48,12 @@ class engine_calls {
     }
     static void cancel(void* e, std::uint64_t id) { of(e).cancel({id, false}); }
     static log_position seen(void* e) { return of(e).seen(); }
+    static std::uint32_t level(void* e) { return of(e).level(); }
     static callback<> await_change(void* e, log_position after, node_calls::change_callback done) {
         pointer const at{&of(e)};
         driver::requests::changes request{after};
         request.confirm_after = confirm_after;
+        request.wants_configurations = true;
         auto const id = request.id = at->next_id();
         request.op = driver::make_operation<error_code, driver::applied_entries>(std::move(done),
                                                                                  at->executor());
@@ -60,7 +62,8 @@ class engine_calls {
     }
 
 public:
-    static constexpr node_calls::functions table{&write, &read, &cancel, &seen, &await_change};
+    static constexpr node_calls::functions table{&write, &read,         &cancel,
+                                                 &seen,  &await_change, &level};
 };
 
 /// The calls of an engine that the caller keeps alive. Copies of the result count no references.

@@ -32,6 +32,7 @@ public:
         void (*cancel)(void*, std::uint64_t);
         log_position (*seen)(void*);
         callback<> (*await_change)(void*, log_position, change_callback);
+        std::uint32_t (*level)(void*) = nullptr;
     };
 
     node_calls() = default;
@@ -51,8 +52,11 @@ public:
     }
     void cancel(std::uint64_t id) const { table_->cancel(engine_.get(), id); }
     log_position seen() const { return table_->seen(engine_.get()); }
-    /// `node::async_changes` with encoded commands. It fails at a node that has lost its leader,
-    /// and may report that nothing has changed. The returned function cancels the wait.
+    /// `node_status::level`.
+    std::uint32_t level() const { return table_->level(engine_.get()); }
+    /// `node::async_changes` with encoded commands, but a configuration also ends the wait, since
+    /// an upgrade can change answers. It fails at a node that has lost its leader, and may report
+    /// that nothing has changed. The returned function cancels the wait.
     callback<> await_change(log_position after, change_callback done) const {
         return table_->await_change(engine_.get(), after, std::move(done));
     }

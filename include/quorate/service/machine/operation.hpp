@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_MACHINE_OPERATION_HPP
 #define QUORATE_SERVICE_MACHINE_OPERATION_HPP
 
+#include <cstddef>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/json/options.hpp>
@@ -25,6 +26,7 @@ struct machine_operation {
     failure (*encode)(std::string_view json, json_limits const&, writer& out) = nullptr;
     /// The JSON of an encoded `output`; empty if the bytes are none.
     std::string (*to_json)(bytes_view, json_integers) = nullptr;
+    std::size_t markers_before = 0;  ///< alternatives before this one that are no operations
 
     /// "commands/add" for the base "commands".
     std::string path(std::string base) const {

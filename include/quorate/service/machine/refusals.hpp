@@ -49,13 +49,20 @@ inline failure refusal_of(write_check const& check, right has) {
         default:
             return {
                 check.error,
-                "this server does not know this command: upgrade the servers before their clients"};
+                "this server does not know this command or one of its fields: upgrade the servers "
+                "before their clients"};
     }
 }
 
-inline failure unknown_query() {
-    return {errc::request_invalid,
-            "this server does not know this query: upgrade the servers before their clients"};
+/// See `machine_table::answer`.
+inline failure refusal_of_query(errc why) {
+    if (why == errc::level_too_low)
+        return {why,
+                "this query sets a field that is not enabled yet: leave the field out until an "
+                "operator has run quoratectl upgrade"};
+    return {why,
+            "this server does not know this query or one of its fields: upgrade the servers "
+            "before their clients"};
 }
 
 inline failure unreadable_result() {

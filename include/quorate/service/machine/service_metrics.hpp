@@ -162,9 +162,12 @@ private:
     static std::size_t route_in(operations all, std::size_t first, bytes_view encoded) {
         if (encoded.empty() || all.empty()) return other;
         if (all.front().name.empty()) return first;
-        auto const index =
-            encoded.size() < 2 ? all.size() : std::to_integer<std::size_t>(encoded[1]);
-        return index < all.size() ? first + index : std::size_t{other};
+        if (encoded.size() < 2) return other;
+        auto const alternative = std::to_integer<std::size_t>(encoded[1]);
+        auto index = alternative < all.size() ? alternative : all.size() - 1;
+        while (alternative < index + all[index].markers_before) --index;
+        return alternative == index + all[index].markers_before ? first + index
+                                                                : std::size_t{other};
     }
     void put_requests(observers::exposition& out) const {
         out.begin("counter", "quorate_service_requests_total",

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_MACHINE_TABLE_HPP
 
 #include <cstdint>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/entry_run.hpp>
@@ -14,6 +15,7 @@
 #include <quorate/service/machine/watch_keys.hpp>
 #include <quorate/service/port/right.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <string_view>
 
 namespace quorate::inline v1::service {
 
@@ -28,6 +30,8 @@ struct client_write {
     session_owner owner{};  ///< set by the server, from the caller's name
     bytes_view command{};   ///< as `encode_value` writes it; empty to give up a number
     right may = right::none;
+    std::string_view caller{};  ///< the name for `user` fields
+    std::uint32_t level = 0;    ///< of the cluster, if the machine's commands have such fields
 };
 
 struct write_check {
@@ -39,6 +43,8 @@ struct machine_result {
     session_outcome outcome = session_outcome::executed;
     session_id session;
     writer value;  ///< as `encode_value` writes it; empty if there is none
+    /// Set by the caller: `value` gets no fields after this release.
+    std::uint8_t release = codecs::all_releases;
 };
 
 /// What a server knows of a state machine's type; table_of.hpp fills it. The ports use the machine
@@ -52,13 +58,14 @@ struct machine_table {
     write_check (*prepare)(client_write const&, writer& entry) = nullptr;
     /// False if the leader has sent a result that does not decode.
     bool (*read_result)(driver::write_result const&, machine_result&) = nullptr;
-    /// Asks the node's machine. False if the bytes are no query.
-    bool (*answer)(void const* machine, bytes_view query, writer& answer) = nullptr;
+    /// Asks the node's machine. Errors: request_invalid if the bytes are no query, level_too_low.
+    errc (*answer)(void const* machine, bytes_view query, machine_result&) = nullptr;
     /// Writes the number of open sessions and their limit, as two u64. Null without sessions.
     void (*count_sessions)(void const* machine, writer&) = nullptr;
     /// These two are null unless the machine names keys.
     void (*query_keys)(bytes_view query, watch_keys&) = nullptr;
     void (*changed_keys)(entry_run const& applied, watch_keys&) = nullptr;
+    bool needs_level = false;  ///< `prepare` reads `client_write::level`
 };
 
 }  // namespace quorate::inline v1::service

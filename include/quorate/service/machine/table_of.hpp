@@ -15,7 +15,12 @@
 #include <quorate/command_guards.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/json.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/machines/result_types.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <quorate/machines/tagged_result.hpp>
+#include <quorate/machines/user_fields.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/service/machine/keys_of.hpp>
@@ -32,18 +37,25 @@
 /// Fills a `machine_table`. This is all that a server compiles for a program's own types.
 namespace quorate::inline v1::service {
 
-/// The user's machine in a node's machine.
+/// The user's machine in a node's machine. The driver passes a `plain` as `void const*`.
 template <class Machine>
 struct served {
-    using type = Machine;
+    using type = machines::declared_machine<Machine>;
+    using plain = machines::plain_form<Machine>;
     static constexpr bool has_sessions = false;
-    static type const& in(Machine const& m) { return m; }
+    static type const& in(plain const& m) { return machines::machine_in<type>(m); }
+    static std::uint8_t release(plain const& m) { return machines::release_of(m); }
 };
 template <class M>
 struct served<sessions<M>> {
-    using type = M;
+    using type = machines::declared_machine<M>;
+    using plain = sessions<M>;
     static constexpr bool has_sessions = true;
-    static type const& in(sessions<M> const& m) { return m.machine(); }
+    static type const& in(plain const& m) {
+        if constexpr (machines::is_adapted<M>) return m.machine().machine();
+        else return m.machine();
+    }
+    static std::uint8_t release(plain const& m) { return m.release(); }
 };
 
 /// The expressions in which machines::guard needs the name `needs`.
@@ -108,24 +120,33 @@ machines::session_command<Command> wrap_in_session(client_write const& w,
     return std::move(*own);
 }
 
+/// These are other bytes than the client's (rule: only-decodable-commands).
+template <class Command>
+write_check encode_entry(Command const& c, writer& entry) {
+    encode_value(entry, c);
+    if (codecs::decodes_again(c, entry.view())) return {};
+    entry.clear();
+    return {.error = errc::command_not_decodable};
+}
+
 template <class Machine>
 write_check prepare_write(client_write const& w, writer& entry) {
     using M = typename served<Machine>::type;
-    std::optional<typename M::command> own;
+    using command = typename M::command;
+    std::optional<command> own;
     if (w.is == client_write::kind::command && (!w.session || !w.command.empty())) {
         if (!decode_value(w.command, own.emplace())) return {errc::command_not_decodable};
+        if constexpr (machines::names_user<command>)
+            machines::set_user(*own, w.caller, machines::release_at<command>(w.level));
         // (rule: commands-need-their-right)
         if (auto const needs = service::right_for<M>(*own); w.may < needs)
             return {errc::access_denied, needs};
         if (!machines::is_admissible<M>(*own)) return {errc::command_refused};
     }
     if constexpr (served<Machine>::has_sessions) {
-        auto const wrapped = service::wrap_in_session(w, std::move(own));
-        encode_value(entry, wrapped);
-        // These are other bytes than the client's (rule: only-decodable-commands).
-        if (codecs::decodes_again(wrapped, entry.view())) return {};
-        entry.clear();
-        return {.error = errc::command_not_decodable};
+        return service::encode_entry(service::wrap_in_session(w, std::move(own)), entry);
+    } else if constexpr (machines::names_user<command>) {
+        return own ? service::encode_entry(*own, entry) : write_check{errc::command_not_decodable};
     } else {
         entry.bytes(w.command);
         return {};
@@ -134,37 +155,48 @@ write_check prepare_write(client_write const& w, writer& entry) {
 
 template <class Machine>
 bool read_result(driver::write_result const& given, machine_result& out) {
-    using result = typename Machine::result;
-    constexpr bool has_value = !std::is_void_v<typename served<Machine>::type::result>;
+    using result = typename served<Machine>::plain::result;
+    using own = machines::stored_result<typename served<Machine>::type>;
     if constexpr (!std::is_void_v<result>) {
         // A leader whose program has no sessions yet sends nothing for a result that is void.
-        if (!has_value && !given.value && given.encoded.empty()) return true;
+        if (machines::may_be_absent<own> && !given.value && given.encoded.empty()) return true;
         std::optional<result> decoded;
         if (!given.value && !decode_value(given.encoded, decoded.emplace())) return false;
         auto const& r = given.value ? *static_cast<result const*>(given.value) : *decoded;
         if constexpr (served<Machine>::has_sessions) {
             out.outcome = r.outcome;
             out.session = r.session;
-            if (has_value && r.outcome == session_outcome::executed)
-                encode_value(out.value, r.what);
-        } else encode_value(out.value, r);
+            if (!std::is_void_v<own> && r.outcome == session_outcome::executed)
+                codecs::write_whole(out.value, r.what, out.release);
+        } else codecs::write_whole(out.value, r, out.release);
     }
     return true;
 }
 
 template <class Machine>
-bool answer_query(void const* machine, bytes_view bytes, writer& out) {
+errc answer_query([[maybe_unused]] void const* machine, [[maybe_unused]] bytes_view bytes,
+                  [[maybe_unused]] machine_result& out) {
     using M = typename served<Machine>::type;
     if constexpr (has_queries<M>) {
         typename M::query query{};
-        if (!decode_value(bytes, query)) return false;
+        if (!decode_value(bytes, query)) return errc::request_invalid;
+        auto const& plain = *static_cast<typename served<Machine>::plain const*>(machine);
+        auto release = out.release;
+        if constexpr (machines::has_markers<typename M::command>) {
+            auto const of_cluster = served<Machine>::release(plain);
+            // (rule: new-fields-need-their-level)
+            if (of_cluster < reader{bytes}.u8()) return errc::level_too_low;
+            // (rule: results-have-the-release)
+            release =
+                std::min(release, machines::fields_of_release<typename M::command>(of_cluster));
+        }
         auto const ask = [&](auto const& q) {
-            encode_value(out, served<Machine>::in(*static_cast<Machine const*>(machine)).answer(q));
+            codecs::write_whole(out.value, served<Machine>::in(plain).answer(q), release);
         };
         if constexpr (is_variant<typename M::query>) std::visit(ask, std::as_const(query));
         else ask(query);
     }
-    return has_queries<M>;
+    return has_queries<M> ? errc::ok : errc::request_invalid;
 }
 
 /// `Whole` is a command or a query, and `Part` its alternative with this index, or else `Whole`.
@@ -177,24 +209,42 @@ failure encode_from_json(std::string_view json, json_limits const& limits, write
     if (!bad) encode_value(out, *value);
     return bad;
 }
-template <class T>
+/// The bytes are a `Stored`, which holds a `T`.
+template <class T, class Stored = T>
 std::string json_of_encoded(bytes_view bytes, json_integers integers) {
-    T value{};
-    return decode_value(bytes, value) ? quorate::to_json(value, integers) : std::string{};
+    Stored stored{};
+    if (!decode_value(bytes, stored)) return {};
+    if constexpr (std::same_as<Stored, T>) {
+        return quorate::to_json(stored, integers);
+    } else {
+        T value{};
+        return machines::convert_result(stored, value) ? quorate::to_json(value, integers) : "";
+    }
 }
 
-template <class Whole, class Part, std::size_t Index, class Output>
+/// A marker gives an empty operation.
+template <class Whole, class Part, std::size_t Index, class Output, class Stored = Output>
 constexpr machine_operation operation_of() {
-    static_assert(check_json<Part>());
-    machine_operation o{.input = &json_type_of<Part>,
-                        .encode = &encode_from_json<Whole, Part, Index>};
-    if constexpr (is_variant<Whole>) o.name = json_alternative_name<Part>.view();
-    if constexpr (!std::is_void_v<Output>) {
-        o.output = &json_type_of<Output>;
-        o.to_json = &json_of_encoded<Output>;
+    machine_operation o;
+    if constexpr (!machines::marker<Part>) {
+        static_assert(check_json<Part>());
+        o.input = &json_type_of<Part>;
+        o.encode = &encode_from_json<Whole, Part, Index>;
+        if constexpr (is_variant<Whole>) o.name = json_alternative_name<Part>.view();
+        if constexpr (!std::is_void_v<Output>) {
+            o.output = &json_type_of<Output>;
+            o.to_json = &json_of_encoded<Output, Stored>;
+        }
     }
     return o;
 }
+
+/// The type whose JSON a command's result has. One alternative of `M::result` keeps its name
+/// (rule: shared-results-keep-their-bytes).
+template <class M, class Command, class Returned = machines::return_type<M, Command>>
+using output_of =
+    std::conditional_t<machines::is_alternative<Returned, machines::shared_result_of<M>>,
+                       std::variant<Returned>, Returned>;
 
 template <class... Part>
 consteval bool check_route_names() {
@@ -207,7 +257,17 @@ consteval bool check_route_names() {
 template <class M, class... Command, std::size_t... Index>
 constexpr auto command_operations(codecs::type_list<Command...>, std::index_sequence<Index...>) {
     static_assert(check_route_names<Command...>());
-    return std::array{operation_of<typename M::command, Command, Index, typename M::result>()...};
+    std::array<machine_operation, sizeof...(Command)> const all{
+        operation_of<typename M::command, Command, Index, output_of<M, Command>,
+                     machines::stored_result<M>>()...};
+    constexpr std::array is_marker{machines::marker<Command>...};
+    constexpr std::size_t markers = machines::newest_release<typename M::command> - 1U;
+    std::array<machine_operation, sizeof...(Command) - markers> commands;
+    for (std::size_t i = 0, skipped = 0; i != all.size(); ++i) {
+        if (is_marker[i]) ++skipped;
+        else (commands[i - skipped] = all[i]).markers_before = skipped;
+    }
+    return commands;
 }
 template <class M, class... Query, std::size_t... Index>
 constexpr auto query_operations(codecs::type_list<Query...>, std::index_sequence<Index...>) {
@@ -238,6 +298,8 @@ constexpr machine_table with_optional_functions(machine_table table) {
         table.query_keys = &add_query_keys<M>;
         table.changed_keys = &add_changed_keys<Machine, M>;
     }
+    table.needs_level =
+        machines::names_user<typename M::command> && machines::has_markers<typename M::command>;
     return table;
 }
 

@@ -186,7 +186,8 @@ private:
     void ask(std::uint64_t id, read_mode const& mode, request_kind kind) {
         auto& w = watches_.at(id);
         w.is_asked = true;
-        w.read_id = calls_->read_at(w.at->node, {mode, bytes_of(w.query)}, receiver(), {id}, kind);
+        w.read_id = calls_->read_at(w.at->node, {mode, bytes_of(w.query)}, receiver(),
+                                    {.number = id, .release = w.label.release}, kind);
     }
     void answered(pending_request const& request, reply_message const& reply) {
         auto const id = request.label.number;

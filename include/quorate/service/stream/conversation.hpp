@@ -176,10 +176,14 @@ private:
                                      "the address, and that both programs declare the same types; "
                                      "a newer one may only append alternatives to a variant"});
         is_greeted_ = true;
+        if (types_.release_of) release_ = types_.release_of(m->commands.size());
         ++requests_;
         return stream_request{label_of(head), ping_message{}};
     }
-    static request_label label_of(frame_head const& head) { return {head.request, {head.group}}; }
+    /// (rule: clients-get-their-release)
+    request_label label_of(frame_head const& head) const {
+        return {.number = head.request, .group = {head.group}, .release = release_};
+    }
     static failure malformed() {
         return {errc::request_invalid,
                 "the server received a request that it cannot decode: check that the client's "
@@ -202,6 +206,7 @@ private:
     std::size_t sent_ = 0;      ///< bytes at the start of the output that were taken
     std::size_t requests_ = 0;  ///< unanswered, without watches
     std::size_t watches_ = 0;
+    std::uint8_t release_ = codecs::all_releases;
     bool is_greeted_ = false;
     bool is_finishing_ = false;
 };

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -60,6 +61,8 @@ struct request_label {
     // For the server's metrics.
     std::size_t route = 0;
     std::chrono::steady_clock::time_point received_at{};
+    /// The client's results and answers have no fields after this release.
+    std::uint8_t release = codecs::all_releases;
 };
 
 inline bytes_view bytes_of(std::string_view text) { return std::as_bytes(std::span{text}); }

@@ -52,6 +52,7 @@ public:
           views_{std::move(views)},
           connection_{std::move(connection)},
           may_{upgrade.may},
+          caller_{upgrade.caller},
           owner_{session_owner::named(upgrade.caller)},
           conversation_{std::in_place, may_, desks_.machine.types, desks_.limits},
           memory_{desks_.memory},
@@ -85,7 +86,7 @@ private:
         while (auto const request = conversation_->next(has_room))
             std::visit(
                 [&, &to = request->label](auto const& m) {
-                    on({to.number, to.group, desks_.metrics->route_of(m), now}, m);
+                    on({to.number, to.group, desks_.metrics->route_of(m), now, to.release}, m);
                 },
                 request->what);
         memory_.hold(conversation_->bytes());
@@ -120,6 +121,7 @@ private:
         results_.begin_write();
         w.may = may_;
         w.owner = owner_;
+        w.caller = caller_;
         desks_.calls->write(w, receiver(), label);
     }
     void on(request_label const& label, read_message const& m) {
@@ -190,6 +192,7 @@ private:
     view_source views_;
     http_responder connection_;
     right may_;
+    std::string caller_;
     session_owner owner_;
     std::optional<stream_conversation> conversation_;  ///< empty once the connection is closed
     memory_share memory_;

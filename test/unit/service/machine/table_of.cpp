@@ -2,9 +2,11 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
+#include <quorate/service/machine/service_metrics.hpp>
 #include <quorate/service/machine/table_of.hpp>
 #include <stdexcept>
 #include <string>
+#include <support/job_queues.hpp>
 #include <support/served_machine.hpp>
 #include <variant>
 
@@ -142,10 +144,10 @@ BOOST_AUTO_TEST_CASE(a_result_is_the_same_from_this_node_and_from_the_leader) {
 
 BOOST_AUTO_TEST_CASE(a_query_need_not_be_a_variant_and_its_answer_is_part_of_its_type) {
     without_result const machine;
-    quorate::writer out;
-    BOOST_TEST(answer_query<without_result>(&machine, bytes_of(encoded(5)), out));
-    BOOST_TEST(chars_of(out.view()) == encoded(std::optional{5}));
-    BOOST_TEST(!answer_query<without_result>(&machine, bytes_of("?"), out));
+    machine_result out;
+    BOOST_TEST((answer_query<without_result>(&machine, bytes_of(encoded(5)), out) == errc::ok));
+    BOOST_TEST(chars_of(out.value.view()) == encoded(std::optional{5}));
+    BOOST_TEST((answer_query<without_result>(&machine, bytes_of("?"), out) != errc::ok));
     BOOST_TEST(!agree(interface_of<without_result>.queries, interface_of<other_answer>.queries));
 }
 
@@ -175,6 +177,91 @@ BOOST_AUTO_TEST_CASE(keys_are_found_in_each_form) {
     BOOST_TEST(keys_of(with_default{}, tally::add{7}) == "7");
     BOOST_TEST(keys_of(with_default{}, tally::reset{}) == "");
     BOOST_TEST(!names_keys<tally>());
+}
+
+// (rule: servers-name-the-user)
+BOOST_AUTO_TEST_CASE(the_server_overwrites_the_user_once_it_knows_of_the_upgrade) {
+    using job_queues::second;
+    auto const forged = encoded(second::command{second::submit{"a", 0, quorate::user{"root"}}});
+    auto const logged = [&](auto prepare, std::uint32_t level) {
+        quorate::writer entry;
+        prepare({.command = bytes_of(forged), .may = right::write, .caller = "ann", .level = level},
+                entry);
+        return std::string{chars_of(entry.view())};
+    };
+    for (auto const prepare : {&prepare_write<second>, &prepare_write<quorate::sessions<second>>}) {
+        BOOST_TEST(logged(prepare, 2) == encoded(second::command{second::submit{"a"}}));
+        BOOST_TEST(logged(prepare, 3) ==
+                   encoded(second::command{second::submit{"a", 0, quorate::user{"ann"}}}));
+    }
+    BOOST_TEST(table_of<second>().needs_level);
+    BOOST_TEST(!table_of<with_sessions>().needs_level);
+}
+
+// (rule: clients-get-their-release)
+BOOST_AUTO_TEST_CASE(an_answer_has_only_the_fields_that_the_cluster_and_the_client_know) {
+    using job_queues::second;
+    quorate::adapted<second> machine;
+    auto const answer = [&](second::peek query, std::size_t client_commands) {
+        machine_result out;
+        out.release = interface_of<second>.release_of(client_commands);
+        auto const bad =
+            answer_query<second>(&machine, bytes_of(encoded(second::query{query})), out);
+        return bad == errc::level_too_low ? "too early" : std::string{chars_of(out.value.view())};
+    };
+    auto const of_first = encoded(job_queues::first::job{"a"});
+    machine.use_level(2);
+    machine.apply(second::submit{"a"}, {});
+    BOOST_TEST(answer({}, 5) == of_first);
+    BOOST_TEST(answer({true}, 5) == "too early");
+    machine.use_level(5);
+    machine.apply(second::claim{}, {});
+    auto stored = machine.apply(second::submit{"a"}, {});
+    BOOST_TEST(answer({true}, 5) == encoded(second::job{"nobody", "a"}));
+    BOOST_TEST(answer({}, 2) == of_first);
+
+    machine_result for_first;
+    for_first.release = 1;
+    BOOST_TEST(read_result<second>({&stored, {}}, for_first));
+    BOOST_TEST(chars_of(for_first.value.view()) ==
+               encoded(job_queues::first::result{job_queues::first::receipt{2}}));
+    auto const& table = table_of<second>();
+    auto const first = interface_of<job_queues::first>;
+    BOOST_TEST((agree(first.commands, table.types.commands) &&
+                agree(first.results, table.types.results) &&
+                agree(first.queries, table.types.queries)));
+}
+
+BOOST_AUTO_TEST_CASE(each_command_has_its_own_json_and_a_marker_has_no_route) {
+    using job_queues::second;
+    auto const& operations = table_of<second>().operations;
+    auto const commands = operations.commands;
+    BOOST_REQUIRE(commands.size() == 4U);
+    quorate::adapted<second> machine;
+    auto const call = [&](machine_operation const& o, std::string_view json) {
+        quorate::writer body;
+        if (auto const bad = o.encode(json, {}, body)) return bad.text;
+        second::command c;
+        BOOST_REQUIRE(quorate::decode_value(body.view(), c));
+        return o.to_json(quorate::encode_value(machine.apply(std::move(c), {})), {});
+    };
+    BOOST_TEST(call(commands[0], R"({"payload":"a","priority":4})") ==
+               R"({"receipt":{"id":1,"queued":1}})");
+    BOOST_TEST(call(commands[0], R"({"payload":"a","by":{"name":"root"}})") ==
+               "the body: unknown field 'by'; expected one of payload, priority");
+    BOOST_TEST(call(commands[1], "{}") == R"({"job":{"owner":"nobody","payload":"a"}})");
+    BOOST_TEST(call(commands[2], "{}") == "5");
+    BOOST_TEST(commands[0].output->parts.size() == 1U);
+    BOOST_TEST(commands[1].output->parts.size() == 2U);
+    BOOST_TEST((commands[3].name == "clear" && commands[3].output == nullptr));
+
+    service_metrics const metrics{operations};
+    auto const route = [&](second::command const& c) {
+        return metrics.route_of(write_message{.command = quorate::encode_value(c)});
+    };
+    BOOST_TEST(route(second::count{}) == route(second::claim{}) + 1);
+    BOOST_TEST(route(second::clear{}) == route(second::claim{}) + 2);
+    BOOST_TEST(route(quorate::release<2>{}) == std::size_t{service_metrics::other});
 }
 
 BOOST_AUTO_TEST_SUITE_END()

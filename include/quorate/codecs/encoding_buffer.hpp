@@ -1,13 +1,13 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_DRIVER_CALLS_ENCODING_BUFFER_HPP
-#define QUORATE_DRIVER_CALLS_ENCODING_BUFFER_HPP
+#ifndef QUORATE_CODECS_ENCODING_BUFFER_HPP
+#define QUORATE_CODECS_ENCODING_BUFFER_HPP
 
 #include <cstddef>
 #include <quorate/codecs/writer.hpp>
 #include <utility>
 
-namespace quorate::inline v1::driver {
+namespace quorate::inline v1::codecs {
 
 /// A writer with memory that this thread used before, so that to encode allocates nothing. A codec
 /// that encodes for another call meanwhile gets a fresh one.
@@ -30,6 +30,6 @@ private:
     }
 };
 
-}  // namespace quorate::inline v1::driver
+}  // namespace quorate::inline v1::codecs
 
 #endif

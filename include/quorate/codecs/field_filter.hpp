@@ -1,0 +1,68 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CODECS_FIELD_FILTER_HPP
+#define QUORATE_CODECS_FIELD_FILTER_HPP
+
+#include <cstddef>
+#include <cstdint>
+
+namespace quorate::inline v1::codecs {
+
+/// A number above every release.
+inline constexpr std::uint8_t all_releases = 255;
+
+/// Which `since` fields a writer or reader includes. By default, it includes all.
+struct field_filter {
+    /// The fields of later releases are not in the bytes.
+    std::uint8_t release = all_releases;
+    /// A writer notes an omitted field in `needed` only up to this release.
+    std::uint8_t noted_max = 0;
+    /// Of a writer: the latest release of an omitted field that was not `T{}`. Of a reader: the
+    /// latest release of a field that it has read.
+    std::uint8_t needed = 1;
+
+    constexpr void need(std::uint32_t later) {
+        if (needed < later) needed = static_cast<std::uint8_t>(later);
+    }
+};
+
+/// The library's access to the private parts of a writer or reader that concern releases.
+struct field_access {
+    template <class WriterOrReader>
+    static field_filter& filter(WriterOrReader& stream) {
+        return stream.fields_;
+    }
+    /// Whether the writer keeps all that it has written, and so can take it back.
+    template <class Writer>
+    static bool can_rewind(Writer const& out) {
+        return out.to_.take == nullptr;
+    }
+    /// Precondition: `can_rewind(out)`, and `size` is at most `out.size()`.
+    template <class Writer>
+    static void rewind(Writer& out, std::size_t size) {
+        out.out_.truncate(size);
+    }
+};
+
+/// Gives a writer or reader another filter, for the lifetime of this object.
+class filter_scope {
+public:
+    template <class WriterOrReader>
+    filter_scope(WriterOrReader& stream, field_filter inner)
+        : filter_{field_access::filter(stream)}, outer_{filter_} {
+        filter_ = inner;
+    }
+    filter_scope(filter_scope const&) = delete;
+    filter_scope& operator=(filter_scope const&) = delete;
+    ~filter_scope() { filter_ = outer_; }
+
+    field_filter* operator->() const { return &filter_; }
+
+private:
+    field_filter& filter_;
+    field_filter outer_;
+};
+
+}  // namespace quorate::inline v1::codecs
+
+#endif

@@ -1,0 +1,19 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CONTEXT_HPP
+#define QUORATE_CONTEXT_HPP
+
+#include <quorate/types.hpp>
+
+namespace quorate::inline v1 {
+
+/// What `apply(Command, context const&)` is told about its command. It is the same on all replicas,
+/// so it may become part of the state. Later versions of quorate may append fields.
+struct context {
+    entry_place place;     ///< of the command in the log
+    unsigned release = 1;  ///< of the cluster at that place (quorate::release)
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,329 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_MACHINES_ADAPTED_HPP
+#define QUORATE_MACHINES_ADAPTED_HPP
+
+#include <algorithm>
+#include <boost/throw_exception.hpp>
+#include <concepts>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <quorate/codec.hpp>
+#include <quorate/codecs/encoding_buffer.hpp>
+#include <quorate/command_guards.hpp>
+#include <quorate/context.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/machines/check_types.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/machines/result_types.hpp>
+#include <quorate/machines/tagged_result.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/state_machine.hpp>
+#include <quorate/types.hpp>
+#include <span>
+#include <stdexcept>
+#include <type_traits>
+#include <utility>
+#include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::machines {
+
+/// Saves a machine, or what it has frozen, without the fields after the filter's release. Returns
+/// the filter's `needed`.
+template <class State>
+std::uint8_t save_with(codecs::field_filter fields, State const& state, writer& out) {
+    codecs::filter_scope const filter{out, fields};
+    if constexpr (requires { state.save(out); }) state.save(out);
+    else out(state);
+    return filter->needed;
+}
+
+/// Resets the fields of a value that come after this release.
+template <class T>
+void reset_later_fields(T& value, std::uint8_t release) {
+    codecs::encoding_buffer buffer;
+    codecs::filter_scope const written{buffer.out, {release, codecs::all_releases, release}};
+    buffer.out(value);
+    if (written->needed == release) return;
+    reader in{buffer.out.view()};
+    codecs::filter_scope const read{in, {release}};
+    in(value);
+}
+
+}  // namespace quorate::inline v1::machines
+
+namespace quorate::inline v1 {
+
+/// Gives any state machine the plain form: one `apply` for the whole command, a member type
+/// `result`, and `save` and `load`. It also keeps the state and the results at the cluster's
+/// release (quorate::since). The optional members of `M` are passed on.
+///
+/// Nodes, hosts, `sessions<>` and the test kits use it where they need to. Name it yourself only to
+/// put such a machine into your own wrapping_machine, or to apply the commands of `async_changes`
+/// to a copy of the state. It is at the newest release until `use_level` or `load` says otherwise.
+template <class M>
+class adapted {
+    static_assert(check_state_machine<M>());
+    static constexpr std::uint8_t newest = machines::newest_release<typename M::command>;
+
+public:
+    using command = typename M::command;
+    /// `M::result`; but if there is none, or if `command` has markers, a type whose member `value`
+    /// is a std::variant of all return types.
+    using result = machines::stored_result<M>;
+
+    adapted()
+        requires requires { M{}; }
+    = default;
+    explicit adapted(M machine) : machine_(std::move(machine)) {}
+
+    M const& machine() const { return machine_; }
+    /// The release of the cluster after the last command.
+    std::uint8_t release() const { return release_; }
+
+    result apply(command c, entry_place const& place) {
+        context const at{place, release_};
+        if constexpr (machines::applies_whole<M> || !machines::is_variant<command>)
+            return run(std::move(c), 0, at);
+        else return std::visit([&](auto& held) { return run(std::move(held), c.index(), at); }, c);
+    }
+    void apply(std::span<command> commands, std::span<machines::value_of<result>> results)
+        requires batching_machine<M> && (!std::is_void_v<result>)
+    {
+        using shared = machines::shared_result_of<M>;
+        if constexpr (std::same_as<result, shared>) {
+            machine_.apply(commands, results);
+        } else if constexpr (std::is_void_v<shared>) {
+            machine_.apply(commands);
+        } else {
+            auto const values = std::make_unique<shared[]>(results.size());
+            machine_.apply(commands, std::span{values.get(), results.size()});
+            for (std::size_t i = 0; i != results.size(); ++i)
+                results[i] = tagged(0, std::move(values[i]));
+        }
+    }
+    void apply(std::span<command> commands)
+        requires batching_machine<M> && std::is_void_v<result>
+    {
+        machine_.apply(commands);
+    }
+
+    static bool admissible(command const& c) { return machines::is_admissible<M>(c); }
+    static bool frees_space(command const& c) {
+        return machines::marks_freeing_commands<M>() && machines::is_freeing<M>(c);
+    }
+
+    /// A cluster without levels is older than any marker.
+    static constexpr std::uint32_t level_at_first =
+        std::min(machines::declared_first_level<M>(),
+                 machines::level_of_release(machines::alternatives_of<command>{}, 2) - 1);
+    /// Whether a level with a later release makes `use_level` save, and perhaps reload, the state.
+    static constexpr bool resets_state = [] {
+        if constexpr (newest == 1 || durable_machine<M>) return false;
+        else if constexpr (machines::saves_fields<M>) return codecs::growing<M>;
+        else return true;
+    }();
+    /// Throws what `save` and `load` throw, and std::runtime_error if `load` rejects the state.
+    void use_level(std::uint32_t level) {
+        auto const next = machines::release_at<command>(level);
+        if constexpr (resets_state)
+            if (release_ < next) reset_later_fields();
+        release_ = next;
+        level_ = level;
+        if constexpr (requires { machine_.use_level(level); }) machine_.use_level(level);
+    }
+
+    static constexpr std::uint32_t snapshot_version =
+        machines::version_of<M>() | ((newest - 1U) << machines::release_shift);
+    static std::uint32_t snapshot_version_at(std::uint32_t level) {
+        return machines::version_at<M>(level) |
+               ((machines::release_at<command>(level) - 1U) << machines::release_shift);
+    }
+    void save(writer& out) const { machines::save_with(fields(), machine_, out); }
+    auto freeze() const
+        requires machines::freezes<M>
+    {
+        struct frozen {
+            codecs::field_filter fields;
+            std::remove_cvref_t<decltype(std::declval<M const&>().freeze())> state;
+            void save(writer& out) const { machines::save_with(fields, state, out); }
+        };
+        return frozen{fields(), machine_.freeze()};
+    }
+    void load(reader& in) { load(in, snapshot_version); }
+    void load(reader& in, std::uint32_t version) {
+        if constexpr (newest != 1) {
+            release_ = machines::release_in(version);
+            version &= ~machines::release_bits;
+        }
+        codecs::filter_scope const filter{in, fields()};
+        if constexpr (requires { machine_.load(in, version); })
+            if (version != machines::version_of<M>()) return machine_.load(in, version);
+        if constexpr (machines::saves_fields<M>) in(machine_);
+        else machine_.load(in);
+    }
+
+    adapted fresh() const
+        requires requires(M const& m) { m.fresh(); }
+    {
+        return adapted{machines::renewal<M>::of(machine_)};
+    }
+    void commit(machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes = 0)
+        requires durable_machine<M>
+    {
+        if constexpr (requires { machine_.commit(to, payload_bytes); })
+            machine_.commit(to, payload_bytes);
+        else machine_.commit(to);
+    }
+    machine_position position() const
+        requires durable_machine<M>
+    {
+        return machine_.position();
+    }
+    std::uint64_t payload_bytes() const
+        requires durable_machine<M> && requires(M const& m) { m.payload_bytes(); }
+    {
+        return machine_.payload_bytes();
+    }
+    void put_session_record(std::uint32_t key, bytes_view value)
+        requires requires(M& m) { m.put_session_record(key, value); }
+    {
+        machine_.put_session_record(key, value);
+    }
+    auto session_record(std::uint32_t key) const
+        requires requires(M const& m) { m.session_record(key); }
+    {
+        return machine_.session_record(key);
+    }
+
+private:
+    codecs::field_filter fields() const { return {machines::fields_of_release<command>(release_)}; }
+
+    /// `index` is that of the command's alternative.
+    template <class Command>
+    result run([[maybe_unused]] Command&& c, [[maybe_unused]] std::size_t index,
+               [[maybe_unused]] context const& at) {
+        if constexpr (machines::marker<Command>) return result();  // no marker decodes
+        else if constexpr (!machines::tags_results<M>)
+            return run_shared(std::forward<Command>(c), at);
+        else {
+            constexpr bool is_own = machines::has_own_result<M, Command>;
+            auto const tag = static_cast<std::uint8_t>(is_own ? index + 1 : 0);
+            if constexpr (std::is_void_v<machines::return_type<M, Command>>) {
+                machines::call_apply(machine_, std::forward<Command>(c), at);
+                return tagged(tag, std::monostate{});
+            } else if constexpr (is_own) {
+                return tagged(tag, machines::call_apply(machine_, std::forward<Command>(c), at));
+            } else {
+                return tagged(tag, run_shared(std::forward<Command>(c), at));
+            }
+        }
+    }
+    template <class Command>
+    machines::shared_result_of<M> run_shared(Command&& c, context const& at) {
+        using returned = machines::return_type<M, Command>;
+        if constexpr (std::same_as<returned, typename M::result>) {
+            return machines::call_apply(machine_, std::forward<Command>(c), at);
+        } else {
+            returned part = machines::call_apply(machine_, std::forward<Command>(c), at);
+            typename M::result whole;
+            machines::convert_result(part, whole);
+            return whole;
+        }
+    }
+    /// Old programs must be able to read the result (rule: results-have-the-release).
+    template <class Value>
+    result tagged(std::uint8_t tag, Value value) const {
+        if constexpr (codecs::growing<Value>)
+            if (release_ < newest) machines::reset_later_fields(value, release_);
+        return {tag, machines::result_variant<M>{std::in_place_type<Value>, std::move(value)}};
+    }
+
+    /// Replicas got the new program at different entries, so their new fields may differ by now
+    /// (rule: upgrades-reset-new-fields).
+    void reset_later_fields() {
+        writer nowhere{{nullptr, [](void*, bytes_view) {}}, 4096};
+        if (machines::save_with({release_, codecs::all_releases, release_}, machine_, nowhere) ==
+            release_)
+            return;
+        writer saved;
+        save(saved);
+        reader in{saved.view()};
+        load(in, snapshot_version_at(level_));
+        if (!in.done())
+            boost::throw_exception(
+                std::runtime_error{"load does not read the same bytes that save wrote"});
+    }
+
+    M machine_{};
+    std::uint32_t level_ = level_at_first;
+    std::uint8_t release_ = newest;
+};
+
+}  // namespace quorate::inline v1
+
+namespace quorate::inline v1::machines {
+
+/// The machine that the user has declared: `M` of `adapted<M>`, or else the type itself.
+template <class M>
+struct declared {
+    using type = M;
+};
+template <class M>
+struct declared<adapted<M>> {
+    using type = M;
+};
+template <class M>
+using declared_machine = typename declared<M>::type;
+template <class M>
+concept is_adapted = !std::same_as<declared_machine<M>, M>;
+
+/// Whether the driver can run this machine as it is. All machines of released programs can.
+template <class M>
+concept plain_machine = is_adapted<M> || wrapping_machine<M> ||
+                        (applies_whole<M> && !takes_context<M, typename M::command> &&
+                         !has_markers<typename M::command> && snapshottable_machine<M>);
+
+/// The type in which the driver runs `M`.
+template <class M>
+using plain_form = std::conditional_t<plain_machine<M>, M, adapted<M>>;
+
+/// The `M` in its plain form.
+template <class M>
+M const& machine_in(plain_form<M> const& plain) {
+    if constexpr (plain_machine<M>) return plain;
+    else return plain.machine();
+}
+
+/// The release of a machine in its plain form.
+template <class M>
+std::uint8_t release_of([[maybe_unused]] M const& plain) {
+    if constexpr (is_adapted<M>) return plain.release();
+    else return 1;
+}
+
+template <class M>
+inline constexpr bool embeds_machine<adapted<M>> = true;
+template <class M>
+struct caller_results<adapted<M>> : caller_results<M> {};
+
+// The adapter has no settings of its own, so it is renewed as its machine is.
+template <class M>
+struct renewal<adapted<M>> {
+    static constexpr bool keeps_settings = renewal<M>::keeps_settings;
+    static constexpr bool is_possible = renewal<M>::is_possible;
+
+    static adapted<M> of(adapted<M> const& initial) {
+        return adapted<M>{renewal<M>::of(initial.machine())};
+    }
+};
+
+}  // namespace quorate::inline v1::machines
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,127 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_MACHINES_SIGNATURES_HPP
+#define QUORATE_MACHINES_SIGNATURES_HPP
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/codec.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/fingerprint.hpp>
+#include <quorate/codecs/type_text.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/machines/result_types.hpp>
+#include <string>
+#include <type_traits>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// The fingerprints and descriptions of commands that have markers or their own return types.
+///
+/// A command is described as it is in the release that added it, together with a return type that
+/// is not `M::result` (rule: own-results-are-tagged). A marker describes the earlier commands and
+/// results that gain a field in its release. So a program agrees with all its earlier releases, but
+/// not with one whose release had other fields (rule: markers-cover-their-fields).
+namespace quorate::inline v1::machines {
+
+/// A command with its own return type, for fingerprints and messages.
+template <class Command, class Result>
+struct signature {};
+
+}  // namespace quorate::inline v1::machines
+
+namespace quorate::inline v1::codecs {
+
+template <class Command, class Result>
+struct shape<machines::signature<Command, Result>> : shape_of<kind::signature, 0, Command, Result> {
+};
+
+}  // namespace quorate::inline v1::codecs
+
+namespace quorate::inline v1::machines {
+
+template <class M, class Command>
+using signature_of =
+    std::conditional_t<has_own_result<M, Command>,
+                       signature<Command, value_of<return_type<M, Command>>>, Command>;
+
+template <class T>
+constexpr std::uint64_t fingerprint_at(unsigned release) {
+    codecs::fnv hash;
+    codecs::describe<T>(hash, release);
+    return hash.value();
+}
+
+template <class M, class Commands = alternatives_of<typename M::command>,
+          class Results = alternatives_of<value_of<shared_result_of<M>>>>
+class signatures;
+
+template <class M, class... C, class... R>
+class signatures<M, codecs::type_list<C...>, codecs::type_list<R...>> {
+public:
+    /// As codecs::fingerprints_upto. `is_numbered`: an index precedes the encoded command.
+    static constexpr auto fingerprints(bool is_numbered) {
+        codecs::fnv hash;
+        hash.byte(codecs::codec_version);
+        if (is_numbered) hash.byte(static_cast<std::uint8_t>(codecs::kind::variant));
+        std::array<std::uint64_t, sizeof...(C)> upto{};
+        unsigned release = 1;
+        for (std::size_t i = 0; i != upto.size(); ++i) {
+            if (types[i].marks != 0) release = types[i].marks;
+            for_each_grown(i, [&](std::size_t grown) {
+                // Appended commands must not change the number of a result.
+                hash.wide_number(grown < i ? grown : i + grown - sizeof...(C));
+                types[grown].describe(hash, release);
+            });
+            types[i].describe(hash, release);
+            upto[i] = hash.value();
+        }
+        return upto;
+    }
+    /// Precondition: the command has this alternative.
+    [[gnu::cold]] static std::string text(std::uint32_t alternative) {
+        auto out = types.at(alternative).text();
+        char const* separator = " with the fields of ";
+        for_each_grown(alternative, [&](std::size_t grown) {
+            out.append(std::exchange(separator, " and ")).append(types[grown].text());
+        });
+        return out;
+    }
+
+private:
+    struct type {
+        unsigned marks;  ///< the release, if this is a marker
+        void (*describe)(codecs::fnv&, std::uint32_t release);
+        std::uint64_t (*fingerprint)(unsigned release);
+        codecs::text_function text;
+    };
+    template <class T>
+    static constexpr type type_of{marker_number<T>, &codecs::describe<T>, &fingerprint_at<T>,
+                                  &codecs::type_text<T>};
+    /// The commands, and then the alternatives of `M::result`.
+    static constexpr std::array<type, sizeof...(C) + sizeof...(R)> types{
+        type_of<signature_of<M, C>>..., type_of<R>...};
+
+    /// If this alternative is a marker, calls `f` with the index of each type that it covers.
+    template <class F>
+    static constexpr void for_each_grown(std::size_t alternative, F f) {
+        auto const release = types[alternative].marks;
+        if (release == 0) return;
+        for (std::size_t i = 0; i != types.size(); ++i)
+            if ((i < alternative || sizeof...(C) <= i) &&
+                types[i].fingerprint(release) != types[i].fingerprint(release - 1))
+                f(i);
+    }
+};
+
+template <class M, bool IsNumbered>
+inline constexpr auto signature_fingerprints = signatures<M>::fingerprints(IsNumbered);
+
+}  // namespace quorate::inline v1::machines
+
+#include <quorate/macros/pop.hpp>
+
+#endif

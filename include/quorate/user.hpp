@@ -1,0 +1,24 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_USER_HPP
+#define QUORATE_USER_HPP
+
+#include <string>
+
+namespace quorate::inline v1 {
+
+/// As the type of a command's field: who sent the command. A `server` overwrites the field with the
+/// name of the caller's token or certificate, so no client can forge it. JSON and OpenAPI omit it.
+/// A program that proposes to a node directly sets the name itself.
+///
+/// The name is empty if the port needs no credentials. In a `since<N, user>`, it is also empty
+/// until the server that takes the request has learned of the upgrade to release N. An empty name
+/// must therefore grant nothing.
+struct user {
+    std::string name;
+    friend bool operator==(user const&, user const&) = default;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

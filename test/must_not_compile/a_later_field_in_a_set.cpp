@@ -1,0 +1,12 @@
+// error: its key has a since<> field
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <quorate/codec.hpp>
+#include <set>
+
+struct tag {
+    int id;
+    quorate::since<2, int> region{};
+    friend bool operator<(tag const& a, tag const& b) { return a.id < b.id; }
+};
+static_assert(quorate::check_codec<std::set<tag>>());
