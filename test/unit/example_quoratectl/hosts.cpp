@@ -285,11 +285,24 @@ BOOST_FIXTURE_TEST_CASE(dropping_a_former_member_does_not_destroy_the_group, fou
 BOOST_FIXTURE_TEST_CASE(a_move_that_leaves_the_old_replica_is_not_rejected, four_hosts) {
     add(1, {2, 1});
     ctl::run_result run{ctl::ledger{false}};
+    auto const report = [&] { return ctl::json_of(ctl::report_of(request("move 1 1 3"), run)); };
     begin(run.groups, "move 1 1 3");
+    BOOST_TEST(has(report(), R"("rejected")"));
     run.groups.record({1}, {kind::done}, false);
     replica(1, 0).members = {{2}, {3}};
     begin(run.groups, "move 1 1 3");
-    BOOST_TEST(has(ctl::json_of(ctl::report_of(request("move 1 1 3"), run)), R"("partial")"));
+    BOOST_TEST(has(report(), R"("partial")"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_move_that_only_waited_is_rejected, four_hosts) {
+    add(1, {2, 1});
+    ctl::run_result run{ctl::ledger{false}};
+    ctl::host_plan waits;
+    waits.obstacles.push_back({{1}, "no leader"});
+    run.groups.begin_round(waits, seen);
+    run.groups.begin_round({}, seen);  // another operator seems to have moved it
+    run.groups.begin_round(waits, seen);
+    BOOST_TEST(has(ctl::json_of(ctl::report_of(request("move 1 1 3"), run)), R"("rejected")"));
 }
 
 BOOST_FIXTURE_TEST_CASE(only_a_lost_host_is_replaced, four_hosts) {
