@@ -140,6 +140,8 @@ BOOST_FIXTURE_TEST_CASE(a_stop_is_safe_only_if_the_others_are_a_caught_up_quorum
     at["n2:1"].why_unfit = "";
     view.system = "commit 1 of (1,2,3) elect 3 of (1,2,3)";
     BOOST_TEST(why() == "the other voters are too few for a quorum");
+    view.system = "commit 3 of (1,2,3) elect 1 of (1,2,3)";
+    BOOST_TEST(why() == "the other voters are too few for a quorum");
     view.system = "majority of (1,2,3)";
     at.erase("n2:1");
     BOOST_TEST(why() == "node 2 cannot be reached");
@@ -166,10 +168,40 @@ BOOST_AUTO_TEST_CASE(a_host_counts_only_if_it_could_take_over_and_accept_writes)
     BOOST_TEST(why() == "host 2 has no link to host 3");
     second.links.front().is_up = true;
     BOOST_TEST(why() == "");
+    replicas[1].trouble = "stalled";
+    replicas[1].text = "its disk is slow";
+    BOOST_TEST(why() == "host 2 is stalled: its disk is slow");
+    replicas[1].leader = {};
+    BOOST_TEST(why() == "host 2 does not follow the leader");
     second.is_full = true;
     BOOST_TEST(why() == "host 2 is full, so it takes no writes");
     replicas.front().learners = replicas.front().members;
     BOOST_TEST(why() == "no leader was found");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_node_is_unknown_only_if_a_leader_does_not_list_it, network) {
+    auto const why = [&](std::uint64_t id) {
+        auto const seen = survey_of(quoratectl::servers{link, {"n3:1"}, {}}.look(reach::all));
+        return quoratectl::why_unknown({id}, seen, false);
+    };
+    at.erase("n2:1");
+    BOOST_TEST(why(2) == "");
+    BOOST_TEST(why(9) == "there is no node 9: the members are 1,2,3; check the ID, and --at");
+    at["n3:1"].role = "follower";
+    BOOST_TEST(why(9) == "");
+    at.clear();
+    BOOST_TEST(why(9) == "");
+}
+
+BOOST_AUTO_TEST_CASE(a_host_is_unknown_only_if_no_missing_host_may_have_its_id) {
+    quoratectl::survey seen;
+    seen.hosts[{1}].id = {1};
+    seen.missing.push_back({{2}, "down"});
+    auto const why = [&](std::uint64_t id) { return quoratectl::why_unknown({id}, seen, true); };
+    BOOST_TEST(why(2) == "");
+    BOOST_TEST(why(9) == "there is no host 9: the hosts are 1,2; check the ID, and --at");
+    seen.missing.push_back({{}, "only its address is known"});
+    BOOST_TEST(why(9) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
