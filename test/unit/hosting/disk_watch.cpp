@@ -64,7 +64,11 @@ BOOST_AUTO_TEST_CASE(counted_calls_hang_only_while_none_of_them_ends) {
         w.count_calls(100, second, now);
         BOOST_TEST((w.check(now) != disk_health::hung));
     }
-    BOOST_TEST((check_each_second(w, 30s, 39s) == disk_health::hung));
+    for (std::uint32_t second = 30; second != 40; ++second) {
+        instant const now{second * 1s};
+        w.count_calls(100, 29, now);
+        BOOST_TEST((w.check(now) == disk_health::hung) == (second == 39));
+    }
     w.count_calls(100, 100, instant{40s});
     BOOST_TEST((w.check(instant{43s}) == disk_health::good));
 }
