@@ -341,6 +341,16 @@ BOOST_AUTO_TEST_CASE(syncs_of_more_than_100_ms_count_as_slow) {
     BOOST_TEST(slow_after(100ms) == 0U);
     BOOST_TEST(slow_after(101ms) == 1U);
     BOOST_TEST(slow_after(1ms) == 1U);
+
+    // The mark of a quiet log is not among `syncs`, so it must not be among `slow_syncs`.
+    auto const syncs = r.seen.syncs;
+    auto const changes = disk.changes;
+    r.clock.advance(1s);
+    r.io.restart();
+    while (disk.changes == changes) BOOST_REQUIRE(r.io.poll_one() == 1U);
+    r.pass(1s);
+    BOOST_TEST(r.seen.syncs == syncs + 1);
+    BOOST_TEST(r.log->figures().slow_syncs == 1U);
 }
 
 BOOST_AUTO_TEST_CASE(a_quiet_log_writes_one_mark_and_then_has_no_timer) {

@@ -244,6 +244,20 @@ quorate_role{role="leader"} 1
     BOOST_TEST(text.find("quorate_failed 1\n") != text.npos);
 }
 
+BOOST_AUTO_TEST_CASE(a_host_exports_the_numbers_that_its_alerts_use) {
+    host_status now;
+    now.repairing = 1;
+    now.snapshots_failing = 2;
+    now.state_differences = 3;
+    now.log.slow_syncs = 4;
+    now.log.syncs = 5;
+    auto const text = to_prometheus(observers::metrics::numbers{}, now);
+    for (char const* const line :
+         {"groups_repairing 1", "groups_snapshot_failing 2", "state_differences 3",
+          "log_slow_syncs_total 4", "log_syncs_total 5"})
+        BOOST_TEST(text.find(std::string{"\nquorate_host_"} + line + '\n') != text.npos, line);
+}
+
 BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     observers::metrics::numbers const none;
     host_status of_host;
