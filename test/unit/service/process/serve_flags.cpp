@@ -65,6 +65,21 @@ BOOST_AUTO_TEST_CASE(the_waits_of_a_stop_are_in_milliseconds) {
     BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(arguments, o.help) ==
                "--stop-timeout: '1s' is not a number from 0 to 2147483647");
     BOOST_TEST((o.stop.delay.count() == 1500 && o.stop.timeout.count() == 10'000));
+    std::vector<std::string> const valid{"--stop-timeout=2500"};
+    BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(valid, o.help) == "");
+    BOOST_TEST((o.stop.delay.count() == 1500 && o.stop.timeout.count() == 2500));
+}
+
+BOOST_AUTO_TEST_CASE(a_duration_outside_its_range_is_rejected) {
+    auto const error = [](std::string const& value) {
+        process_options o;
+        std::vector<std::string> const arguments{"--idle-timeout", value};
+        return serve_flags(o, {"p"}, false, {}).parse(arguments, o.help);
+    };
+    BOOST_TEST(error("99") == "--idle-timeout: '99' is not a number from 100 to 2147483647");
+    BOOST_TEST(error("100") == "");
+    BOOST_TEST(error("2147483647") == "");
+    BOOST_TEST(error("2147483648") != "");
 }
 
 // (rule: browsers-only-read) (rule: unknown-is-not-503)
