@@ -73,7 +73,7 @@ inline std::string survived_text(quorum_view const& quorum, failure_margin const
 inline std::string full_strength_text(quorum_view const& quorum) {
     auto const all = all_working(quorum);
     auto const margin = margin_of(quorum, all);
-    return "With all members up, it survives " +
+    return "With all members up, the cluster survives " +
            survived_text(quorum, margin, all.any(), "failure") +
            (margin.fatal.empty() && margin.survived != 0 ? ", and perhaps more." : ".");
 }
@@ -162,8 +162,8 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
                 "This node could not report its members just now."};
     if (auto const leader = followed_leader(status, *view))
         return {severity::neutral, "This node follows node " + std::to_string(leader.value),
-                "Only the leader knows which members respond, and so which further failure the "
-                "cluster would survive."};
+                "Only the leader knows which members respond, and which further failures the "
+                "cluster can survive."};
     return {severity::bad, "No leader is known",
             "An election is in progress, or this node cannot reach a quorum. It cannot tell which "
             "members respond."};

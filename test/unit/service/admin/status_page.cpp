@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(a_follower_shows_no_health_and_points_to_the_leader) {
     auto v = as_follower(view(majority_text(3)));
     auto const body = page(v);
     BOOST_TEST(has(body, "<a href='http://10.0.0.2:7579/'>Open the leader"));
-    BOOST_TEST(has(body, "With all members up, it survives any 1 failure."));
+    BOOST_TEST(has(body, "With all members up, the cluster survives any 1 failure."));
     for (auto const* const claim : {"Survives", ">Down<", " entries<", "Satisfied"})
         BOOST_TEST(!has(body, claim), "the page contains " << claim);
     member(v, 2).admin_address.clear();

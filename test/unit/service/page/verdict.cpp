@@ -33,7 +33,7 @@ BOOST_AUTO_TEST_CASE(a_leader_counts_the_members_that_answer) {
     BOOST_TEST(headline(with_down(five, {2, 3, 4})) == "bad: No quorum");
     BOOST_TEST(headline(view(majority_text(1))) == "warning: Survives no further failure");
     BOOST_TEST(service::full_strength_text(with_down(five, {2}).quorum) ==
-               "With all members up, it survives any 2 failures.");
+               "With all members up, the cluster survives any 2 failures.");
 }
 
 BOOST_AUTO_TEST_CASE(indispensable_voters_are_named) {
