@@ -98,8 +98,9 @@ concept growing = codable<T> && contents_of<T>.may_grow();
 template <class T>
 void write_whole(writer& out, T const& value, [[maybe_unused]] std::uint8_t newest) {
     if constexpr (growing<T>) {
-        writer spare;
-        auto& to = field_access::can_rewind(out) ? out : spare;
+        // The release is found by trial, and a writer that hands on pieces cannot take any back.
+        auto nowhere = codecs::discarding_writer();
+        auto& to = field_access::can_rewind(out) ? out : nowhere;
         auto const begin = to.size();
         filter_scope const filter{to, {.release = 0, .noted_max = newest}};
         while (filter->release < filter->needed) {
@@ -108,7 +109,10 @@ void write_whole(writer& out, T const& value, [[maybe_unused]] std::uint8_t newe
             to.u8(filter->release);
             codecs::write(to, value);
         }
-        if (&to == &spare) out.bytes(spare.view());
+        if (&to == &out) return;
+        filter_scope const found{out, {filter->release}};
+        out.u8(found->release);
+        codecs::write(out, value);
     } else {
         out.u8(codec_version);
         quorate::encode(out, value);

@@ -11,9 +11,10 @@ namespace quorate::inline v1 {
 /// name of the caller's token or certificate, so no client can forge it. JSON and OpenAPI omit it.
 /// A program that proposes to a node directly sets the name itself.
 ///
-/// The name is empty if the port needs no credentials. In a `since<N, user>`, it is also empty
-/// until the server that takes the request has learned of the upgrade to release N. An empty name
-/// must therefore grant nothing.
+/// It must be a direct field of the command's struct, and that struct must not have its own
+/// `encode` and `decode`. The name is empty if the port needs no credentials. In a `since<N,
+/// user>`, it is also empty until the server that takes the request has learned of the upgrade to
+/// release N. An empty name must therefore grant nothing.
 struct user {
     std::string name;
     friend bool operator==(user const&, user const&) = default;

@@ -9,6 +9,7 @@
 #include <ctime>
 #include <optional>
 #include <quorate/backups/salvaged.hpp>
+#include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/core/log_view.hpp>
@@ -167,7 +168,7 @@ private:
             return false;
         writer command;
         if (!machines::session_command<bool>::give_up(payload.subspan(1), command)) return false;
-        out.bytes(payload.first(1));  // the codec's version
+        out.u8(codecs::codec_version);  // without its command, the write has no later field
         out.bytes(command.view());
         return true;
     }

@@ -11,7 +11,9 @@
 #include <cstdint>
 #include <cstring>
 #include <iterator>
-#include <quorate/codecs/default_value.hpp>
+#include <quorate/codecs/contents.hpp>
+#include <quorate/codecs/encode_equally.hpp>
+#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/little_endian.hpp>
@@ -70,6 +72,34 @@ template <class T>
 void write(writer& out, T const& value);
 template <class T>
 void read(reader& in, T& value);
+
+/// Resets the `since` fields of a value that come after this release.
+template <class T>
+void reset_later_fields(T& value, std::uint8_t release) {
+    encoding_buffer buffer;
+    filter_scope const written{buffer.out, {release, all_releases, release}};
+    codecs::write(buffer.out, value);
+    if (written->needed == release) return;
+    reader in{buffer.out.view()};
+    filter_scope const filter{in, {release}};
+    codecs::read(in, value);
+}
+
+/// `T{}`, in which `since` fields are absent whatever their initializers say. It is therefore the
+/// same value in every release.
+template <class T>
+T absent_value() {
+    T value{};
+    if constexpr (1 < contents_of<T>.newest_field) codecs::reset_later_fields(value, 1);
+    return value;
+}
+
+/// Whether the value is `absent_value`, apart from the fields after this release.
+template <class T>
+bool is_default(T const& value, std::uint8_t release = all_releases) {
+    if constexpr (shape<T>::is == kind::sequence) return value.empty();  // a new deque allocates
+    else return codecs::encode_equally(value, absent_value<T>(), release);
+}
 
 /// A count as u32, then the elements.
 template <class Container>
@@ -234,11 +264,18 @@ Duration read_duration(reader& in) {
     return value;
 }
 
+inline void read_user(reader& in, user& value) {
+    value.name.assign(in.text());
+    auto& count = field_access::names_read(in);
+    if (!value.name.empty() && count != 255) ++count;
+}
+
 template <unsigned Release, class T>
 void read_since(reader& in, since<Release, T>& field) {
     auto& filter = field_access::filter(in);
     if (filter.release < Release) {
-        *field = T{};  // the object may have been used before (rule: absent-fields-are-default)
+        // The object may have been used before (rule: absent-fields-are-default).
+        *field = absent_value<T>();
     } else {
         filter.need(Release);
         codecs::read(in, *field);
@@ -260,6 +297,7 @@ void read(reader& in, T& value) {
         value.reset();
         if (read_flag(in)) codecs::read(in, value.emplace());
     } else if constexpr (is == kind::variant) read_alternative(in, in.u8(), value);
+    else if constexpr (std::same_as<T, user>) read_user(in, value);
     else if constexpr (is == kind::product)
         with_parts(value, [&](auto&... part) { (codecs::read(in, part), ...); });
     else if constexpr (is == kind::duration) value = read_duration<T>(in);

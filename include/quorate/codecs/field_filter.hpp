@@ -32,12 +32,17 @@ struct field_access {
     static field_filter& filter(WriterOrReader& stream) {
         return stream.fields_;
     }
+    /// How many `user` values with a name the reader has read, up to 255.
+    template <class Reader>
+    static std::uint8_t& names_read(Reader& in) {
+        return in.names_read_;
+    }
     /// Whether the writer keeps all that it has written, and so can take it back.
     template <class Writer>
     static bool can_rewind(Writer const& out) {
         return out.to_.take == nullptr;
     }
-    /// Precondition: `can_rewind(out)`, and `size` is at most `out.size()`.
+    /// Takes back the bytes that have not been handed on, except for the first `size`.
     template <class Writer>
     static void rewind(Writer& out, std::size_t size) {
         out.out_.truncate(size);

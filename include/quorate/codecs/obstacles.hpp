@@ -183,9 +183,11 @@ struct report {
                   "quorate codec: the field shown as field<struct, position from 0, type> cannot "
                   "be encoded: its elements take no bytes, so their number has no limit; use an "
                   "element type that has data");
-    static_assert(not_because<Field, obstacle::no_default>,
-                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
-                  "be encoded: it is not default-initializable; give it a default constructor");
+    static_assert(
+        not_because<Field, obstacle::no_default>,
+        "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+        "be encoded: it is not default-initializable; give it a default constructor, or, if it is "
+        "nested in the state machine and has initializers such as {}, define it outside");
     static_assert(not_because<Field, obstacle::unordered>,
                   "quorate codec: the field shown as field<struct, position from 0, type> cannot "
                   "be encoded: the order of an unordered container differs between replicas; use "

@@ -137,6 +137,7 @@ private:
     std::vector<pieces> pieces_;  // one, or none if all bytes are here
     bool failed_ = false;
     codecs::field_filter fields_;
+    std::uint8_t names_read_ = 0;
 };
 
 }  // namespace quorate::inline v1

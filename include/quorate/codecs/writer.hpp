@@ -147,6 +147,13 @@ private:
     codecs::field_filter fields_;
 };
 
+namespace codecs {
+/// A writer that keeps nothing.
+inline writer discarding_writer() {
+    return {{nullptr, [](void*, bytes_view) {}}, 4096};
+}
+}  // namespace codecs
+
 }  // namespace quorate::inline v1
 
 #include <quorate/macros/pop.hpp>

@@ -270,7 +270,8 @@ void running_engine<Policies>::start_job(lane which) {
                                                replica_.progress_of(which));
         static constexpr work_progress unknown;  // so a reset that hangs loses its turn
         if (which == lane::machine && !options_.machine)
-            return Policies::post_snapshot_job(options_, std::move(job), true, &unknown);
+            return Policies::post_snapshot_job(options_, std::move(job), replica_.has_large_state(),
+                                               &unknown);
     }
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));

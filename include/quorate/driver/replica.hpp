@@ -221,6 +221,7 @@ public:
     }
     /// See snapshots::queue().
     bool queue_snapshot_job(lane which) { return snapshots_.queue(which); }
+    bool has_large_state() const { return snapshots_.has_large_state(); }
     work_progress const* progress_of(lane which) const { return snapshots_.progress_of(which); }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {

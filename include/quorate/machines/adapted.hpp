@@ -10,7 +10,6 @@
 #include <cstdint>
 #include <memory>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/command_guards.hpp>
 #include <quorate/context.hpp>
 #include <quorate/known_types.hpp>
@@ -42,17 +41,18 @@ std::uint8_t save_with(codecs::field_filter fields, State const& state, writer& 
     return filter->needed;
 }
 
-/// Resets the fields of a value that come after this release.
-template <class T>
-void reset_later_fields(T& value, std::uint8_t release) {
-    codecs::encoding_buffer buffer;
-    codecs::filter_scope const written{buffer.out, {release, codecs::all_releases, release}};
-    buffer.out(value);
-    if (written->needed == release) return;
-    reader in{buffer.out.view()};
-    codecs::filter_scope const read{in, {release}};
-    in(value);
-}
+/// Compares what a writer hands on with the expected bytes.
+struct byte_comparison {
+    bytes_view expected;  ///< those that are still to come
+    bool differs = false;
+
+    static void take(void* self, bytes_view piece) {
+        auto& c = *static_cast<byte_comparison*>(self);
+        c.differs = c.differs || c.expected.size() < piece.size() ||
+                    !std::ranges::equal(piece, c.expected.first(piece.size()));
+        if (!c.differs) c.expected = c.expected.subspan(piece.size());
+    }
+};
 
 }  // namespace quorate::inline v1::machines
 
@@ -127,7 +127,7 @@ public:
         else if constexpr (machines::saves_fields<M>) return codecs::growing<M>;
         else return true;
     }();
-    /// Throws what `save` and `load` throw, and std::runtime_error if `load` rejects the state.
+    /// Throws what `save` and `load` throw, and std::runtime_error if `load` does not restore it.
     void use_level(std::uint32_t level) {
         auto const next = machines::release_at<command>(level);
         if constexpr (resets_state)
@@ -138,10 +138,10 @@ public:
     }
 
     static constexpr std::uint32_t snapshot_version =
-        machines::version_of<M>() | ((newest - 1U) << machines::release_shift);
+        machines::version_of<M>() | machines::bits_of_release(newest);
     static std::uint32_t snapshot_version_at(std::uint32_t level) {
         return machines::version_at<M>(level) |
-               ((machines::release_at<command>(level) - 1U) << machines::release_shift);
+               machines::bits_of_release(machines::release_at<command>(level));
     }
     void save(writer& out) const { machines::save_with(fields(), machine_, out); }
     auto freeze() const
@@ -239,24 +239,30 @@ private:
     template <class Value>
     result tagged(std::uint8_t tag, Value value) const {
         if constexpr (codecs::growing<Value>)
-            if (release_ < newest) machines::reset_later_fields(value, release_);
+            if (release_ < newest) codecs::reset_later_fields(value, release_);
         return {tag, machines::result_variant<M>{std::in_place_type<Value>, std::move(value)}};
     }
 
     /// Replicas got the new program at different entries, so their new fields may differ by now
     /// (rule: upgrades-reset-new-fields).
     void reset_later_fields() {
-        writer nowhere{{nullptr, [](void*, bytes_view) {}}, 4096};
+        auto nowhere = codecs::discarding_writer();
         if (machines::save_with({release_, codecs::all_releases, release_}, machine_, nowhere) ==
             release_)
             return;
         writer saved;
         save(saved);
         reader in{saved.view()};
-        load(in, snapshot_version_at(level_));
-        if (!in.done())
-            boost::throw_exception(
-                std::runtime_error{"load does not read the same bytes that save wrote"});
+        load(in, machines::version_at<M>(level_) | machines::bits_of_release(release_));
+        // Snapshots are loaded into fresh machines, so a load that only adds may be unnoticed.
+        machines::byte_comparison loaded{saved.view()};
+        writer again{{&loaded, &machines::byte_comparison::take}, 4096};
+        save(again);
+        again.flush();
+        if (!in.done() || loaded.differs || !loaded.expected.empty())
+            boost::throw_exception(std::runtime_error{
+                "the upgrade saved and loaded the state, and got another one; load must replace "
+                "the whole state with what save wrote"});
     }
 
     M machine_{};

@@ -76,6 +76,9 @@ constexpr std::uint8_t fields_of_release(std::uint8_t release) {
 inline constexpr unsigned release_shift = 22;
 inline constexpr std::uint32_t release_bits = 127U << release_shift;
 
+constexpr std::uint32_t bits_of_release(std::uint8_t release) {
+    return (release - 1U) << release_shift;
+}
 constexpr std::uint8_t release_in(std::uint32_t snapshot_version) {
     return static_cast<std::uint8_t>(((snapshot_version & release_bits) >> release_shift) + 1);
 }

@@ -55,12 +55,11 @@ constexpr std::uint64_t fingerprint_at(unsigned release) {
     return hash.value();
 }
 
-template <class M, class Commands = alternatives_of<typename M::command>,
-          class Results = alternatives_of<value_of<shared_result_of<M>>>>
+template <class M, class Commands = alternatives_of<typename M::command>>
 class signatures;
 
-template <class M, class... C, class... R>
-class signatures<M, codecs::type_list<C...>, codecs::type_list<R...>> {
+template <class M, class... C>
+class signatures<M, codecs::type_list<C...>> {
 public:
     /// As codecs::fingerprints_upto. `is_numbered`: an index precedes the encoded command.
     static constexpr auto fingerprints(bool is_numbered) {
@@ -72,8 +71,7 @@ public:
         for (std::size_t i = 0; i != upto.size(); ++i) {
             if (types[i].marks != 0) release = types[i].marks;
             for_each_grown(i, [&](std::size_t grown) {
-                // Appended commands must not change the number of a result.
-                hash.wide_number(grown < i ? grown : i + grown - sizeof...(C));
+                hash.wide_number(grown < i ? grown : i);  // later commands must not change it
                 types[grown].describe(hash, release);
             });
             types[i].describe(hash, release);
@@ -101,9 +99,12 @@ private:
     template <class T>
     static constexpr type type_of{marker_number<T>, &codecs::describe<T>, &fingerprint_at<T>,
                                   &codecs::type_text<T>};
-    /// The commands, and then the alternatives of `M::result`.
-    static constexpr std::array<type, sizeof...(C) + sizeof...(R)> types{
-        type_of<signature_of<M, C>>..., type_of<R>...};
+    /// No marker covers a variant, since a later release may append alternatives to it.
+    using covered_result = std::conditional_t<is_variant<shared_result_of<M>>, std::monostate,
+                                              value_of<shared_result_of<M>>>;
+    /// The commands, and then `M::result`.
+    static constexpr std::array<type, sizeof...(C) + 1> types{type_of<signature_of<M, C>>...,
+                                                              type_of<covered_result>};
 
     /// If this alternative is a marker, calls `f` with the index of each type that it covers.
     template <class F>

@@ -26,7 +26,10 @@ struct tagged_result {
 
     /// 0 for `M::result`, or for no result. Otherwise 1 plus the index of the command.
     std::uint8_t tag = 0;
-    result_variant<M> value{};
+    result_variant<M> value = codecs::absent_value<result_variant<M>>();
+
+    /// Whether a node sends no bytes for it, as the program without markers did.
+    bool is_absent() const { return may_be_absent && tag == 0; }
 
     void encode(writer& out) const {
         auto& filter = codecs::field_access::filter(out);

@@ -6,7 +6,9 @@
 #include <concepts>
 #include <cstdint>
 #include <quorate/codec.hpp>
+#include <quorate/errc.hpp>
 #include <quorate/machines/markers.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/user.hpp>
 #include <string_view>
 #include <variant>
@@ -35,6 +37,20 @@ void for_each_user([[maybe_unused]] Command& command, [[maybe_unused]] F const& 
         };
         codecs::with_parts(command, [&](auto&... field) { (visit(field), ...); });
     }
+}
+
+/// Decodes a client's command. Fails with command_refused if a hook has read a `user` with a name,
+/// which `set_user` cannot find (rule: servers-name-the-user).
+template <class Command>
+errc decode_from_client(bytes_view bytes, Command& command) {
+    reader in{bytes};
+    codecs::read_whole(in, in.u8(), command);
+    if (!in.done()) return errc::command_not_decodable;
+    unsigned found = 0;
+    machines::for_each_user(command, [&](user const& field, unsigned) {
+        if (!field.name.empty()) ++found;
+    });
+    return found < codecs::field_access::names_read(in) ? errc::command_refused : errc::ok;
 }
 
 /// Overwrites every `user` field (rule: servers-name-the-user). A field that is newer than

@@ -12,6 +12,7 @@
 #include <stdexcept>
 #include <string>
 #include <support/temporary_directory.hpp>
+#include <variant>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(backups_log_salvager)
@@ -118,6 +119,23 @@ BOOST_AUTO_TEST_CASE(a_skipped_write_gives_up_its_number_and_its_session_continu
     BOOST_TEST(s.state.machine().sum == 5U);
     BOOST_TEST((s.state.apply(write{session, 2, 1, 13U}, {}).outcome == session_outcome::given_up));
     BOOST_TEST(s.state.apply(write{session, 4, 4, 1U}, {}).what == 6U);
+}
+
+BOOST_AUTO_TEST_CASE(a_write_that_sets_a_later_field_can_be_skipped) {
+    struct fragile {
+        struct add {
+            since<2, bool> fails{};
+        };
+        using command = std::variant<add, release<2>>;
+        static void apply(add const& a) {
+            if (a.fails) throw std::runtime_error{"unlucky"};
+        }
+    };
+    salvage_of<sessions<fragile>> s;
+    auto const session = sessions<fragile>{}.apply(open_session{1}, {s.cluster, {}}).session;
+    s.add(open_session{1});
+    s.add(once<fragile::command>{session, 1, fragile::add{true}});
+    BOOST_TEST(s.run({{3}}).text == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

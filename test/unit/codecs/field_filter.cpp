@@ -79,6 +79,16 @@ BOOST_AUTO_TEST_CASE(an_absent_field_is_default_also_in_a_used_object) {
     BOOST_TEST((used == third{0, "a", ""}));
 }
 
+BOOST_AUTO_TEST_CASE(an_initializer_inside_an_absent_field_is_ignored) {
+    struct options {
+        quorate::since<3, int> limit{5};
+    };
+    auto const absent = decode_value<holder<options>>(bytes{std::byte{1}});
+    BOOST_TEST((absent && *absent->field->limit == 0));
+    BOOST_TEST(release_of(options{0}) == 1);
+    BOOST_TEST(release_of(options{}) == 3);
+}
+
 BOOST_AUTO_TEST_CASE(an_unknown_release_is_refused_even_if_its_bytes_would_decode) {
     auto whole = encode_value(second{7, "a"});
     BOOST_TEST(decode_value<hooked>(whole).has_value());

@@ -117,6 +117,15 @@ struct with_helpers {
     void load(reader& /*in*/) {}
 };
 
+struct preset {
+    since<2, int> limit{7};
+};
+struct with_initializer {
+    using command = std::variant<int, release<2>>;
+    using result = preset;
+    static preset apply(int /*command*/) { return {}; }
+};
+
 struct batches {
     struct sum {
         int value;
@@ -292,13 +301,38 @@ BOOST_AUTO_TEST_CASE(the_results_of_a_batch_lose_later_fields) {
     BOOST_TEST((encode_value(results[0]) == encode_value(4)));
 }
 
-BOOST_AUTO_TEST_CASE(a_reset_that_cannot_load_its_state_fails) {
-    struct forgetful : third {
-        void load(reader& in) { in(last_id); }
+BOOST_AUTO_TEST_CASE(a_reset_fails_if_load_does_not_replace_the_state) {
+    struct appending : third {
+        void load(reader& in) {
+            auto const before = jobs;
+            third::load(in);
+            jobs.insert(jobs.end(), before.begin(), before.end());
+        }
     };
-    replica<forgetful> r;
+    replica<appending> r;
     r.propose(1, third::submit{"a"});
     BOOST_CHECK_THROW(r.use_level(level_2), std::runtime_error);
+}
+
+BOOST_AUTO_TEST_CASE(a_copy_of_the_state_can_be_upgraded_after_a_load) {
+    adapted<third> copy;
+    copy.use_level(5);
+    writer saved;
+    copy.save(saved);
+    copy = {};
+    reader in{saved.view()};
+    copy.load(in, adapted<third>::snapshot_version_at(5));
+    copy.apply(third::submit{"a"}, {});
+    copy.use_level(7);
+    BOOST_TEST(*copy.machine().submitted == 1U);
+    BOOST_TEST(*copy.machine().seen == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(an_initializer_does_not_raise_the_release_of_an_empty_result) {
+    sessions<with_initializer> machine;
+    machine.use_level(1 | with_windows);
+    BOOST_TEST(
+        (encode_value(machine.apply(open_session{1}, {{1, 1}, {}})).front() == std::byte{1}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

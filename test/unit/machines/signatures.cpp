@@ -9,6 +9,7 @@
 #include <string>
 #include <support/job_queues.hpp>
 #include <variant>
+#include <vector>
 
 BOOST_AUTO_TEST_SUITE(machines_signatures)
 
@@ -18,6 +19,11 @@ namespace {
 
 struct plain {};
 struct grown {
+    since<2, int> field{};
+};
+
+struct bigger {
+    int id;
     since<2, int> field{};
 };
 
@@ -70,8 +76,10 @@ BOOST_AUTO_TEST_CASE(a_field_that_is_added_to_a_used_release_changes_the_marker)
 }
 
 BOOST_AUTO_TEST_CASE(appended_commands_and_results_change_no_marker) {
-    BOOST_TEST((common<program<grown, std::variant<grown>, int>,
-                       program<grown, std::variant<grown, plain>, int, bool>>() == 3U));
+    BOOST_TEST(
+        (common<program<grown, std::variant<grown>, int>,
+                program<grown, std::variant<grown, std::vector<bigger>>, int, bool>>() == 3U));
+    BOOST_TEST((common<program<grown, grown, int>, program<grown, grown, int, bool>>() == 3U));
 }
 
 // (rule: own-results-are-tagged)

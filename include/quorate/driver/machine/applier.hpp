@@ -232,6 +232,9 @@ public:
                 reinterpret_cast<std::byte*>(results_.data()),
                 sizeof(*results_.data()),
                 [](writer& out, void const* given) {
+                    if constexpr (machines::is_adapted<Machine> && returns)
+                        if constexpr (machines::tags_results<machines::declared_machine<Machine>>)
+                            if (static_cast<result const*>(given)->is_absent()) return;
                     if constexpr (returns) encode_value(out, *static_cast<result const*>(given));
                 }};
     }

@@ -212,9 +212,9 @@ public:
     bool queue(lane which) {
         set_queued(which, true);
         if (which == lane::fetch) return receiver_.loads_large_state();
-        return which == lane::save && maker_->handles_whole_state() &&
-               1 < schedule_.newest().digest.chunks;
+        return which == lane::save && maker_->handles_whole_state() && has_large_state();
     }
+    bool has_large_state() const { return 1 < schedule_.newest().digest.chunks; }
     /// Of the job that has just begun, until its `end`; null if that lane never calls the machine.
     work_progress const* progress_of(lane which) const {
         if (which == lane::save) return &maker_->progress();

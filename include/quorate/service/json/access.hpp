@@ -183,7 +183,7 @@ bool fill_json_parts(void* value, std::size_t n, json_visitor<void*> const& visi
     constexpr auto is = codecs::shape<T>::is;
     auto& v = *static_cast<T*>(value);
     if constexpr (is == since) {
-        v = T{};
+        *v = codecs::absent_value<typename T::value_type>();
         return n == 0 || visit(0, std::addressof(*v));
     } else if constexpr (is == product || is == release) {
         void* field = nullptr;

@@ -135,7 +135,9 @@ write_check prepare_write(client_write const& w, writer& entry) {
     using command = typename M::command;
     std::optional<command> own;
     if (w.is == client_write::kind::command && (!w.session || !w.command.empty())) {
-        if (!decode_value(w.command, own.emplace())) return {errc::command_not_decodable};
+        if (auto const bad = machines::decode_from_client(w.command, own.emplace());
+            bad != errc::ok)
+            return {bad};
         if constexpr (machines::names_user<command>)
             machines::set_user(*own, w.caller, machines::release_at<command>(w.level));
         // (rule: commands-need-their-right)

@@ -51,6 +51,21 @@ struct greedy {
         return greedy{};
     }
 };
+/// A server cannot find its field.
+struct hidden_user {
+    quorate::user by;
+    void encode(quorate::writer& out) const { out(by); }
+    static std::optional<hidden_user> decode(quorate::reader& in) {
+        hidden_user c;
+        in(c.by);
+        return c;
+    }
+};
+struct with_hidden_user {
+    using command = hidden_user;
+    void apply(command const& /*command*/) {}
+};
+
 struct overloaded : without_result {
     using command = std::variant<int, bool, greedy>;
     static right needs(int /*any*/) { return right::read; }
@@ -196,6 +211,12 @@ BOOST_AUTO_TEST_CASE(the_server_overwrites_the_user_once_it_knows_of_the_upgrade
     }
     BOOST_TEST(table_of<second>().needs_level);
     BOOST_TEST(!table_of<with_sessions>().needs_level);
+}
+
+BOOST_AUTO_TEST_CASE(a_name_inside_a_hook_is_refused) {
+    auto const forged = encoded(hidden_user{{"root"}});
+    BOOST_TEST((prepared<with_hidden_user>(forged, right::write) == errc::command_refused));
+    BOOST_TEST((prepared<with_hidden_user>(encoded(hidden_user{}), right::write) == errc::ok));
 }
 
 // (rule: clients-get-their-release)

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_CODECS_DEFAULT_VALUE_HPP
-#define QUORATE_CODECS_DEFAULT_VALUE_HPP
+#ifndef QUORATE_CODECS_ENCODE_EQUALLY_HPP
+#define QUORATE_CODECS_ENCODE_EQUALLY_HPP
 
 #include <algorithm>
 #include <array>
@@ -9,6 +9,7 @@
 #include <boost/pfr/core.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -19,8 +20,8 @@
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
-/// Tells whether a `since` field can be omitted. It needs no `==` of the user's types, and
-/// allocates only for a hook.
+/// Compares values without the `==` of the user's types, to tell whether a `since` field can be
+/// omitted.
 namespace quorate::inline v1::codecs {
 
 template <std::size_t Index, class T>
@@ -67,22 +68,15 @@ bool encode_equally([[maybe_unused]] T const& a, [[maybe_unused]] T const& b,
         return std::ranges::equal(a, b,
                                   [&](element const& x, element const& y) { return equal(x, y); });
     } else if constexpr (is == kind::hook) {
-        writer first;
-        writer second;
-        field_access::filter(first).release = field_access::filter(second).release = release;
-        a.encode(first);
-        b.encode(second);
-        return std::ranges::equal(first.view(), second.view());
+        encoding_buffer buffer;
+        filter_scope const filter{buffer.out, {release}};
+        a.encode(buffer.out);
+        auto const size = buffer.out.size();
+        b.encode(buffer.out);
+        return std::ranges::equal(buffer.out.view().first(size), buffer.out.view().subspan(size));
     } else {
         return a == b;
     }
-}
-
-/// Whether the value is `T{}`, apart from fields after this release.
-template <class T>
-bool is_default(T const& value, std::uint8_t release = all_releases) {
-    if constexpr (shape<T>::is == kind::sequence) return value.empty();  // a new deque allocates
-    else return codecs::encode_equally(value, T{}, release);
 }
 
 }  // namespace quorate::inline v1::codecs
