@@ -24,16 +24,12 @@ struct shard {
     using result = void;
     using query = std::variant<get, count>;
 
-    void apply(command const& c) {
-        std::visit([&](put const& row) { rows[row.key] = row.value; }, c);
-    }
+    void apply(put const& row) { rows[row.key] = row.value; }
     std::optional<std::string> answer(get const& q) const {
         auto const row = rows.find(q.key);
         return row == rows.end() ? std::nullopt : std::optional{row->second};
     }
     std::uint64_t answer(count) const { return rows.size(); }
-    void save(quorate::writer& out) const { out(rows); }
-    void load(quorate::reader& in) { in(rows); }
 
     std::map<std::string, std::string> rows;
 };
