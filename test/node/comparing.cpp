@@ -15,6 +15,7 @@
 #include <quorate/node/rehearsal.hpp>
 #include <set>
 #include <string>
+#include <support/durable_counter.hpp>
 #include <unordered_set>
 #include <utility>
 #include <vector>
@@ -195,6 +196,14 @@ struct unordered {
     std::uint64_t value = 0;
 };
 
+/// All objects of this type use one database.
+struct on_one_disk : durable_counter {
+    on_one_disk() : durable_counter{&disk} {}
+    explicit on_one_disk(durable_counter const& state) : durable_counter{state} {}
+    on_one_disk fresh() const { return on_one_disk{durable_counter::fresh()}; }
+    static inline machine_disk disk;
+};
+
 real_options lone_node(std::filesystem::path const& place) {
     std::filesystem::remove_all(place);
     real_options o;
@@ -249,6 +258,15 @@ BOOST_AUTO_TEST_CASE(a_rehearsal_shows_the_first_command_that_is_taken_otherwise
     BOOST_TEST(difference(before, state)
                    .starts_with("the state after index " + std::to_string(behind) + " "),
                difference(before, state));
+    std::filesystem::remove_all(place);
+}
+
+BOOST_AUTO_TEST_CASE(a_rehearsal_does_not_apply_again_what_a_database_has) {
+    auto const place = a_place();
+    auto const o = lone_node(place);
+    write_log<on_one_disk>(o, 5);
+    BOOST_TEST(!quorate::rehearse<on_one_disk>(o).second);
+    BOOST_TEST(on_one_disk::disk.applied.size() == 5U);
     std::filesystem::remove_all(place);
 }
 

@@ -53,37 +53,29 @@ struct rehearsal {
     log_index unlike_saved{};
 };
 
-/// The first difference behind an entry that both have applied, in one line; empty if there is
-/// none.
-inline std::string difference(rehearsal const& before, rehearsal const& now) {
-    using steps = std::vector<rehearsal::step>;
-    bool has_common = before.results.empty() && now.results.empty();
-    auto const first = [&](steps const& a, steps const& b) {
-        auto other = b.begin();
-        for (auto const& s : a) {
-            while (other != b.end() && other->at < s.at) ++other;
-            if (other == b.end() || other->at != s.at) continue;
-            has_common = true;
-            if (s.result != other->result) return s.at;
-        }
-        return log_index{};
-    };
-    if (auto const at = first(before.results, now.results))
-        return codecs::concat({"the command at index ", at.value,
-                               " has a different result in the new program; see doc/upgrading.md"});
-    if (!has_common)
-        return "the logs have no command in common; rehearse with copies of one directory";
-    if (before.snapshot_version != now.snapshot_version) return {};
-    auto const at = first(before.states, now.states);
-    if (!at) return {};
-    return codecs::concat({"the state after index ", at.value,
-                           " is different, although all results up to that index are the same; see "
-                           "doc/upgrading.md"});
-}
-
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::rehearsals {
+
+/// How two lists of checksums compare, at the indexes that both have.
+struct comparison {
+    std::uint64_t equal = 0;  ///< checksums before the first difference
+    log_index last_equal;     ///< the last of those
+    log_index different;      ///< the first difference; none if all are equal
+
+    bool is_empty() const { return equal == 0 && !different; }
+};
+inline comparison compare(std::span<rehearsal::step const> a, std::span<rehearsal::step const> b) {
+    comparison out;
+    auto other = b.begin();
+    for (auto const& s : a) {
+        while (other != b.end() && other->at < s.at) ++other;
+        if (other == b.end() || other->at != s.at) continue;
+        if (s.result != other->result) return {out.equal, out.last_equal, s.at};
+        out = {out.equal + 1, s.at, {}};
+    }
+    return out;
+}
 
 /// The checksum of what a machine saves.
 inline std::pair<std::uint32_t, failure> checksum_of(driver::hosted_machine& machine) {
@@ -109,36 +101,126 @@ driver::hosted_machine host(Factory& factory) {
     return driver::hosted_machine::host_from<Machine>([&factory] { return factory(); });
 }
 
-/// The machine that applies the log, and another one that was loaded from the newest snapshot.
-struct cast {
-    driver::hosted_machine machine;
-    driver::hosted_machine saved;
-    log_index begin{};     ///< the log is applied from here on
-    log_index compared{};  ///< the state behind this entry should be that of `saved`; none: no such
+/// The cluster and its level after an entry of this log.
+inline membership::era era_after(recovered_log const& log, log_index entry) {
+    membership::era era;
+    for (auto const& c : log.configurations)
+        if (c.at.index <= entry) era = membership::era_of(c.payload.view());
+    return era;
+}
 
-    /// Loads them. A machine that keeps its state itself goes on where it is.
-    template <class Shelf>
-    failure enter(Shelf& shelf, recovered_log& log) {
-        work_progress unseen;
-        if (auto f = shelf.restore(log, machine, unseen)) return f;
-        auto const [newest, older] = shelf.restored();
-        begin = std::max(log.base.index, newest.at.index);
-        bool const has_all = older.at.index || !log.base.index;
-        if (!newest.at.index || !has_all || machine.traits().is_durable) return {};
-        if (!older.at.index) machine.renew();
-        else if (auto f = shelf.load(older, machine, unseen)) return f;
-        machine.replace();
-        begin = older.at.index;
-        if (auto f = shelf.load(newest, saved, unseen)) return f;
-        saved.replace();
-        compared = newest.at.index;
-        return {};
+/// Where a replay begins, and after which entries it takes the checksum of the state.
+struct replay_plan {
+    log_index begin;  ///< the last entry that the machine's state includes
+    /// The index and checksum of a snapshot that the replay should reproduce; no index if there is
+    /// none.
+    rehearsal::step snapshot;
+    std::uint64_t state_each = 0;               ///< at each multiple of this, unless it is 0
+    std::span<rehearsal::step const> states{};  ///< and at these ascending indexes
+
+    /// The first such entry after `applied`.
+    log_index next_state(log_index applied) const {
+        log_index at{state_each == 0 ? UINT64_MAX : (applied.value / state_each + 1) * state_each};
+        if (applied < snapshot.at) at = std::min(at, snapshot.at);
+        auto const listed = std::ranges::upper_bound(states, applied, {}, &rehearsal::step::at);
+        return listed == states.end() ? at : std::min(at, listed->at);
     }
 };
+
+/// Takes a machine that the shelf has just restored back to the oldest state from which the log
+/// leads to the newest snapshot. A machine that has its state in a database stays where it is.
+template <class Shelf>
+failure rewind(Shelf& shelf, recovered_log const& log, driver::hosted_machine& machine,
+               replay_plan& plan) {
+    auto const [newest, older] = shelf.restored();
+    plan.begin = std::max({log.base.index, newest.at.index, shelf.held()});
+    bool const has_all = older.at.index || !log.base.index;
+    if (!newest.at.index || !has_all || shelf.held()) return {};
+    // The snapshot is saved again, so that its version need not be this program's.
+    machine.use_level(era_after(log, newest.at.index).level);
+    auto const [sum, bad] = checksum_of(machine);
+    if (bad) return bad;
+    work_progress unseen;
+    if (!older.at.index) machine.renew();
+    else if (auto f = shelf.load(older, machine, unseen)) return f;
+    machine.replace();
+    machine.discard();
+    plan.begin = older.at.index;
+    plan.snapshot = {newest.at.index, sum};
+    return {};
+}
+
+/// Applies the rest of an open log. The state after the last entry always gets a checksum.
+template <class Store>
+failure replay(Store& store, recovered_log const& log, driver::hosted_machine& machine,
+               replay_plan const& plan, rehearsal& out) {
+    driver::machine_turn t;
+    t.applied = plan.begin;
+    t.until = instant::max();
+    t.past.era = era_after(log, t.applied);
+    machine.use_level(t.past.era.level);
+    clocks::steady clock;
+    auto const now = [](void* c) { return static_cast<clocks::steady*>(c)->now(); };
+    auto const look = [&] {
+        auto [sum, f] = checksum_of(machine);
+        out.states.push_back({t.applied, sum});
+        if (!f && t.applied == plan.snapshot.at && sum != plan.snapshot.result)
+            out.unlike_saved = t.applied;
+        return f;
+    };
+    writer result;
+    failure bad;
+    while (!bad && t.applied < log.last) {
+        entry_runs runs;
+        bad = store.read(next(t.applied), 1024, 1U << 20U, runs);
+        if (!bad && runs.empty())
+            bad = {errc::store_corrupt,
+                   "the log ends before its last recorded entry; copy the directory again while "
+                   "its node is stopped"};
+        t.runs = {runs.data(), runs.size()};
+        while (!bad && t.applied < runs.back().last()) {
+            auto const next_state = plan.next_state(t.applied);
+            t.last = std::min(runs.back().last(), next_state);
+            machine.run(t, {&clock, now});
+            bad = std::move(t.bad);
+            auto const given = machine.results();
+            auto* value = given.first;
+            for (auto const at : given.at) {
+                result.clear();
+                given.encode(result, value);
+                out.results.push_back({at, codecs::crc32c(0, result.view())});
+                value += given.size;
+            }
+            machine.forget_results();
+            if (!bad && t.applied == next_state) bad = look();
+        }
+    }
+    if (!bad && (out.states.empty() || out.states.back().at != t.applied)) bad = look();
+    auto const& traits = machine.traits();
+    out.snapshot_version = traits.snapshot_version(traits.usable(t.past.era.level));
+    return bad;
+}
 
 }  // namespace quorate::inline v1::rehearsals
 
 namespace quorate::inline v1 {
+
+/// The first difference behind an entry that both have applied, in one line; empty if there is
+/// none.
+inline std::string difference(rehearsal const& before, rehearsal const& now) {
+    auto const results = rehearsals::compare(before.results, now.results);
+    if (results.different)
+        return codecs::concat({"the command at index ", results.different.value,
+                               " has a different result in the new program; see doc/upgrading.md"});
+    if (results.is_empty() && !(before.results.empty() && now.results.empty()))
+        return "the logs have no command in common; rehearse with copies of one directory";
+    if (before.snapshot_version != now.snapshot_version) return {};
+    auto const at = rehearsals::compare(before.states, now.states).different;
+    if (!at) return {};
+    return codecs::concat({"the state after index ", at.value,
+                           " is different, although all results up to that index are the same; see "
+                           "doc/upgrading.md"});
+}
 
 /// Applies the log of a data directory to a machine, from the oldest state on that the directory
 /// has. Give it a copy of the directory: it is opened as by a node. The state is looked at behind
@@ -153,59 +235,14 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     auto [log, bad] = store.open({open_mode::must_exist, copy.id, {}});
     if (bad) return {{}, std::move(bad)};
     driver::snapshot_shelf<Policies> shelf{driver::completed(copy).snapshots};
-    rehearsals::cast all{rehearsals::host<Machine>(factory), rehearsals::host<Machine>(factory)};
-    bad = all.enter(shelf, log);
-    auto& machine = all.machine;
-
+    auto machine = rehearsals::host<Machine>(factory);
+    rehearsals::replay_plan plan;
+    plan.state_each = state_each;
     rehearsal out;
-    driver::machine_turn t;
-    t.applied = all.begin;
-    t.until = instant::max();
-    for (auto const& c : log.configurations)
-        if (c.at.index <= t.applied) t.past.era = membership::era_of(c.payload.view());
-    machine.use_level(t.past.era.level);
-    clocks::steady clock;
-    auto const now = [](void* c) { return static_cast<clocks::steady*>(c)->now(); };
-    auto const look = [&] {
-        auto [sum, f] = rehearsals::checksum_of(machine);
-        out.states.push_back({t.applied, sum});
-        if (f || t.applied != all.compared) return f;
-        all.saved.use_level(t.past.era.level);
-        auto const [was, why] = rehearsals::checksum_of(all.saved);
-        if (was != sum) out.unlike_saved = all.compared;
-        return why;
-    };
-    writer result;
-    while (!bad && t.applied < log.last) {
-        entry_runs runs;
-        bad = store.read(next(t.applied), 1024, 1U << 20U, runs);
-        if (!bad && runs.empty())
-            bad = {errc::store_corrupt,
-                   "the log ends before its last recorded entry; copy the directory again while "
-                   "its node is stopped"};
-        t.runs = {runs.data(), runs.size()};
-        while (!bad && t.applied < runs.back().last()) {
-            t.last = std::min(runs.back().last(),
-                              log_index{(t.applied.value / state_each + 1) * state_each});
-            if (t.applied < all.compared) t.last = std::min(t.last, all.compared);
-            machine.run(t, {&clock, now});
-            bad = std::move(t.bad);
-            auto const given = machine.results();
-            auto* value = given.first;
-            for (auto const at : given.at) {
-                result.clear();
-                given.encode(result, value);
-                out.results.push_back({at, codecs::crc32c(0, result.view())});
-                value += given.size;
-            }
-            machine.forget_results();
-            if (!bad && (t.applied.value % state_each == 0 || t.applied == all.compared))
-                bad = look();
-        }
-    }
-    if (!bad && (out.states.empty() || out.states.back().at != t.applied)) bad = look();
-    auto const& traits = machine.traits();
-    out.snapshot_version = traits.snapshot_version(traits.usable(t.past.era.level));
+    work_progress unseen;
+    bad = shelf.restore(log, machine, unseen);
+    if (!bad) bad = rehearsals::rewind(shelf, log, machine, plan);
+    if (!bad) bad = rehearsals::replay(store, log, machine, plan, out);
     store.close();
     return {std::move(out), std::move(bad)};
 }
