@@ -99,6 +99,13 @@ def stock_from_older_snapshot(trial: Trial, server: Server) -> None:
     check_stock(server, snapshot=17)
 
 
+def stock_after_a_rehearsal(trial: Trial, server: Server) -> None:
+    copy_directory("stock-1", server, without="")
+    done = server.run("--rehearse --disk-reserve 0")
+    expect(done.returncode == 0 and "and the snapshot at index 34\n" in done.stdout, done)
+    check_stock(server, snapshot=34)
+
+
 def stock_from_backup(trial: Trial, server: Server) -> None:
     backup = shutil.copy(STORED / "stock.backup", trial.root)
     trial.ctl("verify stock.backup", [1], 0, "intact")
@@ -165,8 +172,8 @@ def main() -> None:
             print(case.__name__, flush=True)
             with new_trial(program, given.quoratectl, 1, len(GROUPS), kind) as trial:
                 case(trial, trial.servers[1])
-    run(given.stock, StockServer,
-        stock_from_newest_snapshot, stock_from_older_snapshot, stock_from_backup)
+    run(given.stock, StockServer, stock_from_newest_snapshot, stock_from_older_snapshot,
+        stock_after_a_rehearsal, stock_from_backup)
     run(given.shard_server, Server,
         host_from_newest_snapshot, host_from_older_snapshot, host_from_backup)
 

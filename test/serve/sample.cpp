@@ -35,7 +35,7 @@ struct tickets {
 
     result apply(command const& c) {
         if (std::holds_alternative<reopen>(c)) count = 0;
-        if (std::holds_alternative<note_leader>(c)) ++leader_count;
+        if (std::holds_alternative<note_leader>(c)) leader_count += weight;
         auto const* const s = std::get_if<sell>(&c);
         if (s && count + s->count > seats) return false;
         if (s) count += s->count;
@@ -47,7 +47,8 @@ struct tickets {
     void save(quorate::writer& out) const { out(count, leader_count); }
     void load(quorate::reader& in) { in(count, leader_count); }
 
-    std::uint32_t seats = 0;  // a setting, which must be the same on every server
+    std::uint32_t seats = 0;   // a setting, which must be the same on every server
+    std::uint32_t weight = 1;  // another, which changes the state but no result
     std::uint64_t count = 0;
     std::uint64_t leader_count = 0;
 };
@@ -77,12 +78,16 @@ int main(int argc, char** argv) {
 int main(int argc, char** argv) {
     using namespace serve_sample;
     std::uint32_t seats = 100;
-    auto const make = [&](quorate::service::process_options const&) { return tickets{seats}; };
+    std::uint32_t weight = 1;
+    auto const make = [&](quorate::service::process_options const&) {
+        return tickets{seats, weight};
+    };
     return quorate::serve<tickets, quorate::with_tls>(
         argc, argv, make,
         {.name = "tickets",
          .summary = "sells each seat once",
-         .flags = {{"--seats", "N", "how many there are", quorate::service::number_into(seats)}},
+         .flags = {{"--seats", "N", "how many there are", quorate::service::number_into(seats)},
+                   {"--weight", "N", "of each leader", quorate::service::number_into(weight)}},
          .configure = [](auto&,
                          quorate::server_options& port) { port.limits.body_bytes_max = 999; },
          .use_node =

@@ -78,6 +78,16 @@ inline std::string complete_addresses(process_options& o) {
     return "";
 }
 
+/// Checks the flags of a rehearsal. It allows `--found`, which a server's usual command may have.
+inline std::string refuse_rehearsal_flags(process_options const& o) {
+    if (!o.rehearse && !o.save_results.empty()) return "--save-results needs --rehearse";
+    if (!o.rehearse && !o.compare_results.empty()) return "--compare-results needs --rehearse";
+    bool const opens = o.salvage.empty() && (o.mode == start_mode::open || o.may_have_data);
+    if (!o.rehearse || opens) return "";
+    return "--rehearse reads the data that --dir has: give it without --bootstrap, --join, "
+           "--restore, --salvage and --recover-lost-quorum";
+}
+
 /// Checks the options against each other, and fills in the defaults that depend on others.
 inline std::string complete_options(process_options& o) {
     if (!o.id) return "--id is needed: this node's ID, a number of 1 or more";
@@ -92,6 +102,7 @@ inline std::string complete_options(process_options& o) {
     if (!o.salvage.empty() && o.mode != start_mode::open)
         return "--salvage reads the data that --dir has: give it without --bootstrap, --found, "
                "--join, --restore and --recover-lost-quorum";
+    if (auto error = refuse_rehearsal_flags(o); !error.empty()) return error;
     if (o.mode == start_mode::bootstrap && !self)
         return std::string{o.may_have_data ? "--found" : "--bootstrap"} +
                ": the list must contain this node, " + std::to_string(o.id.value);

@@ -92,6 +92,10 @@ struct process_options {
     server_limits limits{};
     std::vector<std::string> origins{};
     unsigned unknown_status = 520;
+
+    bool rehearse = false;
+    std::string save_results{};     ///< the file that a rehearsal writes
+    std::string compare_results{};  ///< the file that a rehearsal reads
 };
 
 }  // namespace quorate::inline v1::service

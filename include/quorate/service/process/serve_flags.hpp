@@ -22,6 +22,13 @@ inline std::string program_name(std::string_view path) {
     return path.empty() ? "server" : std::string{path};
 }
 
+/// Refuses an empty name: an unset variable in a script must not turn the flag off.
+inline flag_reader file_name_into(std::string& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        return value.empty() ? name + " needs a value" : text_into(out)(name, value);
+    };
+}
+
 /// The standard flags, and then the program's own, which may replace them.
 inline flag_table serve_flags(process_options& o, program_names const& names, bool has_tls,
                               std::span<flag const> own) {
@@ -30,14 +37,23 @@ inline flag_table serve_flags(process_options& o, program_names const& names, bo
     t.add({"--salvage", "FILE",
            "if a command stops every node, writes this node's data to the new backup FILE without "
            "that command, and exits. Restore FILE afterwards (doc/repair.md)",
-           [&o](std::string const& name, std::string const& value) {
-               // An unset variable in a script must not start the server instead.
-               return value.empty() ? name + " needs a value" : text_into(o.salvage)(name, value);
-           }});
+           file_name_into(o.salvage)});
     t.add({"--skip-command", "LIST",
            "the log indexes of the commands that --salvage leaves out: 12 or 12,15. It refuses to "
            "skip a command that does not fail",
            indexes_into(o.skipped_commands)});
+    t.add({"--rehearse", "",
+           "checks whether this program can take over --dir, and exits with 0 if so, or else 1. It "
+           "replays the log in a copy below TMPDIR, and compares the state with the newest "
+           "snapshot. --dir does not change, and its server may be running (doc/upgrading.md)",
+           assign_to(o.rehearse, true)});
+    t.add({"--save-results", "FILE",
+           "with --rehearse, writes checksums of the results and states to the new file FILE",
+           file_name_into(o.save_results)});
+    t.add({"--compare-results", "FILE",
+           "with --rehearse, compares the results and states with those that the old program "
+           "wrote with --save-results",
+           file_name_into(o.compare_results)});
     add_address_flags(t, o, names);
     if (has_tls) add_tls_flags(t, o);
     add_access_flags(t, o, "--client");

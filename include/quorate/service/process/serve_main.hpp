@@ -17,6 +17,7 @@
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/operator_ports.hpp>
 #include <quorate/service/process/process_main.hpp>
+#include <quorate/service/process/rehearse.hpp>
 #include <quorate/service/process/salvage.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <quorate/service/process/served_program.hpp>
@@ -154,6 +155,8 @@ int serve_main(int argc, char** argv, served_program<Policies> const& program) {
     auto const run = [&](server_log& log) {
         if (!options.salvage.empty())
             return salvage_command<Policies>(options, names, program.make_machine);
+        if (options.rehearse)
+            return rehearse_command<Policies>(options, names, program.make_machine);
         // A look-up may take long. Until the process object exists, a signal ends the process.
         auto const place = place_of(options);
         return serving_process<Policies>{program, names, options, place, log}.run();

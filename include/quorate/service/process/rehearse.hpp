@@ -1,0 +1,256 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_REHEARSE_HPP
+#define QUORATE_SERVICE_PROCESS_REHEARSE_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <optional>
+#include <quorate/backups/file.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/utf8_path.hpp>
+#include <quorate/codecs/uuid_text.hpp>
+#include <quorate/driver/command_scan.hpp>
+#include <quorate/driver/completed_options.hpp>
+#include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/type_record.hpp>
+#include <quorate/entropy.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/node/rehearsal.hpp>
+#include <quorate/service/process/directory_copy.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/rehearsal_report.hpp>
+#include <quorate/service/process/restore.hpp>
+#include <quorate/service/process/results_file.hpp>
+#include <quorate/service/process/salvage.hpp>
+#include <quorate/work_progress.hpp>
+#include <string>
+#include <system_error>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service {
+
+/// The steps of `--rehearse`, on the copy of a data directory. All calls block, and the arguments
+/// must outlive this object.
+template <class Policies>
+class rehearser {
+public:
+    rehearser(process_options const& flags, node_options<Policies> const& copy,
+              driver::hosted_machine& machine, rehearsal_report& report)
+        : flags_{flags},
+          copy_{copy},
+          machine_{machine},
+          report_{report},
+          store_{copy.store},
+          shelf_{driver::completed(copy).snapshots} {}
+
+    /// `before` is the content of `--compare-results`, if that was given.
+    failure run(std::optional<saved_results> const& before, saved_results& now) {
+        auto [log, bad] = store_.open({open_mode::must_exist, copy_.id, {}});
+        if (bad) return std::move(bad);
+        log_ = std::move(log);
+        now.cluster = log_.identity.cluster;
+        now.last = id_at(log_.last);
+        bad = check_configurations();
+        if (!bad) bad = check_start();
+        if (!bad && before) bad = check_same_log(*before);
+        if (!bad) bad = replay(before, now.checksums);
+        store_.close();
+        return std::move(bad);
+    }
+
+private:
+    /// A state may be large, so only about this many are saved for their checksums.
+    static constexpr std::uint64_t states_max = 16;
+
+    /// None if the entry is neither in the log nor its base.
+    log_id id_at(log_index index) const {
+        if (index < log_.base.index || log_.last < index) return {};
+        log_id id{log_.base.term, index};
+        for (auto const& each : log_.terms)
+            if (each.first <= index) id.term = each.term;
+        return id;
+    }
+    failure check_configurations() const {
+        if (log_.joined == in_repair || log_.configurations.empty())
+            return {errc::configuration_invalid,
+                    "this node is still waiting for the cluster's log; rehearse on another member"};
+        failure bad;
+        static_cast<void>(
+            driver::decode_configurations<driver::rules_of<Policies>>(log_.configurations, bad));
+        auto const level = rehearsals::era_after(log_, log_.last).level;
+        auto const known = machine_.traits().commands.level;
+        if (bad || levels::covers(known, level)) return bad;
+        return {errc::wrong_policies,
+                codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
+                                ", but this program supports only ", levels::text(known),
+                                "; run a newer program"})};
+    }
+    /// Checks the types, the state and the commands, as a node does when it starts.
+    failure check_start() {
+        auto types = driver::make_type_record<Policies>(copy_, machine_.traits());
+        if (auto f = types.open(log_.identity.store)) return f;
+        if (auto f = load_newest_snapshot()) return f;
+        auto const applied = std::max(log_.base.index, shelf_.restored().newest.at.index);
+        if (auto f = driver::scan_commands(store_, types.has_matched() ? applied : log_.base.index,
+                                           log_.last, {machine_.traits(), applied}, progress_))
+            return f;
+        if (!log_.note.empty()) report_.add({"in the copy: ", log_.note});
+        report_.add(
+            {"checked: this program supports the cluster's level, loads the state, and "
+             "decodes the log"});
+        report_.add({types.has_matched()
+                         ? "checked: this program has the recorded types"
+                         : "not checked: the types, because the directory has no command_types"});
+        if (machine_.traits().is_durable)
+            report_.add({"not checked: the state machine's own database; an empty one was used"});
+        return {};
+    }
+    failure load_newest_snapshot() {
+        // No node has this store, so none accepts what a durable machine commits here.
+        log_.identity.store = {~log_.identity.store.high, ~log_.identity.store.low};
+        if (auto f = machine_.open(log_.identity.store)) return f;
+        if (machine_.position().at.index)
+            return {errc::option_invalid,
+                    "the state machine's database already contains data; let the program's "
+                    "factory put it below the directory that it is given"};
+        if (auto f = shelf_.restore(log_, machine_, progress_)) return f;
+        // A node would fall back to an older state, but then fail on its leader's snapshot.
+        for (auto const& id : shelf_.use([](auto& snapshots) { return snapshots.list(); }))
+            if (id_at(id.at.index) == id.at && shelf_.restored().newest.at.index < id.at.index)
+                return {errc::machine_failed,
+                        codecs::concat({"this program cannot load the snapshot at index ",
+                                        id.at.index.value, ": ", log_.note,
+                                        "; unless the file is damaged, make the state machine's "
+                                        "load read what the old program saves"})};
+        return {};
+    }
+    failure check_same_log(saved_results const& before) const {
+        auto const refuse = [&](errc code, std::string const& why) {
+            return failure{code, codecs::concat({flags_.compare_results, why,
+                                                 "; run the old program with --save-results on "
+                                                 "this directory"})};
+        };
+        if (before.cluster != log_.identity.cluster)
+            return refuse(
+                errc::wrong_cluster,
+                codecs::concat({" has the results of cluster ", to_text(before.cluster),
+                                ", but this node is in cluster ", to_text(log_.identity.cluster)}));
+        if (auto const own = id_at(before.last.index); own.index && own != before.last)
+            return refuse(errc::option_invalid, " ends with entries that a leader has replaced");
+        return {};
+    }
+    failure replay(std::optional<saved_results> const& before, rehearsal& now) {
+        rehearsals::replay_plan plan;
+        if (auto f = rehearsals::rewind(shelf_, log_, machine_, plan)) return f;
+        // A running server's log has grown since, so the file says where to look at the state.
+        if (before) plan.states = before->checksums.states;
+        if (!flags_.save_results.empty())
+            plan.state_each = (log_.last.value - plan.begin.value) / states_max + 1;
+        if (auto f = rehearsals::replay(store_, log_, machine_, plan, now)) return f;
+        report_.add({"replayed: ", now.results.size(), " commands, after index ", plan.begin.value,
+                     " and up to index ", log_.last.value});
+        report_.compare_with_snapshot(now, plan.snapshot.at);
+        if (before) report_.compare_with_results(now, before->checksums, flags_.compare_results);
+        else if (flags_.save_results.empty()) report_.omit_results();
+        return {};
+    }
+
+    process_options const& flags_;
+    node_options<Policies> const& copy_;
+    driver::hosted_machine& machine_;
+    rehearsal_report& report_;
+    typename Policies::log_store store_;
+    driver::snapshot_shelf<Policies> shelf_;
+    recovered_log log_;
+    work_progress progress_;
+};
+
+/// Makes a failure that was found in the copy of `directory` speak of the original.
+inline failure in_original(failure f, std::string const& copy, std::string const& directory) {
+    for (auto at = f.text.find(copy); at != std::string::npos;
+         at = f.text.find(copy, at + directory.size()))
+        f.text.replace(at, copy.size(), directory);
+    if (f.code == errc::store_corrupt)
+        f.text = "if a server is running on " + directory +
+                 ", it may have changed the files while they were copied, so try again or stop "
+                 "it. Otherwise: " +
+                 f.text;
+    return f;
+}
+
+/// Copies `--dir` to a temporary directory, and rehearses there (rule: rehearsal-changes-nothing).
+template <class Policies>
+failure rehearse_on_copy(process_options const& o, offline_machine_maker const& make_machine,
+                         rehearsal_report& report, saved_results& now) {
+    namespace fs = std::filesystem;
+    std::optional<saved_results> before;
+    if (!o.compare_results.empty())
+        if (auto f = read_results(o.compare_results, before.emplace())) return f;
+    std::error_code ec;
+    auto const unusable = [&](std::string const& why) {
+        return failure{errc::store_io, "cannot create a temporary directory: " + why +
+                                           "; set TMPDIR to another directory"};
+    };
+    auto temporary = fs::temp_directory_path(ec);
+    if (!ec) temporary = fs::canonical(temporary, ec);
+    if (ec) return unusable(ec.message());
+    if (is_within(temporary, codecs::to_path(o.directory))) return unusable("it would be in --dir");
+    temporary /= codecs::concat({"quorate-rehearsal-", system_entropy{}()});
+    scratch_directory const scratch{codecs::from_path(temporary)};
+    ec = scratch.error();
+    if (!ec) fs::permissions(temporary, fs::perms::owner_all, ec);
+    if (!ec) fs::create_directory(temporary / "machine", ec);
+    if (ec) return unusable(codecs::from_path(temporary) + ": " + ec.message());
+
+    node_options<Policies> copy;
+    copy.id = o.id;
+    auto const copy_path = codecs::from_path(temporary / "data");
+    copy.store.directory = copy_path;
+    std::printf("copying %s to %s\n", o.directory.c_str(), copy_path.c_str());
+    std::fflush(stdout);
+    if (auto f = copy_data_directory(codecs::to_path(o.directory), temporary / "data",
+                                     std::uint64_t{o.disk_reserve} << 20U))
+        return f;
+    auto machine = make_offline_machine(make_machine, o, codecs::from_path(temporary / "machine"));
+    return in_original(rehearser<Policies>{o, copy, machine, report}.run(before, now), copy_path,
+                       o.directory);
+}
+
+/// Executes `--rehearse`, prints the result, and returns the exit code: 0 if it has passed, or
+/// else 1. Blocks, and throws what `make_machine` throws.
+template <class Policies>
+int rehearse_command(process_options const& o, program_names const& names,
+                     offline_machine_maker const& make_machine) {
+    rehearsal_report report;
+    saved_results now;
+    auto const rehearse = [&] { return rehearse_on_copy<Policies>(o, make_machine, report, now); };
+    auto const rehearse_and_save = [&](std::string const& part) {
+        if (auto f = rehearse()) return f;
+        report.note_saved(now.checksums, o.save_results);
+        return write_results(part, now);
+    };
+    bool const saves = !o.save_results.empty();
+    if (saves && is_within(codecs::to_path(o.save_results), codecs::to_path(o.directory)))
+        return print_error(names.program, "--save-results: name a file outside --dir");
+    if (auto const bad =
+            saves ? backups::write_new_file(o.save_results, rehearse_and_save) : rehearse())
+        return print_error(names.program, "the rehearsal failed: " + bad.text);
+    std::fputs(report.text().c_str(), stdout);
+    return report.has_passed() ? 0 : 1;
+}
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif
