@@ -28,9 +28,9 @@ namespace quorate::inline v1 {
 ///
 /// It reads the flags that `--help` lists, runs a `node<sessions<M>>` with a `server`, and returns
 /// the exit code after SIGINT or SIGTERM: 0, 1 if the server could not run, 2 for wrong flags. With
-/// `--restore`, `--salvage` or `--recover-lost-quorum` it does that instead. It owns the process:
-/// it takes over signals, starts three threads for the disk, and notifies systemd. Call it once,
-/// from `main`.
+/// `--rehearse`, `--restore`, `--salvage` or `--recover-lost-quorum` it does that instead. It owns
+/// the process: it takes over signals, starts three threads for the disk, and notifies systemd.
+/// Call it once, from `main`.
 ///
 /// `Choice` is `serve_policies`, a type derived from it, or `with_tls` (serve_tls.hpp).
 ///
@@ -54,8 +54,8 @@ int serve(int argc, char** argv, Machine machine, serve_options<M, Choice> optio
 
 /// The same with machines from `factory(service::process_options const&)`, which sees the flags,
 /// such as the data `directory`. It is called as the constructor of `node` with a factory
-/// describes, so for a durable machine once. With `--restore` and `--salvage`, `directory` is a
-/// temporary one.
+/// describes, so for a durable machine once. With `--rehearse`, `--restore` and `--salvage`,
+/// `directory` is a temporary one.
 template <class M, class Choice = serve_policies, class Factory>
     requires std::is_invocable_r_v<M, Factory const&, service::process_options const&>
 int serve(int argc, char** argv, Factory factory, serve_options<M, Choice> options = {}) {
