@@ -29,7 +29,6 @@ struct state_changed {
     run_state now = run_state::idle;
     failure const& why;  ///< of `stopping` and `stopped`: what failed; none if it was told to stop
     node_id id{};        ///< this node or host
-    bool is_host = false;  ///< `id` names a host
 };
 /// The node is still starting, since there is much to read. Told every five seconds. The numbers
 /// are those of node_status.
@@ -43,7 +42,6 @@ struct opening {
 struct waiting {
     node_id id;  ///< this node or host
     std::string_view text;
-    bool is_host = false;  ///< `id` names a host
 };
 /// Why a node knows its leader no more.
 enum class leader_loss : std::uint8_t {
@@ -147,14 +145,12 @@ struct notice {
 struct failed {
     node_id id;  ///< this node or host
     std::string_view text;
-    bool is_host = false;  ///< `id` names a host
 };
 /// The node starts with a state machine that was passed to it, but that would be replaced by a
 /// default-constructed one when a snapshot is loaded (snapshottable_machine). Reported once. An
 /// observer without a function for this event receives it as a `notice`.
 struct machine_warning : notice {
-    node_id id;            ///< this node or host
-    bool is_host = false;  ///< `id` names a host
+    node_id id;  ///< this node or host
 };
 /// A bound was hit: so many writes and reads were rejected with queue_full since the last batch.
 struct overloaded {

@@ -56,7 +56,9 @@ public:
           maker_{std::move(maker)},
           home_{executor},
           board_{options_.id},
-          links_{links<Policies>::make(executor, home_.strand(), link_settings())} {}
+          links_{links<Policies>::make(executor, home_.strand(), link_settings())} {
+        observers::attach_to_host(options_.observer);
+    }
 
     host_status summary() const {
         auto all = board_.summary();
@@ -195,8 +197,7 @@ private:
             s.state = state;
             s.failure = failure_;
         });
-        events::notify(options_.observer,
-                       events::state_changed{state, failure_, options_.id, true});
+        events::notify(options_.observer, events::state_changed{state, failure_, options_.id});
     }
     void notice(std::string const& text) {
         if (!text.empty()) events::notify(options_.observer, events::notice{text});
@@ -302,7 +303,7 @@ private:
         auto const text =
             codecs::concat({"waiting for a connection to host ", id.value, " at ", l.dialled_at,
                             l.why ? ": " : "; check that it is running", l.why.text});
-        events::notify(options_.observer, events::waiting{options_.id, text, true});
+        events::notify(options_.observer, events::waiting{options_.id, text});
         notice(text);
     }
 
@@ -327,7 +328,7 @@ private:
         failure_ = std::move(why);
         auto const text = "this host was stopped by an error: " + failure_.text;
         if (state_ == run_state::starting) notice(text);  // the caller of async_open gets the error
-        else events::notify(options_.observer, events::failed{options_.id, text, true});
+        else events::notify(options_.observer, events::failed{options_.id, text});
         close();
     }
     /// The links close first. Otherwise each node would wake its group by saying that it stops.

@@ -49,7 +49,6 @@ struct group_observer {
             auto const text = codecs::concat({"group ", group.value, ": ", e.text});
             auto named = e;
             named.text = text;
-            if constexpr (requires { e.is_host; }) named.is_host = true;
             inner.on(std::as_const(named));
         } else {
             inner.on(e);

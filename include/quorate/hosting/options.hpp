@@ -56,7 +56,8 @@ struct host_options {
     typename Policies::clock clock{};
     typename Policies::entropy entropy{};
     /// The host and each node get a copy, and call it on the host's strand. If the observer has
-    /// `for_group(group_id) const`, a node gets the result of that instead.
+    /// `for_group(group_id) const`, a node gets the result of that instead. If it has
+    /// `attach_to_host()`, the host calls that once, before any event and any copy for a node.
     typename Policies::observer observer{};
     /// Further addresses of other hosts, as in `node_options`.
     std::map<node_id, std::string> addresses{};

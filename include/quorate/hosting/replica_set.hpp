@@ -485,7 +485,7 @@ private:
     void report_failed_start(group_id group, failure const& why) {
         auto const text =
             codecs::concat({"group ", group.value, ": the replica cannot start: ", why.text});
-        events::notify(host_.options.observer, events::failed{host_.options.id, text, true});
+        events::notify(host_.options.observer, events::failed{host_.options.id, text});
     }
     void decline(group_id group, replica& r, failure const& why) {
         r.at = stage::stopped;

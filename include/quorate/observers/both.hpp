@@ -15,6 +15,12 @@ Observer observer_for(Observer const& of_host, [[maybe_unused]] Group group) {
     else return of_host;
 }
 
+/// Calls the observer's `attach_to_host`, if it has one.
+template <class Observer>
+void attach_to_host([[maybe_unused]] Observer& o) {
+    if constexpr (requires { o.attach_to_host(); }) o.attach_to_host();
+}
+
 /// Two observers at once; the first one hears of an event first. For three, one of them is such a
 /// pair, too.
 template <class First, class Second>
@@ -33,6 +39,10 @@ struct both {
     template <class Group>
     both for_group(Group group) const {
         return {observers::observer_for(first, group), observers::observer_for(second, group)};
+    }
+    void attach_to_host() {
+        observers::attach_to_host(first);
+        observers::attach_to_host(second);
     }
 };
 

@@ -37,23 +37,25 @@ struct hints {
         return h;
     }
 
-    void on(events::waiting const& e) const { put(e.id, e.is_host, {e.text}); }
-    void on(events::machine_warning const& e) const { put(e.id, e.is_host, e); }
-    void on(events::states_differ const& e) const { put({}, false, {e.text}); }
-    void on(events::failed const& e) const {
-        put(e.id, e.is_host, {e.text, events::severity::error});
-    }
+    /// From now on, lines begin with "host" instead of "node". A host calls it.
+    void attach_to_host() { is_host_ = true; }
+
+    void on(events::waiting const& e) const { put(e.id, {e.text}); }
+    void on(events::machine_warning const& e) const { put(e.id, e); }
+    void on(events::states_differ const& e) const { put({}, {e.text}); }
+    void on(events::failed const& e) const { put(e.id, {e.text, events::severity::error}); }
 
 private:
-    void put(node_id id, bool is_host, events::notice const& e) const {
-        auto const line = id ? codecs::concat({is_host ? "host " : "node ", id.value, ": ", e.text})
-                             : std::string{e.text};
+    void put(node_id id, events::notice const& e) const {
+        auto const* const kind = is_host_ ? "host " : "node ";
+        auto const line = id ? codecs::concat({kind, id.value, ": ", e.text}) : std::string{e.text};
         if (write_) write_(log_, line, e.level);
         else to_stderr{}(line);
     }
 
     void* log_ = nullptr;
     void (*write_)(void*, std::string_view, events::severity) = nullptr;
+    bool is_host_ = false;
 };
 
 }  // namespace quorate::inline v1::observers

@@ -40,10 +40,10 @@ public:
     log(Write write, node_id id, repeated_lines& repeated)
         : write_{std::move(write)}, id_{id}, shared_{&repeated} {}
 
-    void on(events::state_changed const& e) {
-        id_ = e.id;
-        is_host_ = e.is_host;
-    }
+    /// From now on, lines begin with "host" instead of "node". A host calls it.
+    void attach_to_host() { is_host_ = true; }
+
+    void on(events::state_changed const& e) { id_ = e.id; }
     void on(events::opening const& e) {
         write(codecs::concat(
             {"is starting: ", e.opened_bytes, " of ", e.opening_bytes, " bytes read"}));

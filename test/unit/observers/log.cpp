@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <quorate/node/policies.hpp>
+#include <quorate/observers/both.hpp>
 #include <quorate/observers/log.hpp>
 #include <quorate/testing/observer_suite.hpp>
 #include <string>
@@ -66,6 +67,25 @@ BOOST_AUTO_TEST_CASE(a_failure_is_written_whatever_limit_applies) {
     log.on(events::state_changed{run_state::starting, none, {1}});
     for (int i = 0; i < 2; ++i) events::notify(log, events::failed{{1}, "full"});
     BOOST_TEST(errors == "node 1: full\nnode 1: full\n");
+}
+
+BOOST_AUTO_TEST_CASE(the_lines_of_a_host_name_the_host) {
+    std::string all;
+    observers::log const log{to_text_of_test{&all}};
+    observers::both<observers::log<to_text_of_test>, observers::log<to_text_of_test>> two{log, log};
+    observers::attach_to_host(two);
+    two.on(events::state_changed{run_state::starting, {}, {1}});
+    two.for_group(7).on(events::notice{"x"});
+    BOOST_TEST(all == "host 1: x\nhost 1: x\n");
+}
+
+BOOST_AUTO_TEST_CASE(released_observers_can_still_bind_the_fields_of_events) {
+    failure const none;
+    events::state_changed changed{run_state::starting, none, {1}};
+    events::waiting waiting{{1}, "x"};
+    auto& [now, why, id] = changed;
+    auto& [waiter, text] = waiting;
+    BOOST_TEST((now == run_state::starting && !why && id == waiter && text == "x"));
 }
 
 struct only_notices {
