@@ -27,6 +27,9 @@ links to its declarations and their full comments.
 **Everything else may change** in any release: other headers, and other names in the headers below.
 If a public member has a type that is not listed here, do not rely on the name of that type.
 
+**Structs may gain fields at the end.** This applies to options, statuses, reports and events. Read
+their fields by name, because a structured binding stops compiling when a field is added.
+
 **Released examples keep compiling.** Code from the examples and documents of a release
 compiles with every later release, even if it uses a name that is not listed here. A name that was
 replaced may cause a deprecation warning. If an example uses an internal header, that does not make

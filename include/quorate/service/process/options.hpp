@@ -72,7 +72,6 @@ struct process_options {
     bool trust_network = false;
     std::string metrics;
     std::string trace;
-    bool logs_json = false;
 
     bool direct_writes = true;
     std::uint32_t snapshot_log = 64;        ///< in MiB
@@ -87,6 +86,7 @@ struct process_options {
     std::vector<log_index> skipped_commands;
     std::uint32_t disk_reserve = 256;  ///< in MiB
     stop_options stop{};
+    bool logs_json = false;
 
     // See port_flags.hpp. `clients_max` takes the place of `limits.connections_max`.
     server_limits limits{};
