@@ -46,6 +46,12 @@ inline std::string route_prefix(group_id group) {
 /// "group ID"
 inline std::string group_name(group_id group) { return "group " + std::to_string(group.value); }
 
+/// Why a single node, whose group is `own`, refuses a request for another group.
+inline failure node_has_only(group_id own) {
+    return {errc::wrong_group,
+            "this node has only " + group_name(own) + ": check the group and the address"};
+}
+
 /// Why a path whose `group_path::group` is none is refused, with status 400.
 inline failure bad_group_id(std::string_view path) {
     return {errc::request_invalid,

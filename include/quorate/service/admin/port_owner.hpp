@@ -25,9 +25,7 @@ struct port_owner : owner_handle {
         return node && (!group || group == node->group) ? node : std::nullopt;
     }
     failure why_missing(group_id group) const {
-        if (host) return host->why_missing(group);
-        return {errc::wrong_group, "this node has only " + group_name(node.value().group) +
-                                       ": check the group and the address"};
+        return host ? host->why_missing(group) : node_has_only(node.value().group);
     }
 
     // Exactly one of these two is set.

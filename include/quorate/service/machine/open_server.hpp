@@ -39,9 +39,7 @@ failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine
                     machine_table const& machine, server_options options, opened_port& out) {
     auto const handle = service::make_handle(engine, options.hints);
     auto find = [engine, own = handle.group](group_id group, node_calls& found) -> failure {
-        if (group && group != own)
-            return {errc::wrong_group,
-                    "this node has only " + group_name(own) + ": check the group and the address"};
+        if (group && group != own) return node_has_only(own);
         found = service::calls_of(engine);
         return {};
     };
