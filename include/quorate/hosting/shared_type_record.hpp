@@ -44,6 +44,7 @@ public:
             ++shared_->writes_begun_;
             return true;
         }
+        /// Catches exceptions itself, so that a failed write also counts as ended.
         failure write() {
             auto bad = driver::guarded("the file policy", [&] { return shared_->write(wanted_); });
             ++shared_->writes_ended_;
