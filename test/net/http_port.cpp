@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <deque>
+#include <functional>
 #include <future>
 #include <memory>
 #include <string>
@@ -74,6 +75,83 @@ BOOST_AUTO_TEST_CASE(watches_leave_room_for_streams_and_those_for_other_requests
     BOOST_TEST(ask(s.address, "GET", "/stream").has("use 15 of"));
     BOOST_TEST(ask(s.address, "GET", "/").status == 200);
 }
+
+/// A connection without a port, whose client has sent a watch that has waited for one check.
+struct waiting_watch {
+    waiting_watch() {
+        using boost::asio::ip::tcp;
+        tcp::acceptor acceptor{context, {boost::asio::ip::address_v4::loopback(), 0}};
+        client.connect(acceptor.local_endpoint());
+        port_socket socket{strand};
+        acceptor.accept(socket);
+        connection = std::make_shared<http_connection>(std::move(socket), service, handshakes,
+                                                       std::make_shared<port_usage>());
+        connection->start();
+        send_watch();
+        run_until([&] { return watches.size() == 1; });
+        check_after(0s);
+    }
+    void send_watch() { client.send(boost::asio::buffer(request("GET", "/watch"))); }
+    void run_until(std::function<bool()> const& is_done) {
+        context.restart();
+        while (!is_done()) BOOST_REQUIRE(context.run_one_for(60s) != 0);
+    }
+    void check_after(std::chrono::seconds wait) const {
+        connection->check_time(std::chrono::steady_clock::now() + wait);
+    }
+
+    std::vector<http_responder> watches;
+    int departures = 0;
+    http_service service{
+        [](auto const&...) { return http_verdict{.may = right::read}; },
+        [this](auto const&, auto const&, http_responder const& respond) {
+            BOOST_TEST(!respond.begin(long_request::watch, [this] { ++departures; }));
+            watches.push_back(respond);
+        }};
+    boost::asio::io_context context;
+    port_executor strand{context.get_executor()};
+    turns handshakes{strand};
+    boost::asio::ip::tcp::socket client{context};
+    std::shared_ptr<http_connection> connection;
+};
+
+BOOST_FIXTURE_TEST_CASE(a_watch_needs_no_timer_until_its_client_leaves, waiting_watch) {
+    BOOST_REQUIRE(!connection->needs_timer());
+    client.close();
+    run_until([&] { return connection->needs_timer(); });
+    check_after(0s);
+    BOOST_TEST(departures == 1);
+    connection->close_now();
+    BOOST_TEST(departures == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_watch_ends_when_the_server_closes_its_connection, waiting_watch) {
+    connection->close_now();
+    BOOST_TEST(departures == 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_watch_reads_ahead_only_once_and_loses_no_request, waiting_watch) {
+    send_watch();
+    run_until([&] { return connection->needs_timer(); });
+    check_after(0s);
+    BOOST_TEST(connection->needs_timer());  // it has begun no further read
+    http_responder{watches.front()}(text_response(200, ""));
+    run_until([&] { return watches.size() == 2; });
+    BOOST_TEST(departures == 0);
+}
+
+#ifdef __linux__  // elsewhere a closed connection is noticed only by reading
+BOOST_FIXTURE_TEST_CASE(a_watch_before_a_pipelined_request_is_polled, waiting_watch) {
+    send_watch();
+    run_until([&] { return connection->needs_timer(); });
+    client.close();
+    auto wait = 0s;
+    BOOST_TEST(eventually([&] {
+        check_after(wait += 60s);
+        return departures == 1;
+    }));
+}
+#endif
 
 BOOST_AUTO_TEST_CASE(admitted_clients_that_withhold_their_bodies_keep_nobody_out) {
     http_test::server const s{{.connections_max = 2}};

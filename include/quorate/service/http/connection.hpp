@@ -23,6 +23,7 @@
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/http/options.hpp>
 #include <quorate/service/http/port_meter.hpp>
+#include <quorate/service/http/response_head.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/client_stream.hpp>
@@ -75,7 +76,7 @@ inline std::size_t long_requests_max(long_request kind, std::size_t connections)
 struct port_usage {
     std::uint64_t accepted = 0;
     std::size_t long_requests = 0;
-    std::vector<std::uint64_t> changed;  ///< connections whose `occupancy` may have changed
+    std::vector<std::uint64_t> changed;  ///< their `occupancy` or `needs_timer` may have changed
 };
 
 /// Refers to the connection of a request, and does not keep it alive. For the port's strand.
@@ -89,13 +90,12 @@ public:
     void upgrade(std::string_view name, upgraded_protocol protocol) const;
     /// The state or the output of that protocol has changed.
     void wake() const;
-    /// Whether the client may still receive a response. It costs a system call.
-    bool has_client() const;
     /// Whether the memory for all clients suffices for a response of this size.
     bool has_room(std::size_t bytes) const;
     /// Counts this request as a long one until it is answered, unless that would leave too few
-    /// connections for other requests (rule: ports-are-bounded). Errors: queue_full.
-    failure begin(long_request kind) const;
+    /// connections for other requests (rule: ports-are-bounded). If the client closes or loses the
+    /// connection before the answer, `on_departure` is called once. Errors: queue_full.
+    failure begin(long_request kind, std::function<void()> on_departure = {}) const;
 
 private:
     std::weak_ptr<http_connection> to_;
@@ -118,8 +118,8 @@ struct http_service {
 };
 
 /// Moves bytes between a socket and an `http_conversation`, or the protocol that replaces it. It
-/// reads nothing while it owes an answer of HTTP, so a client that does not read is slowed down by
-/// TCP.
+/// buffers at most one read while it owes an answer of HTTP, so a client that does not read is
+/// slowed down by TCP.
 class http_connection : public std::enable_shared_from_this<http_connection> {
     using error_code = boost::system::error_code;
     using phase = http_conversation::phase;
@@ -196,6 +196,11 @@ public:
         }
         close_now();
     }
+    /// Whether `check_time` has anything to check. A waiting watch relies on its read instead.
+    bool needs_timer() const {
+        return !is_.closed && (deadline_ != clock::time_point::max() ||
+                               (conversation_.now() == phase::answer && !is_.reading));
+    }
     /// Ends the connection if the client has exceeded its time.
     void check_time(clock::time_point now) {
         if (!is_.closed && conversation_.now() == phase::answer) check_client(now);
@@ -238,13 +243,25 @@ private:
         if (!std::exchange(is_.reported, true)) usage_->changed.push_back(number_);
     }
     /// A client that waits for an answer sends nothing, so only TCP can tell that it has vanished.
+    /// A pending read learns that at no cost. After a pipelined request the socket must be polled,
+    /// because further reads would take unbounded memory.
     void check_client(clock::time_point now) {
+        if (on_departure_ && is_.input_ended) return report_departure();
+        if (on_departure_ && !conversation_.has_input()) {
+            read();
+            report_change();
+        }
         if (now < check_client_at_) return;
         if (check_client_at_ == clock::time_point{}) stream_.detect_loss(service_.limits.idle_time);
         check_client_at_ = now + service_.limits.idle_time / 5;
-        if (stream_.other_end() == client_end::broken) close_now();
+        auto const end = stream_.other_end();
+        if (end == client_end::broken) close_now();
+        else if (end == client_end::closed) report_departure();
     }
-    failure begin(long_request kind) {
+    void report_departure() {
+        if (auto const report = std::exchange(on_departure_, {})) report();
+    }
+    failure begin(long_request kind, std::function<void()> on_departure) {
         auto const all = service_.limits.connections_max;
         if (usage_->long_requests >= long_requests_max(kind, all))
             return {errc::queue_full,
@@ -253,9 +270,11 @@ private:
                         " connections, and the rest is kept for other requests: use another "
                         "server, or have its limit raised (--maxclients, ulimit -n)"};
         if (!is_.closed && !std::exchange(is_.long_lived, true)) ++usage_->long_requests;
+        on_departure_ = std::move(on_departure);
         return {};
     }
     void end_long_request() {
+        on_departure_ = {};
         if (std::exchange(is_.long_lived, false)) --usage_->long_requests;
     }
 
@@ -423,6 +442,7 @@ private:
     void mark_closed() {
         report_change();
         if (std::exchange(is_.closed, true)) return;
+        report_departure();
         end_long_request();
         if (service_.meter) --service_.meter->connections;
         conversation_.discard();
@@ -444,6 +464,7 @@ private:
     std::optional<clock::time_point> asked_at_;  ///< of the request in progress, if it is metered
     std::optional<std::size_t> route_;           ///< of that request
     std::size_t body_bytes_ = 0;                 ///< reserved for the body that is arriving
+    std::function<void()> on_departure_;         ///< of the long request in progress; may be null
     clock::time_point check_client_at_{};
     clock::time_point deadline_;  ///< for what the connection waits for now
     struct {
@@ -473,17 +494,13 @@ inline void http_responder::upgrade(std::string_view name, upgraded_protocol pro
 inline void http_responder::wake() const {
     if (auto const c = to_.lock()) c->advance();
 }
-inline bool http_responder::has_client() const {
-    auto const c = to_.lock();
-    return c && !c->is_.closed && c->stream_.other_end() == client_end::open;
-}
 inline bool http_responder::has_room(std::size_t bytes) const {
     auto const c = to_.lock();
     return !c || c->has_room(bytes);
 }
-inline failure http_responder::begin(long_request kind) const {
+inline failure http_responder::begin(long_request kind, std::function<void()> on_departure) const {
     auto const c = to_.lock();
-    return c ? c->begin(kind) : failure{};
+    return c ? c->begin(kind, std::move(on_departure)) : failure{};
 }
 
 }  // namespace quorate::inline v1::service

@@ -75,8 +75,10 @@ public:
     /// How many responses it has written.
     std::uint64_t responses() const { return responses_; }
 
-    /// Call it only after `advance` has asked for more, so that the input stays bounded.
+    /// Call it only after `advance` has asked for more, or while `has_input` is false, so that the
+    /// input stays bounded.
     void receive(std::string_view bytes) { input_ += bytes; }
+    bool has_input() const { return !input_.empty(); }
 
     /// Continues with the input, up to the end of one request. `judge(http_head)` gives the verdict
     /// on each request before its body is read (rule: each-request-is-checked). Returns a request

@@ -80,6 +80,7 @@ public:
     void close() {
         listener_.close();
         timer_.cancel();
+        timed_.clear();
         for (auto const& [number, c] : std::exchange(connections_, {})) c->close_now();
     }
 
@@ -116,7 +117,7 @@ private:
         forget_closed();
         return chosen.has_value();
     }
-    /// A connection that waits for an answer does not read, and so does not notice a close.
+    /// A connection that waits for an answer may not be reading, and then does not notice a close.
     void find_departed_clients() {
         auto next = connections_.upper_bound(last_checked_);
         for (auto left = std::min(checks_per_accept, connections_.size()); left != 0; --left) {
@@ -136,6 +137,8 @@ private:
             if (c->is_stranger()) strangers_.set(number, state);
             else strangers_.erase(number);
             all_.set(number, state);
+            if (c->needs_timer()) timed_.try_emplace(number, c);
+            else timed_.erase(number);
             if (!c->is_gone()) continue;
             all_.erase(number);
             connections_.erase(found);
@@ -158,8 +161,9 @@ private:
         timer_.expires_after(std::min(service_.limits.head_time, service_.limits.idle_time) / 10);
         timer_.async_wait([self = shared_from_this()](boost::system::error_code ec) {
             if (ec) return;
+            self->forget_closed();
             auto const now = clock::now();
-            for (auto const& [number, c] : self->connections_) c->check_time(now);
+            for (auto const& [number, c] : self->timed_) c->check_time(now);
             self->forget_closed();
             self->is_timing_ = !self->connections_.empty();
             if (self->is_timing_) self->check_times_later();
@@ -172,6 +176,7 @@ private:
     boost::asio::steady_timer timer_;
     boost::asio::steady_timer poll_timer_;
     std::map<std::uint64_t, std::shared_ptr<http_connection>> connections_;  ///< by number
+    std::map<std::uint64_t, std::shared_ptr<http_connection>> timed_;  ///< those with `needs_timer`
     std::shared_ptr<port_usage> usage_ = std::make_shared<port_usage>();
     eviction_order all_;
     eviction_order strangers_;

@@ -66,8 +66,7 @@ struct reply_receiver {
     /// Called exactly once for each request, and never inside the call that took the request. The
     /// reply's bytes are valid during the call.
     std::function<void(pending_request const&, reply_message const&)> deliver;
-    std::function<void()> flush{};       ///< optional; called after the replies of one batch
-    std::function<bool()> is_waiting{};  ///< optional; false once the client has gone
+    std::function<void()> flush{};  ///< optional; called after the replies of one batch
     hooked_list<pending_request, of_receiver> reads{};  ///< kept by the desk
 };
 using receiver_pointer = std::shared_ptr<reply_receiver>;

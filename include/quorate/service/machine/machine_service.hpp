@@ -100,7 +100,6 @@ private:
             if (self->is_closed_) return;
             auto const now = std::chrono::steady_clock::now();
             self->desks_.calls->expire(now);
-            self->desks_.watches->sweep();
             self->desks_.watches->expire(now);
             self->desks_.metrics->watches = self->desks_.watches->size();
             self->sessions_->sample(now);
@@ -170,8 +169,14 @@ private:
         };
         request_label const label{0, route.group};
         if (p.unlike) {
-            if (auto full = respond.begin(long_request::watch)) return full;
-            to->is_waiting = [respond] { return respond.has_client(); };
+            auto on_departure = [weak = std::weak_ptr{desks_.watches}, to] {
+                if (auto const watches = weak.lock())
+                    watches->cancel(*to, {},
+                                    "the watch ended because the client closed the connection: "
+                                    "keep it open until the response arrives");
+            };
+            if (auto full = respond.begin(long_request::watch, std::move(on_departure)))
+                return full;
             return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), label,
                                        std::chrono::steady_clock::now() + p.wait);
         }

@@ -10,7 +10,6 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <iterator>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,6 +21,7 @@
 #include <quorate/service/stream/messages.hpp>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -42,7 +42,7 @@ public:
         : strand_{strand}, timer_{strand}, calls_{std::move(calls)}, limits_{limits} {}
 
     /// Takes the watch, or returns why not. Its reply is delivered as `call_desk` does it, except
-    /// that `cancel`, `sweep` and `close` deliver inside the call. Once `expire` has seen the
+    /// that `cancel` and `close` deliver inside the call. Once `expire` has seen the
     /// deadline, the reply is the present answer, whatever its tag.
     failure add(watch_message const& m, receiver_pointer to, request_label label,
                 clock::time_point deadline = clock::time_point::max()) {
@@ -73,13 +73,13 @@ public:
     }
     /// Ends the watch of this receiver that has this number, or else all of them. It does not call
     /// the receiver's `flush`.
-    void cancel(reply_receiver const& of, std::optional<std::uint64_t> number = {}) {
+    void cancel(reply_receiver const& of, std::optional<std::uint64_t> number = {},
+                std::string_view why = "the watch was cancelled by its client") {
         for (;;) {
             auto const at = ids_.lower_bound({&of, number.value_or(0)});
             if (at == ids_.end() || at->first.first != &of) return;
             if (number && at->first.second != *number) return;
-            remove(at->second,
-                   error_reply(errc::cancelled, "the watch was cancelled by its client"));
+            remove(at->second, error_reply(errc::cancelled, why));
         }
     }
     std::size_t size() const { return watches_.size(); }
@@ -96,24 +96,6 @@ public:
         }
         advance();
     }
-    /// Ends watches whose clients have gone. Call it periodically. Each check costs a system call,
-    /// so each call checks only the next few, unless the watches are at their limit.
-    void sweep() {
-        auto at = watches_.upper_bound(swept_);
-        auto const most = watches_.size() < limits_.watches_max ? sweep_max : watches_.size();
-        for (auto left = most; left != 0 && at != watches_.end(); --left) {
-            swept_ = at->first;
-            auto const& to = *at->second.to;
-            bool const has_gone = to.is_waiting && !to.is_waiting();
-            if (has_gone)
-                end(swept_, error_reply(errc::cancelled,
-                                        "the watch ended because the client closed the connection: "
-                                        "keep it open until the response arrives"));
-            at = has_gone ? watches_.upper_bound(swept_) : std::next(at);
-        }
-        if (at == watches_.end()) swept_ = 0;
-        flush();
-    }
     /// Ends all watches with not_running, and takes no further one.
     void close() {
         is_closed_ = true;
@@ -124,8 +106,6 @@ public:
     }
 
 private:
-    static constexpr std::size_t sweep_max = 200;
-
     struct watched_node;
     using node_queue = std::multimap<clock::time_point, watched_node*>;
 
@@ -312,7 +292,6 @@ private:
     std::map<std::pair<reply_receiver const*, std::uint64_t>, std::uint64_t> ids_;
     std::set<std::pair<clock::time_point, std::uint64_t>> deadlines_;
     std::uint64_t last_id_ = 0;
-    std::uint64_t swept_ = 0;  ///< the last watch that `sweep` has checked
     std::size_t query_bytes_ = 0;
     receiver_pointer receiver_;  ///< of the reads of all watches
     std::vector<receiver_pointer> to_flush_;

@@ -222,8 +222,7 @@ BOOST_FIXTURE_TEST_CASE(watches_are_bounded_and_give_their_places_back, desks_at
     watches->cancel(*client, 2);  // while its first read is in flight
     answer_reads();
     BOOST_TEST((replies == outcomes{{2, errc::cancelled}}));
-    client->is_waiting = [] { return false; };
-    watches->sweep();
+    watches->cancel(*client);
     BOOST_TEST(replies.size() == 3U);
     BOOST_TEST((watch(4, 0) == errc::ok));
     watches->close();
