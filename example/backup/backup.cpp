@@ -20,11 +20,8 @@
 
 struct counter {
     using command = std::int64_t;
-    using result = std::int64_t;
-    result apply(command delta) { return value += delta; }
-    void save(quorate::writer& out) const { quorate::encode(out, value); }  // what a snapshot has
-    void load(quorate::reader& in) { quorate::decode(in, value); }
-    std::int64_t value = 0;
+    std::int64_t apply(command delta) { return value += delta; }
+    std::int64_t value = 0;  // a snapshot holds every field
 };
 
 namespace asio = boost::asio;

@@ -39,35 +39,26 @@ struct billed {
     quorate::term term;  ///< of the office in which the bill was printed
 };
 
-class shop {
-public:
+struct shop {
     using command = std::variant<order, billed>;
-    using result = std::uint64_t;  ///< how many orders there are, or bills
 
-    result apply(command c, quorate::entry_place const& at) {
-        if (auto* const o = std::get_if<order>(&c)) {
-            orders_.push_back(std::move(o->what));
-            return orders_.size();
-        }
-        auto const& b = std::get<billed>(c);
-        // An earlier leader wrote it, and it was forwarded to this one.
-        if (b.term != at.at.term) return bills_;
-        if (b.number == bills_ + 1) ++bills_;
-        return bills_;
+    /// Returns the number of the order.
+    std::uint64_t apply(order o) {
+        orders.push_back(std::move(o.what));
+        return orders.size();
     }
-    std::uint64_t bills() const { return bills_; }
-    std::vector<std::string> const& orders() const { return orders_; }
+    void apply(billed const& b, quorate::context const& at) {
+        if (b.term != at.place.at.term) return;  // an earlier leader sent it
+        if (b.number == bills + 1) ++bills;
+    }
     /// The number of the next order without a bill, and what it is.
     std::optional<std::pair<std::uint64_t, std::string>> next() const {
-        if (bills_ == orders_.size()) return std::nullopt;
-        return std::pair{bills_ + 1, orders_[bills_]};
+        if (bills == orders.size()) return std::nullopt;
+        return std::pair{bills + 1, orders[bills]};
     }
-    void save(quorate::writer& out) const { out(orders_, bills_); }
-    void load(quorate::reader& in) { in(orders_, bills_); }
 
-private:
-    std::vector<std::string> orders_;
-    std::uint64_t bills_ = 0;
+    std::vector<std::string> orders;
+    std::uint64_t bills = 0;
 };
 using shop_node = asio::use_awaitable_t<>::as_default_on_t<quorate::node<quorate::sessions<shop>>>;
 
@@ -226,13 +217,13 @@ int main() try {
     auto& other = servers.begin()->second.node;
     auto const cookie = to_text(front.seen());
     auto const seen = quorate::parse_position(cookie).value_or(quorate::log_position{});
-    auto const orders = [](auto const& s) { return s.machine().orders(); };
+    auto const orders = [](auto const& s) { return s.machine().orders; };
     auto const taken = other.async_read(orders, quorate::at_least{seen}, asio::use_future).get();
-    auto const bills = [](auto const& s) { return s.machine().bills(); };
+    auto const bills = [](auto const& s) { return s.machine().bills; };
     while (other.async_read(bills, quorate::within{10ms}, asio::use_future).get() < taken.size())
         std::this_thread::sleep_for(1ms);
     auto const copied = [&] {
-        auto const look = [&] { return copy.machine().orders(); };
+        auto const look = [&] { return copy.machine().orders; };
         return asio::post(place, asio::use_future(look)).get();
     };
     while (copied().size() < taken.size()) std::this_thread::sleep_for(1ms);

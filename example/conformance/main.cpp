@@ -27,8 +27,7 @@ using namespace quorate;
 
 struct tally {  // a machine with a mistake: the snapshot lacks `rounds`
     using command = std::int64_t;
-    using result = std::int64_t;
-    result apply(command c) { return sum += c * ++rounds; }
+    std::int64_t apply(command c) { return sum += c * ++rounds; }
     void save(writer& out) const { out(sum); }
     void load(reader& in) { in(sum); }
     std::int64_t sum = 0;

@@ -37,15 +37,10 @@ struct increment {};  // the second release appends this command
 template <class... Commands>
 struct counter {
     using command = std::variant<Commands...>;
-    using result = std::uint64_t;
-    result apply(command const& c) {
-        return std::visit([&](auto const& each) { return run(each); }, c);
-    }
-    result run(add a) { return total += a.amount; }
-    result run(clear) { return total = 0; }
-    result run(increment) { return ++total; }
-    void save(quorate::writer& out) const { quorate::encode(out, total); }
-    void load(quorate::reader& in) { quorate::decode(in, total); }
+    using result = std::uint64_t;  // only to work with the nodes and directories of quorate 0.2
+    std::uint64_t apply(add a) { return total += a.amount; }
+    std::uint64_t apply(clear) { return total = 0; }
+    std::uint64_t apply(increment) { return ++total; }
     std::uint64_t total = 0;
 };
 using first_release = counter<add, clear>;

@@ -8,28 +8,33 @@
 #include <map>
 #include <quorate/sim/campaign.hpp>
 #include <string>
+#include <variant>
 
-struct stock {  // how many of each article there are; never less than none
-    struct command {
+struct stock {  // the number of each article
+    struct add {
         std::string article;
-        std::int64_t change = 0;
+        std::uint64_t count = 0;
     };
-    using result = bool;
-    result apply(command const& c) {
-        if (left[c.article] + c.change < 0) return false;
-        left[c.article] += c.change;
+    struct take {
+        std::string article;
+        std::uint64_t count = 0;
+    };
+    using command = std::variant<add, take>;
+    std::uint64_t apply(add const& a) { return left[a.article] += a.count; }
+    bool apply(take const& t) {
+        if (left[t.article] < t.count) return false;
+        left[t.article] -= t.count;
         return true;
     }
-    void save(quorate::writer& out) const { quorate::encode(out, left); }
-    void load(quorate::reader& in) { quorate::decode(in, left); }
-    std::map<std::string, std::int64_t> left;
+    std::map<std::string, std::uint64_t> left;
 };
 static_assert(quorate::check_state_machine<stock>());  // says in words what it lacks
 
 struct orders {  // what its clients ask
     static stock::command command(quorate::sim::random& dice, std::uint64_t, std::size_t size) {
-        auto const change = static_cast<std::int64_t>(dice.below(9)) - 4;
-        return {"article " + std::to_string(dice.below(5)) + std::string(size, '.'), change};
+        auto const article = "article " + std::to_string(dice.below(5)) + std::string(size, '.');
+        if (dice.below(2) == 0) return stock::add{article, dice.below(5)};
+        return stock::take{article, dice.below(5)};
     }
 };
 

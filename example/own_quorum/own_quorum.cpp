@@ -41,10 +41,7 @@ struct policies : default_policies {
 
 struct counter {
     using command = std::int64_t;
-    using result = std::int64_t;
-    result apply(command delta) { return value += delta; }
-    void save(writer& out) const { quorate::encode(out, value); }
-    void load(reader& in) { quorate::decode(in, value); }
+    std::int64_t apply(command delta) { return value += delta; }
     std::int64_t value = 0;
 };
 

@@ -54,14 +54,12 @@ private:
 
 struct journal {
     using command = std::variant<std::string, serialized<note>>;  // a string holds any bytes
-    using result = std::uint64_t;                                 // the number of records
-    result apply(command const& c) {
-        if (auto const* bytes = std::get_if<std::string>(&c)) records.push_back(*bytes);
-        else records.push_back(std::get<serialized<note>>(c).message.text());
+    /// Each returns the number of records.
+    std::uint64_t apply(std::string bytes) {
+        records.push_back(std::move(bytes));
         return records.size();
     }
-    void save(quorate::writer& out) const { out(records); }
-    void load(quorate::reader& in) { in(records); }
+    std::uint64_t apply(serialized<note> const& n) { return apply(n.message.text()); }
     std::vector<std::string> records;
 };
 

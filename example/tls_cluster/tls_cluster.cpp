@@ -34,10 +34,8 @@ using namespace std::chrono_literals;
 
 struct counter {
     using command = std::int64_t;
-    using result = std::int64_t;
-    result apply(command delta) { return value += delta; }
-    void save(quorate::writer& out) const { quorate::encode(out, value); }
-    void load(quorate::reader& in) { quorate::decode(in, value); }
+    using result = std::int64_t;  // only to open directories written by quorate 0.2
+    std::int64_t apply(command delta) { return value += delta; }
     std::int64_t value = 0;
 };
 

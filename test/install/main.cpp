@@ -9,10 +9,8 @@
 
 struct counter {
     using command = int;
-    using result = int;
+    using result = int;  // only to open directories written by quorate 0.2
     int apply(int by) { return value += by; }
-    void save(quorate::writer& out) const { quorate::encode(out, value); }
-    void load(quorate::reader& in) { quorate::decode(in, value); }
     int value = 0;
 };
 
