@@ -144,7 +144,10 @@ inline std::string last_words(machine_turn const& t, log_index taken) {
     std::string text;
     for (auto const& run : t.runs)
         for_each_entry(run, [&](entry_view const& e) {
-            if (e.header.index == taken)
+            if (e.header.index != taken) return;
+            if (e.header.kind == entry_kind::configuration)
+                text = codecs::concat({"changed to the level of entry ", taken.value});
+            else
                 text = codecs::concat({"applied the command at index ", e.header.index.value,
                                        ", of term ", e.header.term.value, " and ", e.payload.size(),
                                        " bytes"});
