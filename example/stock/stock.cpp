@@ -12,9 +12,8 @@ struct stock {
     using result = bool;
     using query = std::variant<left>;
 
-    bool apply(command const& c) { return std::visit([&](auto& each) { return run(each); }, c); }
-    bool run(add const& a) { counts[a.article] += a.count; return true; }
-    bool run(take const& t) {
+    bool apply(add const& a) { counts[a.article] += a.count; return true; }
+    bool apply(take const& t) {
         bool const is_there = t.count <= answer({t.article});
         if (is_there) counts[t.article] -= t.count;
         return is_there;
@@ -22,8 +21,6 @@ struct stock {
     std::uint64_t answer(left const& q) const {
         return counts.contains(q.article) ? counts.at(q.article) : 0;
     }
-    void save(quorate::writer& out) const { quorate::encode(out, counts); }
-    void load(quorate::reader& in) { quorate::decode(in, counts); }
     std::map<std::string, std::uint64_t> counts;
 };
 
