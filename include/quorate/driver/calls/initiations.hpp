@@ -176,8 +176,15 @@ struct query_map {
         void const* const given = std::get<1>(in);
         auto const answer = [&]() -> decltype(auto) {
             auto const& asked = *static_cast<asked_machine const*>(given);
-            auto const& plain = *static_cast<machines::plain_form<Machine> const*>(asked.machine);
-            return driver::ask(query, machines::machine_in<Machine>(plain), asked.applied);
+            // The admin port's backup does not know the machine's type, and names std::byte.
+            if constexpr (std::same_as<Machine, std::byte>) {
+                return driver::ask(query, *static_cast<Machine const*>(asked.machine),
+                                   asked.applied);
+            } else {
+                using plain_type = machines::plain_form<Machine>;
+                auto const& plain = *static_cast<plain_type const*>(asked.machine);
+                return driver::ask(query, machines::machine_in<Machine>(plain), asked.applied);
+            }
         };
         if constexpr (std::is_void_v<value>) {
             BOOST_TRY {
