@@ -540,8 +540,9 @@ private:
             if (!position_)
                 boost::throw_exception(std::runtime_error{
                     "its session records are damaged or lost; delete the machine's database, and "
-                    "the node rebuilds it from a snapshot and the log. But if the result type has "
-                    "changed, start the program that wrote them instead"});
+                    "the node rebuilds it from a snapshot and the log. But if a newer program "
+                    "wrote them, or the result type has changed, start the program that wrote "
+                    "them instead"});
     }
     /// Without a level, as in a member of another machine, earlier releases read the bytes unless
     /// the program has used owners or windows.
