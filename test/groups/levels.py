@@ -3,19 +3,26 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """A rolling upgrade of three hosts under load, from shard_server to newer_shard_server.
 
-quoratectl raises the levels of the groups only after every host runs the new program. Then the new
-command works, and no acknowledged write is lost."""
+quoratectl raises the levels of the groups only after every host runs the new program. Until then, a
+host can go back. The new command and fields work in exactly the groups that were upgraded, their
+replicas agree on the new state, and no acknowledged write is lost."""
 import argparse
+import contextlib
+import http.client
+import json
+import select
 import signal
 import sys
+from typing import Any
 
 sys.dont_write_bytecode = True
-from hosts import Failure, wait_until  # noqa: E402
+from hosts import PATIENCE, Failure, wait_until  # noqa: E402
 from operation import (  # noqa: E402
     Client, Load, Server, Trial, check, expect, in_parallel, new_trial)
 
 GROUPS = 100
 ALL = (1, 2, 3)
+QUIET = (GROUPS - 1, GROUPS)  # these groups get no load, and are upgraded one after the other
 
 
 def of_groups(server: Server, field: str) -> set[int]:
@@ -28,17 +35,69 @@ def restart(server: Server, program: str) -> None:
     server.start()
 
 
+def send(server: Server, group: int, route: str, **body: object) -> http.client.HTTPConnection:
+    link = http.client.HTTPConnection(server.at, timeout=PATIENCE)
+    link.request("POST", f"/v1/groups/{group}/{route}", json.dumps(body).encode(),
+                 {"Content-Type": "application/json", "Prefer": f"wait={2 * PATIENCE}"})
+    return link
+
+
+def receive(link: http.client.HTTPConnection) -> dict[str, Any]:
+    with contextlib.closing(link):
+        return dict(json.load(link.getresponse()))
+
+
+def usage(server: Server, group: int) -> dict[str, int]:
+    with Client([server]) as client:
+        return dict(client.post(group, "queries/usage"))
+
+
+def watch_usage(server: Server, group: int) -> http.client.HTTPConnection:
+    expect(usage(server, group) == {"rows": 1}, "an answer has a new field before the upgrade")
+    tag = receive(send(server, group, "queries/usage"))["tag"]
+    return send(server, group, f"queries/usage?unlike={tag}")
+
+
+def upgrade_some(trial: Trial) -> None:
+    """Upgrades half of the groups. The upgrade alone wakes the watches of a resting group."""
+    watches = {group: [watch_usage(server, group) for server in trial.running] for group in QUIET}
+    wait_until(lambda: all(server.status(f"/v1/groups/{group}/status")["resting"]
+                           for server in trial.running for group in QUIET), "the groups to rest")
+    trial.ctl(f"upgrade 1-{GROUPS // 2 - 1},{QUIET[0]}", ALL, 0, f"upgraded {GROUPS // 2} groups")
+    for watch in watches[QUIET[0]]:
+        answer = receive(watch)
+        expect(answer["result"] == {"rows": 1, "bytes": len("first")}, answer)
+    for server in trial.running:
+        answer = receive(send(server, QUIET[1], "commands/put", key="first", value="",
+                              keep_existing=True))
+        expect(answer["error"] == "level_too_low", answer)
+    waiting = [watch.sock for watch in watches[QUIET[1]]]
+    expect(not select.select(waiting, [], [], 0)[0], "the upgrade of another group woke a watch")
+    for watch in watches[QUIET[1]]:
+        watch.close()
+    trial.ctl(f'--group {QUIET[0]} propose put {{"key":"first","value":"","keep_existing":true}}',
+              ALL)
+    for server in trial.running:
+        restart(server, server.command[0])
+        expect(len(of_groups(server, "level")) == 2, "the groups do not have two levels")
+        found = [usage(server, group) for group in QUIET]
+        expect(found == [{"rows": 1, "bytes": len("first"), "puts": 1}, {"rows": 1}], found)
+
+
 def erase(trial: Trial, group: int) -> None:
     with Client(trial.running) as client:
-        client.post(group, "commands/erase", key="first")
+        expect(client.post(group, "commands/erase", key="first") is True, "no row was erased")
         expect(client.post(group, "queries/get", key="first") is None, "the row is still there")
 
 
-def upgrade(trial: Trial, newer: str) -> set[int]:
+def upgrade(trial: Trial, newer: str, load: Load) -> set[int]:
     """Returns the new level."""
     first = trial.servers[1]
-    before = of_groups(first, "level")
-    restart(first, newer)
+    before, older = of_groups(first, "level"), first.command[0]
+    for program in newer, older, newer:  # each program loads what the other has saved
+        restart(first, program)
+        load.await_writes()
+        trial.ctl("--group 1 snapshot", [1])
     restart(trial.servers[2], newer)
     trial.ctl("upgrade", ALL, 1, "run different versions: update all hosts first")
     trial.ctl("--group 1 transfer 1", ALL)  # for one group, the check is left to its leader
@@ -51,7 +110,8 @@ def upgrade(trial: Trial, newer: str) -> set[int]:
     trial.ctl('--group 1 propose erase {"key":"first"}', ALL, 1, "level")
     trial.ctl("plan upgrade", ALL, 0, f"{GROUPS} groups would be upgraded")
     expect(of_groups(first, "level") == before, "a dry run has raised a level")
-    trial.ctl("upgrade", ALL, 0, f"upgraded {GROUPS} groups\n  groups 1-{GROUPS}: enabled 1 new")
+    upgrade_some(trial)
+    trial.ctl("upgrade", ALL, 0, f"upgraded {GROUPS // 2} groups; {GROUPS // 2} needed no change")
     known = of_groups(first, "level_known")
     expect(len(known) == 1 and known != before, (known, before))
     return known
@@ -60,12 +120,14 @@ def upgrade(trial: Trial, newer: str) -> set[int]:
 def run(trial: Trial, newer: str) -> None:
     trial.create()
     writes: list[tuple[int, str]] = []
-    with Load(trial.running, GROUPS, writes) as load:
+    with Load(trial.running, GROUPS - len(QUIET), writes) as load:
         load.await_writes()
-        level = upgrade(trial, newer)
+        level = upgrade(trial, newer, load)
         load.await_writes()
     for group in range(1, GROUPS + 1):
         erase(trial, group)
+        found = [usage(server, group) for server in trial.running]
+        expect(found.count(found[0]) == len(found), f"group {group} has different states: {found}")
 
     for server in trial.running:
         server.end()
