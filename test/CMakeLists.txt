@@ -123,6 +123,16 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     foreach(name stock kv shard_server)
         quorate_check(stop_${name} 300 "${here}/serve/stop.py" <${name}> <quoratectl>)
     endforeach()
+    quorate_program(upgrade_client upgrade/client.cpp LINK quorate::client)
+    quorate_check(upgrade_stock 600 "${here}/upgrade/upgrade.py"
+        <stock> <stock2> <quoratectl> <upgrade_client> <stock_client>)
+    quorate_check(upgrade_page 300 "${here}/upgrade/page.py"
+        <stock> <stock2> <stock_client> <quoratectl>)
+    if(TARGET sqlite)
+        quorate_program(sqlite_next upgrade/sqlite_next.cpp LINK quorate::serve SQLite::SQLite3)
+        quorate_check(upgrade_sqlite 600 "${here}/upgrade/upgrade.py"
+            <sqlite> <sqlite_next> <quoratectl> <upgrade_client>)
+    endif()
     foreach(page 2dab5b9/membership_howto 7067f30f/backup_howto 7067f30f/monitoring
             7067f30f/tls_howto)
         cmake_path(GET page FILENAME name)

@@ -119,7 +119,8 @@ run_clients() { # sends a million exactly-once writes while servers are killed, 
 }
 
 start_groups() { # CI runs the other scripts with few groups
-    test/groups/levels.py --help && test/groups/large_state.py --help
+    test/groups/levels.py --help && test/groups/large_state.py --help &&
+        compiles clang newer_shard_server
 }
 run_groups() { # writes to thousands of groups while their hosts are killed, drained or replaced
     built demo shard_server quoratectl && built clang group_server newer_shard_server || return
@@ -139,9 +140,15 @@ run_policies() { # builds and runs the service of doc/serve.md that has its own 
         check test/serve/run --weighted $clang/serve_weighted $demo/quoratectl
 }
 
-start_upgrade() { test/released/upgrade --check; }
+start_upgrade() { test/released/upgrade --check; } # CI runs upgrade.py with the current stock
 run_upgrade() { # performs a rolling upgrade from the released servers, under load
-    built demo servers && check test/released/upgrade $demo
+    built demo servers && check test/released/upgrade $demo || return
+    local old=build/released/7400c5e0/bin seed # that script has built these programs
+    [ -d $old ] && built clang stock2 upgrade_client || return 0
+    for seed in 1 2 3; do
+        check test/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 $demo/quoratectl \
+            $clang/upgrade_client $old/stock_client
+    done
 }
 
 start_released() { test/released/programs --check; }

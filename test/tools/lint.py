@@ -36,8 +36,8 @@ PRELOADED = "test/devices/faulty_system.cpp", "test/tools/huge_pages.cpp"
 # tests, and only the simulated engine instantiates some templates of the simulator.
 WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
 # So are these, each in a namespace of its own. Add a source here if its global names conflict.
-IN_NAMESPACE = ("example/shards/", "example/stock/stock.cpp", "example/threads/",
-                "test/embedding/node.cpp", "test/fuzz/", "test/net/")
+IN_NAMESPACE = ("example/shards/", "example/stock/stock.cpp", "example/stock/stock2.cpp",
+                "example/threads/", "test/embedding/node.cpp", "test/fuzz/", "test/net/")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
