@@ -56,8 +56,9 @@ struct replica {
     }
     template <class Command>
     auto propose(std::uint64_t number, Command c) {
+        auto const sent = run(entry<M>(number, std::move(c)));
         typename sessions<M>::result stored;
-        BOOST_REQUIRE(decode_value(run(entry<M>(number, std::move(c))), stored));
+        BOOST_REQUIRE(decode_value(sent, stored));
         result_of<sessions<M>, Command> own;
         BOOST_REQUIRE(machines::convert_result(stored, own));
         return own;

@@ -129,9 +129,9 @@ private:
             if (id_at(id.at.index) == id.at && shelf_.restored().newest.at.index < id.at.index)
                 return {errc::machine_failed,
                         codecs::concat({"this program cannot load the snapshot at index ",
-                                        id.at.index.value, ": ", log_.note,
-                                        "; unless the file is damaged, make the state machine's "
-                                        "load read what the old program saves"})};
+                                        id.at.index.value, ": ", log_.note}) +
+                            "; unless the file is damaged, make the state machine's load read "
+                            "what the old program saves"};
         return {};
     }
     failure check_same_log(saved_results const& before) const {
