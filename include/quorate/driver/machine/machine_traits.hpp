@@ -92,6 +92,8 @@ struct machine_traits {
     bool is_durable;
     /// Whether each turn has a cost of its own: one call for a batch, or one commit.
     bool prefers_large_turns;
+    /// Whether its command has a quorate::release, so that other programs may lack some fields.
+    bool has_markers;
     /// The structure of the result, for messages. Null unless sessions store results in the state.
     std::string (*stored_result_text)(std::uint32_t alternative);
 
@@ -210,6 +212,7 @@ constexpr machine_traits traits_of() {
     traits.freezes = freezable_machine<Machine>;
     traits.is_durable = durable_machine<Machine>;
     traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
+    traits.has_markers = machines::has_markers<typename own::command>;
     traits.judge = check_forwarded<Machine>;
     traits.frees_space = check_freeing<Machine>;
     traits.decodes = [](bytes_view bytes) {

@@ -239,7 +239,10 @@ public:
                 {std::move(write), p.body, 0, queue_.now(), queue_.now() + unplaced_for});
         else {
             seen.rise(m.at);
-            write.end(budget_, m.error, {nullptr, p.body.view()});
+            // This node has decoded the command, so the leader's program lacks one of its fields
+            // (rule: new-fields-need-their-level).
+            bool const is_early = m.error == errc::command_not_decodable && machine_.has_markers;
+            write.end(budget_, is_early ? errc::level_too_low : m.error, {nullptr, p.body.view()});
         }
     }
     /// Whether there are applied writes of which nobody said where they stand, and it is time to
