@@ -24,6 +24,9 @@ namespace {
 struct machine {
     using command = std::string;
     using result = std::string;
+    static result apply(command c) { return c; }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) {}
 };
 constexpr auto traits = driver::traits_of<machine>();
 constexpr std::array<member_id, 2> both{{{{1}, {1, 1}}, {{2}, {2, 2}}}};

@@ -25,7 +25,7 @@ struct machine {
     using result = std::int64_t;
     result apply(command c) { return c; }
     void save(writer&) const {}
-    bool load(reader&) { return true; }
+    void load(reader&) {}
 };
 
 struct policies : default_policies {

@@ -23,6 +23,9 @@ namespace {
 struct machine {
     using command = std::string;
     using result = std::string;
+    static result apply(command c) { return c; }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) {}
 };
 
 constexpr member_id the_leader{{1}, {1, 1}};
