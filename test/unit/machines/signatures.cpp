@@ -6,6 +6,7 @@
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/machines/signatures.hpp>
+#include <quorate/service/machine/interface.hpp>
 #include <string>
 #include <support/job_queues.hpp>
 #include <variant>
@@ -73,6 +74,18 @@ BOOST_AUTO_TEST_CASE(a_field_that_is_added_to_a_used_release_changes_the_marker)
     BOOST_TEST((common<program<plain, bool, plain>, program<plain, bool, grown>>() == 2U));
     BOOST_TEST((machines::signatures<program<grown, bool, int>>::text(1) ==
                 "release<2> with the fields of {since<2, i32>}"));
+}
+
+// (rule: markers-cover-their-fields) (rule: own-results-are-tagged)
+BOOST_AUTO_TEST_CASE(nodes_and_clients_compare_these_fingerprints) {
+    using base = program<plain, plain, int>;
+    auto const differs = []<class Other>(Other /*program*/) {
+        return !driver::traits_of<base>().commands.agrees(driver::traits_of<Other>().commands) &&
+               !service::agree(service::interface_of<base>.commands,
+                               service::interface_of<Other>.commands);
+    };
+    BOOST_TEST(differs(program<grown, plain, int>{}));
+    BOOST_TEST(differs(program<plain, plain, unsigned>{}));
 }
 
 BOOST_AUTO_TEST_CASE(appended_commands_and_results_change_no_marker) {

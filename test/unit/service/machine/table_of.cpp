@@ -107,6 +107,25 @@ BOOST_AUTO_TEST_CASE(guards_may_be_overloaded_for_each_alternative) {
     BOOST_TEST((check(13, right::write) == errc::command_refused));
 }
 
+// (rule: commands-need-their-right)
+BOOST_AUTO_TEST_CASE(guards_need_no_overload_for_a_marker) {
+    struct marked {
+        using command = std::variant<int, quorate::release<2>, bool>;
+        static right needs(int /*any*/) { return right::write; }
+        static right needs(bool /*any*/) { return right::program; }
+        static bool admissible(int n) { return n != 13; }
+        static bool admissible(bool /*any*/) { return true; }
+        static void apply(int /*any*/) {}
+        static void apply(bool /*any*/) {}
+    };
+    auto const bytes = [](marked::command const& c) { return encoded(c); };
+    BOOST_TEST((prepared<marked>(bytes(1), right::write) == errc::ok));
+    BOOST_TEST((prepared<marked>(bytes(true), right::admin) == errc::access_denied));
+    BOOST_TEST((prepared<marked>(bytes(13), right::write) == errc::command_refused));
+    auto const at_the_leader = quorate::driver::traits_of<marked>().judge;
+    BOOST_TEST((at_the_leader(bytes_of(bytes(13))) == errc::command_refused));
+}
+
 BOOST_AUTO_TEST_CASE(the_leader_asks_the_overloads_through_sessions_and_survives_an_exception) {
     using machine = quorate::sessions<overloaded>;
     auto const check = [](int n) {
