@@ -8,11 +8,15 @@
 #include <optional>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/applier.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/membership/era.hpp>
+#include <quorate/since.hpp>
 #include <quorate/state_machine.hpp>
 #include <span>
 #include <stdexcept>
 #include <string>
 #include <utility>
+#include <variant>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(driver_machine_applier)
@@ -40,6 +44,8 @@ struct slow {
         *time += milliseconds{5};
         return value += c;
     }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) {}
 };
 
 struct fixture {
@@ -144,6 +150,8 @@ struct album {
     using result = void;
     std::vector<command>* given;
     void apply(command const& c) { given->push_back(c); }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) {}
 };
 
 }  // namespace
@@ -203,6 +211,8 @@ struct batching {
             results[i] = apply(commands[i]);
         }
     }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) {}
 };
 static_assert(batching_machine<batching> && !batching_machine<slow>);
 
@@ -264,6 +274,78 @@ BOOST_AUTO_TEST_CASE(what_the_machine_does_not_admit_is_no_command_for_the_log) 
     };
     BOOST_TEST((judged(6) == errc::ok));
     BOOST_TEST((judged(7) == errc::command_refused));
+}
+
+namespace {
+
+struct later_counter {
+    using command = std::variant<int, release<2>>;
+    void apply(int n) { *sum += n; }
+    since<2, int> sum{};
+};
+
+/// Its log begins at level 1, and a read waits for all of it.
+struct upgrade_fixture {
+    upgrade_fixture() {
+        turn.isolates_resets = true;
+        append_level(1);
+        auto handler = [](error_code const&, void const*) {};
+        turn.reads.push_back(
+            {driver::make_operation<error_code, void const*>(handler, context.get_executor()), 0});
+    }
+    void append(entry_kind kind, bytes_view payload) {
+        turn.last = next(turn.last);
+        log.push_back(driver::seal_run({{1}, turn.last}, kind, {&payload, 1}));
+        turn.runs = log;
+    }
+    void append_command() { append(entry_kind::command, encode_value(later_counter::command{1})); }
+    void append_level(std::uint32_t level) {
+        writer out;
+        membership::encode(out, membership::era{{1, 1}, level});
+        append(entry_kind::configuration, out.view());
+    }
+    /// Takes a turn that has enough time, and returns the last applied index.
+    std::uint64_t run() {
+        instant time{};
+        turn.until = time + milliseconds{1};
+        clock_of clock{&time};
+        machine.run(turn, clock);
+        machine.forget_results();
+        return turn.applied.value;
+    }
+    int sum() { return machine.machine().machine().sum; }
+
+    boost::asio::io_context context;
+    driver::applier<adapted<later_counter>> machine{{}};
+    driver::machine_turn turn;
+    std::vector<entry_run> log;
+};
+
+}  // namespace
+
+// (rule: resets-leave-the-strand)
+BOOST_FIXTURE_TEST_CASE(the_entry_that_begins_a_release_has_its_own_turn, upgrade_fixture) {
+    append_command();
+    append_level(1);
+    append_level(2);
+    append_command();
+    append_level(2);
+    BOOST_TEST(run() == 3U);
+    BOOST_TEST((turn.is_reset_next && sum() == 1));
+    BOOST_TEST(run() == 4U);
+    BOOST_TEST((!turn.is_reset_next && sum() == 0));
+    BOOST_TEST(run() == 6U);
+    BOOST_TEST((!turn.is_reset_next && sum() == 1));
+}
+
+// Otherwise a query would run on the disk's executor.
+BOOST_FIXTURE_TEST_CASE(no_read_runs_in_the_turn_of_a_reset, upgrade_fixture) {
+    append_level(2);
+    BOOST_TEST(run() == 1U);
+    BOOST_TEST(run() == 2U);
+    BOOST_TEST(turn.answered == 0U);
+    run();
+    BOOST_TEST(turn.answered == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -110,4 +110,25 @@ BOOST_FIXTURE_TEST_CASE(a_watcher_goes_on_waiting_if_the_leader_has_more, confir
     BOOST_TEST(!all.empty());
 }
 
+// An upgrade can change the answers of a service, although no command has run.
+BOOST_AUTO_TEST_CASE(a_configuration_wakes_only_the_watcher_that_wants_it) {
+    auto const wakes = [](bool wants_configurations, entry_kind kind) {
+        boost::asio::io_context context;
+        driver::watchers all;
+        driver::requests::changes wants{{{1, 1}, {5}}};
+        wants.confirm_after = std::chrono::seconds{1};
+        wants.wants_configurations = wants_configurations;
+        wants.op = driver::make_operation<error_code, driver::applied_entries>(
+            [](error_code, driver::applied_entries const&) {}, context.get_executor());
+        all.add(std::move(wants), log_like{}, {});
+        std::vector<bytes_view> const payloads(1);
+        all.on_read(1, log_like{}, {1, 1}, {6}, {driver::seal_run({{1}, {6}}, kind, payloads)});
+        return all.empty();
+    };
+    BOOST_TEST(wakes(true, entry_kind::configuration));
+    BOOST_TEST(!wakes(true, entry_kind::blank));
+    BOOST_TEST(!wakes(false, entry_kind::configuration));
+    BOOST_TEST(wakes(false, entry_kind::command));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

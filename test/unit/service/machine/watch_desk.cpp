@@ -201,6 +201,40 @@ BOOST_FIXTURE_TEST_CASE(a_watch_ends_when_its_answer_changes, desks_at_a_node) {
     BOOST_TEST((replies == outcomes{{1, errc::ok}, {2, errc::ok}}));
 }
 
+// (rule: clients-get-their-release)
+BOOST_AUTO_TEST_CASE(a_watch_is_always_asked_at_the_release_of_its_client) {
+    struct total {
+        std::int64_t sum = 0;
+        quorate::since<2, int> later{1};
+    };
+    static constexpr auto answer = [](void const* m, quorate::bytes_view, machine_result& out) {
+        total const now{static_cast<machine const*>(m)->machine().sum};
+        quorate::codecs::write_whole(out.value, now, out.release);
+        return errc::ok;
+    };
+    static constexpr machine_table grown{.operations = {}, .types = {}, .answer = answer};
+    desks_at_a_node d{false, grown};
+    watch_message const unchanged{tag_of(bytes_of(encoded<std::int64_t>(0))), {}};
+    d.watches->add(unchanged, d.client, {.number = 1, .release = 1});
+    d.watches->add(unchanged, d.client, {.number = 2});
+    d.answer_reads();
+    BOOST_TEST((d.replies == outcomes{{2, errc::ok}}));
+
+    auto const ask_again = [&] {
+        std::exchange(d.changed, {})({}, {{{1, 1}, {++d.applied}}, {}, {}});
+        while (!d.changed && d.watches->size() != 0) {
+            d.context.restart();
+            BOOST_REQUIRE(d.context.run() != 0);  // with the pause between rounds
+            d.complete_reads();
+        }
+    };
+    ask_again();
+    BOOST_TEST_REQUIRE(d.replies.size() == 1U);
+    d.state.apply(tally::add{1}, {});
+    ask_again();
+    BOOST_TEST((d.replies == outcomes{{1, errc::ok}, {2, errc::ok}}));
+}
+
 // (rule: watches-need-a-leader)
 BOOST_FIXTURE_TEST_CASE(watches_fail_at_a_node_that_is_cut_off, desks_at_a_node) {
     watch(1, 0);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <quorate/service/stream/conversation.hpp>
 #include <string>
+#include <support/job_queues.hpp>
 #include <support/served_machine.hpp>
 #include <vector>
 
@@ -123,6 +124,21 @@ BOOST_AUTO_TEST_CASE(the_types_must_agree_as_far_as_both_sides_have_them) {
     caller_of_stream rude;
     BOOST_TEST((rude.refusal(write_frame(1, tally::add{1})) == errc::request_invalid));
     BOOST_TEST(rude.server.has_ended());
+}
+
+// (rule: clients-get-their-release)
+BOOST_AUTO_TEST_CASE(requests_have_the_release_of_the_last_marker_in_the_hello) {
+    auto const release_of = [](interface_types const& client) {
+        stream_conversation server{quorate::right::write, interface_of<job_queues::third>, {}};
+        server.receive(frame(0, hello_of(client)) + frame(1, ping_message{}));
+        int release = 0;
+        while (auto const r = server.next([](std::size_t) { return true; }))
+            if (r->label.number == 1) release = r->label.release;
+        return release;
+    };
+    BOOST_TEST(release_of(interface_of<job_queues::first>) == 1);
+    BOOST_TEST(release_of(interface_of<job_queues::second>) == 2);
+    BOOST_TEST(release_of(interface_of<job_queues::third>) == int{quorate::codecs::all_releases});
 }
 
 BOOST_AUTO_TEST_CASE(a_bad_frame_does_not_end_the_stream) {
