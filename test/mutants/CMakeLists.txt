@@ -49,14 +49,15 @@ endfunction()
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
     sim/steady_load.cpp sim/store.cpp)
 set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp
-    node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/watching.cpp)
+    node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/releases.cpp
+    node/watching.cpp)
 set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
     unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
     unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
     unit/service/port/exposure.cpp unit/service/text/escape.cpp unit/service/machine/routes.cpp
     unit/service/machine/table_of.cpp unit/service/machine/watch_desk.cpp
     unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
-    unit/service/stream/conversation.cpp)
+    unit/service/stream/conversation.cpp unit/json.cpp)
 set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
     unit/core/rest.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
@@ -75,9 +76,10 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/service/client/groups.cpp unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
     unit/transports/route.cpp
-    unit/hosting/links.cpp)
+    unit/hosting/links.cpp
+    unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp)
 with_bugs_by_group(noticing nodes parts simulated sockets)
-target_sources(noticing PRIVATE "${tests}/support/preloaded.cpp")
+target_sources(noticing PRIVATE "${tests}/support/boost_json.cpp" "${tests}/support/preloaded.cpp")
 target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 
 # What finds bugs by itself, and tests that it does.
