@@ -118,6 +118,16 @@ struct with_helpers {
     void load(reader& /*in*/) {}
 };
 
+struct own_wrapper : with_helpers {
+    struct wrapped {
+        using command = std::variant<int, bool>;
+        using result = int;
+    };
+    static constexpr std::uint32_t level_bit = 1U << 10U;
+    static constexpr std::uint32_t version_bit = 1U << 29U;
+    static std::uint32_t level_of(bytes_view /*command*/) { return 1; }
+};
+
 struct preset {
     since<2, int> limit{7};
 };
@@ -152,6 +162,10 @@ static_assert(std::is_same_v<result_of<second, second::submit>, second::receipt>
 static_assert(state_machine<shop> && state_machine<counter> && state_machine<adapted<shop>>);
 static_assert(freezable_machine<adapted<shop>> && !freezable_machine<adapted<counter>>);
 static_assert(batching_machine<adapted<batches>> && !batching_machine<adapted<shop>>);
+
+BOOST_AUTO_TEST_CASE(what_a_released_wrapper_wraps_need_not_be_a_whole_machine) {
+    BOOST_TEST(driver::traits_of<own_wrapper>().commands.level == (2 | own_wrapper::level_bit));
+}
 
 // (rule: whole-apply-comes-first)
 BOOST_AUTO_TEST_CASE(a_released_machine_is_not_adapted) {

@@ -105,7 +105,7 @@ struct machine_traits {
 /// wrappers around it add to a level.
 template <class Machine>
 struct innermost {
-    using type = machines::plain_form<Machine>;
+    using type = Machine;
     static constexpr std::uint32_t wrappers = 0;
 };
 template <wrapping_machine Machine>
@@ -144,7 +144,8 @@ struct first_alternatives<std::variant<T...>, Count, std::index_sequence<I...>> 
 /// See `level_at_first` in state_machine.hpp.
 template <class Machine>
 constexpr std::uint32_t level_at_first() {
-    return machines::declared_first_level<typename innermost<Machine>::type>();
+    using inner = typename innermost<machines::plain_form<Machine>>::type;
+    return machines::declared_first_level<inner>();
 }
 
 template <class Machine>
