@@ -89,8 +89,9 @@ private:
     char const* verdict() const {
         if (is_different_)
             return "FAILED: do not deploy this program. Its apply, save or load has changed, or "
-                   "depends on a setting, a clock or hash order. Pass the server's own flags, and "
-                   "append a command instead of changing one (doc/upgrading.md)";
+                   "depends on a setting, a clock or hash order. Pass the server's own flags, "
+                   "declare new fields of the state with quorate::since, and append a command "
+                   "instead of changing one (doc/upgrading.md)";
         if (is_file_useless_)
             return "FAILED: the results could not be compared. Run the old program with "
                    "--save-results again, on this directory";
