@@ -88,6 +88,7 @@ void check(Machine const& m) {
 
 /// Saves ten numbers, and loads so many, or something else.
 struct loader {
+    using command = int;
     int numbers = 10;
     bool throws = false;
     void save(writer& out) const {
@@ -162,6 +163,7 @@ namespace {
 
 /// A number, which took four bytes in version 1 and takes eight in version 2.
 struct grown {
+    using command = int;
     static constexpr std::uint32_t snapshot_version = 2;
     void save(writer& out) const { out.u64(number); }
     void load(reader& in) { number = in.u64(); }
@@ -169,6 +171,7 @@ struct grown {
     std::uint64_t number = 7;
 };
 struct of_version_1 {
+    using command = int;
     static constexpr std::uint32_t snapshot_version = 1;
     void save(writer& out) const { out.u32(5); }
     void load(reader& in) { static_cast<void>(in.u32()); }
