@@ -498,7 +498,7 @@ struct has_result<3> {
 template <int Missing>
 struct almost_machine : has_command<Missing>, has_result<Missing>, can_be_moved<Missing != 4> {
     auto apply(int delta)
-        requires(Missing != 5)
+        requires(Missing != 1 && Missing != 5)  // with or without a member type result
     {
         if constexpr (Missing == 2) return no_default{delta};
         else return delta;
