@@ -67,7 +67,7 @@ class client {
 public:
     using command = typename M::command;
     /// Of a `command` whose alternative is not known at compile time.
-    using result = result_of<M>;
+    using result = proposal_result<M>;
     /// The type of the answer to one of the queries of `M`.
     template <class Query>
     using answer = typename service::answer_type<M, Query>::type;
@@ -138,12 +138,13 @@ public:
 
     /// The same for one alternative of `command`, if `M` declares an `apply` for each.
     ///
-    /// Completes with the type that this `apply` returns. Signature: void(error_code, result_of<M,
-    /// Command>), or void(error_code) if that is void.
+    /// Completes with the type that this `apply` returns. Signature: void(error_code,
+    /// proposal_result<M, Command>), or void(error_code) if that is void.
     template <machines::typed_command<M> Command, class Token>
     auto async_propose(Command c, time_limit timeout, Token&& token) {
-        return start<result_of<M, Command>, errc::outcome_unknown, machines::stored_result<M>>(
-            {}, timeout.value, command(std::move(c)), std::forward<Token>(token));
+        return start<proposal_result<M, Command>, errc::outcome_unknown,
+                     machines::stored_result<M>>({}, timeout.value, command(std::move(c)),
+                                                 std::forward<Token>(token));
     }
     template <machines::typed_command<M> Command, class Token>
     auto async_propose(Command c, Token&& token) {

@@ -63,7 +63,7 @@ public:
     using machine_type = Machine;
     using command = typename Machine::command;
     /// Of a `command` whose alternative is not known at compile time.
-    using result = result_of<Machine>;
+    using result = proposal_result<Machine>;
     using executor_type = typename Policies::executor;
     /// An open snapshot, as backups/take.hpp gives it; snapshot_store.hpp says how it is read.
     using backup = typename source_of<typename Policies::snapshot_store>::type;
@@ -210,10 +210,10 @@ public:
     /// The same for one alternative of `command`, if the machine has an `apply` for each.
     ///
     /// Completes with the type that this `apply` returns. Signature: void(error_code,
-    /// result_of<Machine, Command>), or void(error_code) if that is void.
+    /// proposal_result<Machine, Command>), or void(error_code) if that is void.
     template <machines::typed_command<Machine> Command, class Token = default_token>
     auto async_propose(Command c, Token&& token = default_token()) {
-        using own_result = result_of<Machine, Command>;
+        using own_result = proposal_result<Machine, Command>;
         using signature = typename driver::propose_signature<own_result>::type;
         return driver::initiate<Token, signature>(
             driver::initiate_propose<engine_type, Machine, own_result>{engine_}, token,

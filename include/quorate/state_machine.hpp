@@ -74,8 +74,8 @@ namespace quorate::inline v1 {
 /// A machine has a member type `command`, usually a std::variant, and one `apply` for each of its
 /// alternatives. Each takes its command by value or by const reference, and optionally a `context
 /// const&`. It returns any type that can be encoded, or void, and callers get that type
-/// (`result_of`). In the older form, a machine has a member type `result` and one `apply` for the
-/// whole command. It can change to the newer form, but must keep `result`
+/// (`proposal_result`). In the older form, a machine has a member type `result` and one `apply` for
+/// the whole command. It can change to the newer form, but must keep `result`
 /// (doc/changing_a_service.md).
 ///
 /// If `apply` throws, the node stops with machine_failed. The command stands in the log, so every

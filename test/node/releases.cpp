@@ -143,7 +143,7 @@ public:
 
     template <class Node, class Command>
     auto propose(Node& node, Command c) {
-        outcome_of_call<quorate::result_of<typename Node::machine_type, Command>> done;
+        outcome_of_call<quorate::proposal_result<typename Node::machine_type, Command>> done;
         node.async_propose(std::move(c), done.handler());
         return await(done);
     }
@@ -438,7 +438,7 @@ BOOST_FIXTURE_TEST_CASE(a_command_from_before_the_upgrade_may_follow_it, updated
     auto const away = follower();
     isolate(away);
     settle();
-    outcome_of_call<quorate::result_of<machine, third::submit>> done;
+    outcome_of_call<quorate::proposal_result<machine, third::submit>> done;
     at(away).async_propose(third::submit{"b"}, done.handler());
     begin_upgrade(ahead, level_2);
     BOOST_TEST(write(at(ahead), third::count{}).what == 0U);
@@ -456,7 +456,7 @@ BOOST_FIXTURE_TEST_CASE(an_upgrade_that_is_truncated_takes_its_commands_along, u
     isolate(deposed);
     settle();
     BOOST_TEST(status(deposed).level == level_2);
-    outcome_of_call<quorate::result_of<machine, third::submit>> lost;
+    outcome_of_call<quorate::proposal_result<machine, third::submit>> lost;
     at(deposed).async_propose(third::submit{"lost", 4}, lost.handler());
     settle();
     BOOST_TEST((status(deposed).last_index == next(status(deposed).configured_at)));
@@ -528,7 +528,8 @@ BOOST_FIXTURE_TEST_CASE(a_retry_gets_its_result_across_upgrades_and_restarts, qu
 // (rule: resets-leave-the-strand)
 BOOST_FIXTURE_TEST_CASE(a_slow_reset_causes_no_election_and_calls_wait_for_it, updated_queues) {
     auto const before = status(leader());
-    std::map<std::uint64_t, outcome_of_call<quorate::result_of<machine, third::count>>> writes;
+    std::map<std::uint64_t, outcome_of_call<quorate::proposal_result<machine, third::count>>>
+        writes;
     std::map<std::uint64_t, outcome_of_call<queue_state>> reads;
     auto const election_timeout = options(1, *this).core.election_timeout;
     auto const while_all_reset = [&] {

@@ -116,7 +116,7 @@ public:
 
 private:
     template <class M, class Command>
-    quorate::result_of<M, Command> propose(Command const& c) {
+    quorate::proposal_result<M, Command> propose(Command const& c) {
         quorate::client<M> client{thread_.get_executor(), options_};
         return client.async_propose(c, use_future).get();
     }

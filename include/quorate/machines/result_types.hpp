@@ -204,7 +204,7 @@ namespace quorate::inline v1 {
 /// alternatives, and else their common return type. If they have none, it is a std::variant of the
 /// different return types, in which std::monostate stands for void.
 template <class M, class Command = typename M::command>
-using result_of = typename machines::caller_results<M>::template type<Command>;
+using proposal_result = typename machines::caller_results<M>::template type<Command>;
 
 }  // namespace quorate::inline v1
 

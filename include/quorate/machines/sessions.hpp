@@ -584,7 +584,7 @@ struct caller_results<sessions<M>> {
     static constexpr bool is_typed = typed_command<Command, M>;
     template <class Command>
     using type = session_result<
-        result_of<M, std::conditional_t<is_typed<Command>, Command, typename M::command>>>;
+        proposal_result<M, std::conditional_t<is_typed<Command>, Command, typename M::command>>>;
 };
 
 // The wrapper has no settings of its own, so it is renewed as its machine is.

@@ -274,7 +274,7 @@ template <class Node, machines::typed_command<typename Node::machine_type> Comma
 auto async_propose_until(Node& node, Command command, retries::time_limit patience,
                          repeatable kind = repeatable::counts_twice,
                          Token&& token = typename Node::default_token()) {
-    return retries::start<result_of<typename Node::machine_type, Command>>(
+    return retries::start<proposal_result<typename Node::machine_type, Command>>(
         node, retries::same_command<Node>{std::move(command), kind}, patience,
         std::forward<Token>(token));
 }

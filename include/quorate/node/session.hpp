@@ -145,23 +145,23 @@ public:
     /// in flight. The session may be destroyed before this completes, and so may the node under the
     /// rule of `async_propose_until`.
     ///
-    /// Signature: void(error_code, result_of<M>), or void(error_code) if that is void. Errors:
-    /// those of `node::async_propose`. After outcome_unknown the command was executed once or not
-    /// at all; after any other one it was not executed. session_busy: another write of this session
-    /// is under way. queue_full: also if the cluster has too many sessions. Cancellation: as
-    /// async_propose_until.
+    /// Signature: void(error_code, proposal_result<M>), or void(error_code) if that is void.
+    /// Errors: those of `node::async_propose`. After outcome_unknown the command was executed once
+    /// or not at all; after any other one it was not executed. session_busy: another write of this
+    /// session is under way. queue_full: also if the cluster has too many sessions. Cancellation:
+    /// as async_propose_until.
     template <class Token = typename Node::default_token>
     auto async_propose(command c, retries::time_limit patience,
                        Token&& token = typename Node::default_token()) {
-        return retries::start<result_of<wrapped>>(node_, steps{at_, std::move(c)}, patience,
-                                                  std::forward<Token>(token));
+        return retries::start<proposal_result<wrapped>>(node_, steps{at_, std::move(c)}, patience,
+                                                        std::forward<Token>(token));
     }
     /// The same for one alternative of `command`, with the result of its own `apply`.
     template <machines::typed_command<wrapped> Command, class Token = typename Node::default_token>
     auto async_propose(Command c, retries::time_limit patience,
                        Token&& token = typename Node::default_token()) {
-        return retries::start<result_of<wrapped, Command>>(node_, steps{at_, std::move(c)},
-                                                           patience, std::forward<Token>(token));
+        return retries::start<proposal_result<wrapped, Command>>(
+            node_, steps{at_, std::move(c)}, patience, std::forward<Token>(token));
     }
 
 private:

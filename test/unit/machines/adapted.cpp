@@ -59,7 +59,7 @@ struct replica {
         auto const sent = run(entry<M>(number, std::move(c)));
         typename sessions<M>::result stored;
         BOOST_REQUIRE(decode_value(sent, stored));
-        result_of<sessions<M>, Command> own;
+        proposal_result<sessions<M>, Command> own;
         BOOST_REQUIRE(machines::convert_result(stored, own));
         return own;
     }
@@ -153,12 +153,13 @@ struct batches {
 
 }  // namespace
 
-static_assert(std::is_same_v<result_of<shop, shop::add>, std::uint64_t>);
-static_assert(std::is_same_v<result_of<shop, shop::take>, bool>);
-static_assert(std::is_void_v<result_of<shop, shop::close>>);
-static_assert(std::is_same_v<result_of<shop>, std::variant<std::uint64_t, bool, std::monostate>>);
-static_assert(std::is_same_v<result_of<counter>, int>);
-static_assert(std::is_same_v<result_of<second, second::submit>, second::receipt>);
+static_assert(std::is_same_v<proposal_result<shop, shop::add>, std::uint64_t>);
+static_assert(std::is_same_v<proposal_result<shop, shop::take>, bool>);
+static_assert(std::is_void_v<proposal_result<shop, shop::close>>);
+static_assert(
+    std::is_same_v<proposal_result<shop>, std::variant<std::uint64_t, bool, std::monostate>>);
+static_assert(std::is_same_v<proposal_result<counter>, int>);
+static_assert(std::is_same_v<proposal_result<second, second::submit>, second::receipt>);
 static_assert(state_machine<shop> && state_machine<counter> && state_machine<adapted<shop>>);
 static_assert(freezable_machine<adapted<shop>> && !freezable_machine<adapted<counter>>);
 static_assert(batching_machine<adapted<batches>> && !batching_machine<adapted<shop>>);
@@ -171,7 +172,7 @@ BOOST_AUTO_TEST_CASE(what_a_released_wrapper_wraps_need_not_be_a_whole_machine) 
 BOOST_AUTO_TEST_CASE(a_released_machine_is_not_adapted) {
     BOOST_TEST((std::is_same_v<sessions<with_helpers>::wrapped, with_helpers>));
     BOOST_TEST((!machines::typed_command<bool, with_helpers>));
-    BOOST_TEST((std::is_same_v<result_of<with_helpers, bool>, int>));
+    BOOST_TEST((std::is_same_v<proposal_result<with_helpers, bool>, int>));
 }
 
 BOOST_AUTO_TEST_CASE(each_command_has_its_result_and_a_retry_gets_it_again) {

@@ -248,7 +248,7 @@ struct converting_map {
 template <class Map, class Stored, class Wanted>
 using map_to = std::conditional_t<std::same_as<Stored, Wanted>, Map, converting_map<Map, Wanted>>;
 
-template <class Engine, class Machine, class Result = result_of<Machine>>
+template <class Engine, class Machine, class Result = proposal_result<Machine>>
 struct initiate_propose : initiation<Engine> {
     using initiation<Engine>::engine;
 
