@@ -19,7 +19,8 @@ from collections.abc import Iterator
 from repository import find, report, source_files, without_comments
 
 RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
-NOT_READ = ("test/fuzz/corpus/", "test/tools/citations.py")   # no text; explains what it looks for
+# The first two are no text, and the last explains what it looks for.
+NOT_READ = ("doc/pictures/status_page.png", "test/fuzz/corpus/", "test/tools/citations.py")
 BEFORE_PATHS = ("", "include/quorate/", "test/")              # what a path on the pages leaves out
 
 PATH = r"`((?:[\w.]+/)*\w+\.(?:hpp|cpp|txt|py|md))`"
