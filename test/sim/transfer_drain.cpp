@@ -109,4 +109,15 @@ BOOST_AUTO_TEST_CASE(fleets_recover_and_rest) {
     BOOST_TEST(sum_of_runs(draining_fleet, 200, sim::run_fleet<>).fleet.rests != 0U);
 }
 
+// Host 3 answers the creator 1 as a joiner, and then gets a call to create the same group. Host 1
+// hears of that only after it has met all members (rule: one-creation-at-a-time).
+BOOST_AUTO_TEST_CASE(a_joiner_that_has_answered_a_creator_makes_no_second_group) {
+    auto run = sim::parse_replay(
+        "12032:0,1,2,3:no_loss,no_duplicates,fast_cpu,true_clocks,one_client,small_commands,"
+        "wide_bounds");
+    BOOST_REQUIRE(run);
+    run->draws = draining_fleet;
+    BOOST_TEST(sim::run_fleet<>(*run).violation == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

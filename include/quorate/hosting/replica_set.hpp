@@ -378,7 +378,22 @@ private:
     failure claim_for_plan(group_id group, replica& r) {
         auto const image = host_.log->image_of(group);
         if (!image || image->log.last()) return {};
-        return claim(group, r, r.plan->text(), {host_.options.id});
+        auto const self = host_.options.id;
+        bool const group_exists = r.claimants == claimant_state::has_group;
+        if (auto bad = claim(group, r, r.plan->text(), {self})) return bad;
+        if (group_exists) {
+            r.claimants = claimant_state::has_group;  // `launch` asks again
+            return {};
+        }
+        // Another creator with the same list may have counted this replica as a joiner, and would
+        // not give way to it in time.
+        failure busy;
+        for (auto const& h : host_.log->pending(group).hosts) {
+            if (h.id == self) continue;
+            host_.over->probe(group, h.id, h.address);
+            busy.code = errc::change_in_progress;
+        }
+        return busy;
     }
     /// The node answers a creator only when its claim is durable.
     screening screen_hello(group_id group, replica& r, local_identity const& who) {
