@@ -13,6 +13,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/contents.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/decodable.hpp>
 #include <quorate/codecs/encoding_buffer.hpp>
@@ -349,6 +350,14 @@ constexpr bool wrapper_uses(std::uint32_t level_bits, std::uint32_t version_bits
 }  // namespace quorate::inline v1::machines
 
 namespace quorate::inline v1::codecs {
+
+// These hooks depend on the release only if the machine's types do.
+template <class Command>
+inline constexpr contents contents_of<machines::session_command<Command>, type_list<>>{
+    .has_hook = growing<Command>};
+template <class Result>
+inline constexpr contents contents_of<machines::session_result<Result>, type_list<>>{
+    .has_hook = growing<machines::value_of<Result>>};
 
 // Sessions add no reason to decode a command before it is proposed.
 template <class Command>
