@@ -137,7 +137,7 @@ private:
     std::vector<pieces> pieces_;  // one, or none if all bytes are here
     bool failed_ = false;
     codecs::field_filter fields_;
-    std::uint8_t names_read_ = 0;
+    [[maybe_unused]] std::uint8_t names_read_ = 0;  // only codecs::field_access uses it
 };
 
 }  // namespace quorate::inline v1
