@@ -109,7 +109,7 @@ public:
         settle();
     }
     /// Restarts a node with the new program.
-    void update(std::uint64_t id, New machine = {}) {
+    void update(std::uint64_t id, New&& machine = {}) {
         stop(id);
         auto o = this->options(id, *this);
         o.disk = disk_jobs_.get_executor();
