@@ -355,7 +355,10 @@ private:
         if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),
                             network_.cluster(), pump_.now()))
             return false;
-        if (options_.machine || resets) return engine.start_job(lane::machine), false;
+        if (options_.machine || resets) {
+            engine.start_job(lane::machine);
+            return false;
+        }
         machine_.run();
         end_turn();
         return !pump_.bad() && machine_.has_more(*pump_.raft());

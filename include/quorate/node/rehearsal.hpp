@@ -205,7 +205,7 @@ failure replay(Store& store, recovered_log const& log, driver::hosted_machine& m
 
 namespace quorate::inline v1 {
 
-/// The first difference behind an entry that both have applied, in one line; empty if there is
+/// The first difference after an entry that both have applied, in one line; empty if there is
 /// none.
 inline std::string difference(rehearsal const& before, rehearsal const& now) {
     auto const results = rehearsals::compare(before.results, now.results);

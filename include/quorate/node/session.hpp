@@ -148,7 +148,7 @@ public:
     /// Signature: void(error_code, proposal_result<M>), or void(error_code) if that is void.
     /// Errors: those of `node::async_propose`. After outcome_unknown the command was executed once
     /// or not at all; after any other one it was not executed. session_busy: another write of this
-    /// session is under way. queue_full: also if the cluster has too many sessions. Cancellation:
+    /// session is in flight. queue_full: also if the cluster has too many sessions. Cancellation:
     /// as async_propose_until.
     template <class Token = typename Node::default_token>
     auto async_propose(command c, retries::time_limit patience,
