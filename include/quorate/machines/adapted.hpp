@@ -85,7 +85,8 @@ public:
     /// The release of the cluster after the last command.
     std::uint8_t release() const { return release_; }
 
-    result apply(command c, entry_place const& place) {
+    result apply(command const& c, entry_place const& place) { return apply(command(c), place); }
+    result apply(command&& c, entry_place const& place) {
         context const at{place, release_};
         if constexpr (machines::applies_whole<M> || !machines::is_variant<command>)
             return run(std::move(c), 0, at);

@@ -150,22 +150,10 @@ public:
         }
     }
     static std::optional<session_command> decode(reader& in) {
-        session_command c;
-        if (has_window_fields(in.rest())) c.decode_window_fields(in);
-        auto const number = in.u8();
-        if (number == once_number) {
-            auto& o = c.what.template emplace<1>();
-            auto const has_command = in.u8();
-            if (1 < has_command) in.fail();
-            if (has_command == 1) c.digest_ = decode_own(in, in.u8(), o.what.emplace());
-            if constexpr (names_user<Command>)
-                if (o.what && in.ok())
-                    if (auto const digest = digest_without_users(*o.what)) c.digest_ = digest;
-            in(o.session.cluster, o.session.number, o.number, o.time);
-        } else if (number == open_number) in(c.what.template emplace<2>().time);
-        else if (number == limit_number) in(c.what.template emplace<3>().most);
-        else decode_own(in, number, *std::get_if<0>(&c.what));
-        return in.ok() ? std::optional{std::move(c)} : std::nullopt;
+        std::optional<session_command> decoded{std::in_place};  // so the command is not moved
+        decoded->decode_fields(in);
+        if (!in.ok()) decoded.reset();
+        return decoded;
     }
 
     std::variant<Command, once<Command>, open_session, limit_sessions> what;
@@ -235,6 +223,22 @@ private:
     static bool has_window_fields(bytes_view bytes) {
         return byte_at(bytes, 0) == once_number && byte_at(bytes, 1) == 1 &&
                byte_at(bytes, 2) == window_number;
+    }
+    void decode_fields(reader& in) {
+        if (has_window_fields(in.rest())) decode_window_fields(in);
+        auto const number = in.u8();
+        if (number == once_number) {
+            auto& o = what.template emplace<1>();
+            auto const has_command = in.u8();
+            if (1 < has_command) in.fail();
+            if (has_command == 1) digest_ = decode_own(in, in.u8(), o.what.emplace());
+            if constexpr (names_user<Command>)
+                if (o.what && in.ok())
+                    if (auto const digest = digest_without_users(*o.what)) digest_ = digest;
+            in(o.session.cluster, o.session.number, o.number, o.time);
+        } else if (number == open_number) in(what.template emplace<2>().time);
+        else if (number == limit_number) in(what.template emplace<3>().most);
+        else decode_own(in, number, *std::get_if<0>(&what));
     }
     void decode_window_fields(reader& in) {
         in.bytes(3);

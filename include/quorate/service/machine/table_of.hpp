@@ -110,7 +110,7 @@ right right_for(typename M::command const& c) {
 
 template <class Command>
 machines::session_command<Command> wrap_in_session(client_write const& w,
-                                                   std::optional<Command> own) {
+                                                   std::optional<Command>&& own) {
     if (w.is == client_write::kind::open_session) return open_owned_session{w.owner};
     if (w.is == client_write::kind::close_session) return close_session{w.session, w.owner};
     if (w.is == client_write::kind::limit_sessions)
