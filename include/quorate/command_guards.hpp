@@ -140,7 +140,7 @@ public:
         if constexpr (takes<command>) return true;
         else
             return sizeof...(Alternative) != 0 &&
-                   ((marker<Alternative> || takes<Alternative>)&&...);
+                   ((reserved<Alternative> || takes<Alternative>)&&...);
     }
 
     static constexpr guard_fault fault() {
@@ -224,6 +224,9 @@ bool is_admissible(typename M::command const& c) {
                   "have such an overload for each alternative");
     if constexpr (!is_wrong || admissible::covers_all())
         admissible_name::warn<M, admissible::fault()>();
+    // Only the leader's own node writes stamps (rule: deadlines-fire-through-the-log).
+    if constexpr (has_time<typename M::command>)
+        if (c.index() + 1 == stamp_level<typename M::command>) return false;
     return admissible::ask_for_command(c, true) && admissible::ask_for_alternative(c, true);
 }
 

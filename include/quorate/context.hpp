@@ -3,6 +3,7 @@
 #ifndef QUORATE_CONTEXT_HPP
 #define QUORATE_CONTEXT_HPP
 
+#include <quorate/cluster_time.hpp>
 #include <quorate/types.hpp>
 
 namespace quorate::inline v1 {
@@ -12,6 +13,9 @@ namespace quorate::inline v1 {
 struct context {
     entry_place place;     ///< of the command in the log
     unsigned release = 1;  ///< of the cluster at that place (quorate::release)
+    /// Read by the leader after the command reached it. Always 0 unless the machine's `command` has
+    /// the alternative quorate::with_time.
+    cluster_time now{};
 };
 
 }  // namespace quorate::inline v1

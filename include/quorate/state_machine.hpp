@@ -232,7 +232,7 @@ concept takes_lvalue = requires(M& m, Command& c) { m.apply(c); } ||
 /// The compiler shows the command beside the message.
 template <class M, class Command>
 consteval bool check_apply_of() {
-    constexpr bool is_missing = !marker<Command> && !applies<M, Command>;
+    constexpr bool is_missing = !reserved<Command> && !applies<M, Command>;
     if constexpr (is_missing) {
         constexpr bool changes_command =
             takes_lvalue<M, Command> || takes_lvalue<M, typename M::command>;
@@ -331,6 +331,11 @@ constexpr void warn_of_ignored_members() {
         QUORATE_WARN_IF_DECLARED(M, level_at_first,
                                  "state_machine: level_at_first is ignored; it must be public "
                                  "static constexpr std::uint32_t");
+    if constexpr (!has_time<typename M::command> &&
+                  requires(M& m, context const& at) { m.on_deadline({at}); })
+        QUORATE_WARN(M,
+                     "state_machine: on_deadline is never called; append quorate::with_time to the "
+                     "std::variant of commands");
     if constexpr (!requires(M const& m) { m.fresh(); })
         QUORATE_WARN_IF_PUBLIC(
             M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");

@@ -30,7 +30,10 @@ MEMBERS = {
     "contracts": {"log_store", "snapshot_store", "transport", "clock", "state_machine", "codec",
                   "entropy", "observer", "log_stores/files", "command_guards", "machines/adapted",
                   "machines/check_types", "machines/markers", "machines/result_types",
-                  "machines/signatures", "machines/tagged_result", "machines/user_fields"},
+                  "machines/signatures", "machines/tagged_result", "machines/user_fields",
+                  "deadlines", "with_time", "timing/functions", "timing/machine_clock",
+                  "timing/stamp_schedule", "timing/time_estimate", "timing/timed_access",
+                  "timing/timekeeper", "timing/access", "timing/contact_clock"},
     # The contracts about who decides: the only ones that the protocol knows.
     "decisions": {"quorum_system", "quorum_kind", "term_policy"},
     "analysis": TO_ANALYSIS | {"membership/survival"},

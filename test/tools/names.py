@@ -29,6 +29,7 @@ PUBLIC = re.compile(r"quorate::(\w+)")
 FAMILIES = {"quorate/message.hpp": "messages", "quorate/codec.hpp": "codecs",
             "quorate/entry.hpp": "codecs",
             "quorate/entry_run.hpp": "codecs", "quorate/time.hpp": "clocks",
+            "quorate/cluster_time.hpp": "timing",
             "quorate/log_store.hpp": "log_stores", "quorate/transport.hpp": "transports",
             "quorate/snapshot_store.hpp": "snapshot_stores",
             "quorate/quorum_kind.hpp": "quorums", "quorate/quorum_system.hpp": "quorums",

@@ -178,6 +178,7 @@ public:
         says_.tell(events::peer_met{m.peer});
         tell(network_.meet(m.peer));
         pump_.on_met(m.peer);
+        machine_.time().on_peer();
         if (life_.at() == stage::meeting) meet(&m.peer);
     }
     void on(mail::lost& l) {
@@ -221,6 +222,7 @@ public:
         for (auto const& c : from.configurations)
             if (c.at.index <= from.applied()) past.era = c.value.era;
         machine_.start_at(from.applied(), past);
+        machine_.time().start(options_.core, from.last, pump_.now());
         pump_.start(std::move(from), options_.entropy());
         advance(opened);
     }

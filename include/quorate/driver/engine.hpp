@@ -160,8 +160,13 @@ running_engine<Policies>::running_engine(executor_type const& executor,
 template <class Policies>
 void running_engine<Policies>::submit(bytes_view command, pending_write write) {
     pointer woken;
-    auto const why = inbox_.push(command, write, replica_.budget(), options_.entry_bytes_max,
-                                 [&] { woken = this; });
+    auto const push = [&](bool is_urgent) {
+        return inbox_.push(
+            command, write, replica_.budget(), options_.entry_bytes_max, [&] { woken = this; },
+            is_urgent);
+    };
+    auto why = push(false);
+    if (why == errc::queue_full && replica_.is_urgent(command)) why = push(true);
     if (woken) wake(woken);
     if (why == errc::ok) return;  // this engine may be gone
     if (!link_.has_context()) return;

@@ -54,12 +54,12 @@ public:
     /// caller still owns `write`.
     template <class First>
     errc push(bytes_view command, pending_write& write, write_budget& budget,
-              std::uint64_t bytes_max, First notice_first) {
+              std::uint64_t bytes_max, First notice_first, bool is_urgent = false) {
         if (command.size() > bytes_max) return errc::command_too_large;
         std::lock_guard const lock{guard_};
         if (is_closed_) return errc::not_running;
         auto& waiting = waiting_.get_or_make();
-        if (!budget.take_for_caller(command.size())) return errc::queue_full;
+        if (!budget.take_for_caller(command.size(), is_urgent)) return errc::queue_full;
         if (!std::exchange(has_requests_, true)) notice_first();
         write.bytes = command.size();
         waiting.writes.push_back({std::move(write), waiting.commands.size()});

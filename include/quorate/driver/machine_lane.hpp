@@ -14,6 +14,7 @@
 #include <quorate/core/ring.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/replica_clock.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/turn_size.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
@@ -97,6 +98,7 @@ public:
     machine_lane(hosted_machine machine, store_lane<store_type>& disk,
                  node_options<Policies> const& options)
         : hosted_{std::move(machine)},
+          time_{hosted_.traits().time},
           clock_{options.clock},
           disk_{disk},
           // A shared log keeps all entries in memory, so none need be retained here.
@@ -109,10 +111,15 @@ public:
     machine_traits const& traits() const { return hosted_.traits(); }
     /// For the jobs that save and load the state.
     hosted_machine& hosted() { return hosted_; }
+    replica_clock& time() { return time_; }
+    replica_clock const& time() const { return time_; }
+    /// No applied stamp after this index has called `on_deadline`.
+    log_index last_fired() const { return last_fired_; }
 
     /// The log was applied up to `base`, and said `past` up to there.
     void start_at(log_index base, log_past const& past) {
         cursor_.start_at(base);
+        last_fired_ = base;
         turn_.past = past;
         hosted_.use_level(past.era.level);
     }
@@ -155,6 +162,7 @@ public:
         assert(!busy_);
         hosted_.replace();
         cursor_.restart_at(at);
+        last_fired_ = at;
         turn_.past = past;
         turn_.is_reset_next = false;
         point_ = never;
@@ -186,6 +194,7 @@ public:
         turn_.save_at = point_;
         turn_.has_callers = has_callers;
         turn_.cluster = cluster;
+        if (time_) turn_.estimated_time = time_.estimate();
         return busy_ = true;
     }
     /// Blocks for as long as the machine takes.
@@ -209,6 +218,8 @@ public:
         reached_point_ = is_at_point();
         applied_bytes_ += turn_.bytes;
         cursor_.advance(turn_.applied, std::exchange(turn_.bytes, 0));
+        if (time_ && !turn_.bad) time_.on_applied(turn_.applied, turn_.time);
+        last_fired_ = std::max(last_fired_, turn_.time.fired);
         if (turn_.applied == turn_.last) runs_->clear();
         was_cut_ = false;
         if (!turn_.reads.empty()) end_reads(reads);
@@ -298,6 +309,8 @@ private:
     }
 
     hosted_machine hosted_;
+    replica_clock time_;
+    log_index last_fired_;
     clock_type clock_;  ///< a copy, because the machine may run in another thread
     store_lane<store_type>& disk_;
     apply_cursor cursor_;

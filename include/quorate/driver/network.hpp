@@ -18,6 +18,7 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
+#include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -267,6 +268,18 @@ public:
         requires transports::peer_watcher<Transport>
     {
         return !endpoint_ || endpoint_->may_write();
+    }
+    /// Whether a stamp or an urgent write may pass although `may_wake` or `may_write` says no.
+    bool take_urgent_turn([[maybe_unused]] bool is_stamp) {
+        if constexpr (requires { endpoint_->take_urgent_turn(is_stamp); })
+            return !endpoint_ || endpoint_->take_urgent_turn(is_stamp);
+        else return true;
+    }
+    /// A transport that counts no pulses still reports a silent peer, which ends the rest.
+    timing::contact_clock pulses_of([[maybe_unused]] node_id id, instant now) {
+        if constexpr (requires { endpoint_->pulses_of(id); })
+            if (endpoint_) return endpoint_->pulses_of(id);
+        return {now.time_since_epoch(), now};
     }
     bool has_full_member()
         requires transports::peer_watcher<Transport>

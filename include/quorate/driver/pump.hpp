@@ -26,6 +26,7 @@
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
+#include <quorate/timing/functions.hpp>
 #include <quorate/transport.hpp>
 #include <span>
 #include <type_traits>
@@ -91,6 +92,31 @@ public:
         else return at;
     }
 
+    /// Precondition: `works()`.
+    timing::replica_view view() {
+        assert(works());
+        auto const& r = *raft_;
+        return {.now = now(),
+                .term = r.current_term(),
+                .self = r.self().id,
+                .leader = r.leader().id,
+                .commit = r.commit(),
+                .last = r.last_index(),
+                .rests = r.is_resting(),
+                .members = r.state().voters.members(),
+                .context = this,
+                .commits =
+                    [](void* self, duration const* values, duration least) {
+                        return static_cast<pump*>(self)->raft_->state().voters.commits(
+                            [&](std::size_t at) { return least <= values[at]; });
+                    },
+                .pulses =
+                    [](void* self, node_id id) {
+                        auto& p = *static_cast<pump*>(self);
+                        return p.network_.pulses_of(id, p.now());
+                    }};
+    }
+
     // What has happened in the core since the last such call.
     bool take_configuration_changed() { return take(&news::configuration_changed); }
     std::optional<errc> take_transfer_ended() { return take(&news::transfer_ended); }
@@ -139,6 +165,8 @@ public:
         raft_->receive(p.message, received_, now(), effects);
         obey(effects, p.entries);
         note_leader_commit(p.message);
+        if (auto const& m = p.message; waiters_.time() && m.term == raft_->current_term())
+            waiters_.time().on_message(m.from.id, m.term, m.from == raft_->leader());
     }
 
     void on_lost(node_id id, bool dialled) {
@@ -326,6 +354,7 @@ private:
         disk_.store().save_ballot(w.ballot);
     }
     void stage(core::writes::truncate_after const& w, entry_runs const&) {
+        waiters_.time().on_cut(w.last, false);
         disk_.store().truncate_after(w.last);
     }
     void stage(core::writes::save_joined const& w, entry_runs const&) {
@@ -334,6 +363,7 @@ private:
     void stage(core::writes::append_entries const& w, entry_runs const& entries) {
         for_last_entries(entries, w.count, [&](entry_run r) {
             if (!has_new_command_) look_for_new_command(r);
+            waiters_.time().on_append(r);
             disk_.append(std::move(r));
         });
     }
@@ -358,6 +388,7 @@ private:
         disk_.store().compact_to(w.base);
     }
     void stage(core::writes::reset_to const& w, entry_runs const&) {
+        waiters_.time().on_cut(w.base.at.index, true);
         disk_.store().reset_to(w.base);
     }
 

@@ -102,6 +102,7 @@ public:
     std::uint32_t level() const { return says_.board().level(); }
     log_position seen() const { return {says_.board().cluster(), machine_.seen().get()}; }
     write_budget& budget() { return waiters_.budget(); }
+    bool is_urgent(bytes_view command) const { return machine_.time().is_urgent(command); }
 
     // ---- a batch
 
@@ -110,6 +111,7 @@ public:
     void begin_batch(instant now, bool is_scheduled) {
         pump_.begin_batch(now, is_scheduled);
         waiters_.begin_batch(now);
+        if (keeps_time()) machine_.time().begin_batch(pump_.view());
     }
     /// Takes what the transport and the callers have brought, and does all that is due. It asks
     /// the engine only to `start_job(lane)` and to `submit_sync()`. True if another batch should
@@ -147,6 +149,7 @@ public:
 
         // 8. The disk again: the machine may need entries that must be read first.
         bool const has_used_disk = use_disk(engine);
+        if (keeps_time()) plan_stamp();
         return has_used_disk || (is_open() && (has_more_to_apply || pump_.commit_waits()));
     }
     /// Completes the calls that wait for what the status says now. The engine has set its alarm and
@@ -187,7 +190,8 @@ public:
         if (!is_open()) return instant::max();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         return std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
-                         snapshots_.deadline(), conductor_.deadline(), space_deadline()});
+                         snapshots_.deadline(), conductor_.deadline(), space_deadline(),
+                         machine_.time().stamp_at()});
     }
 
     // ---- what may begin a batch
@@ -340,6 +344,19 @@ private:
             figures.leader_client_address = network_.addresses().of(leader).client;
         says_.show(*pump_.raft(), figures);
         conductor_.note_waiting();
+    }
+
+    // ---- the replicated clock
+
+    bool keeps_time() const { return machine_.time() && is_open() && pump_.works(); }
+    void plan_stamp() {
+        auto view = pump_.view();
+        if (view.leads()) {
+            view.level = machine_.traits().usable(pump_.raft()->configuration()->era.level);
+            view.refuses_all = waiters_.pressure(pump_) == write_pressure::all;
+        }
+        if (auto const warning = machine_.time().end_batch(view); !warning.empty())
+            says_.notice(std::string{warning});
     }
 
     // ---- the state machine

@@ -26,6 +26,7 @@
 #include <quorate/hosting/wake_budget.hpp>
 #include <quorate/hosting/write_backlog.hpp>
 #include <quorate/options_of.hpp>
+#include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <set>
 #include <string>
@@ -269,6 +270,14 @@ public:
     bool may_wake() {
         return budget_.admits_caller(settings_.clock.now() - tick_at_, backlog_.is_full());
     }
+    bool take_urgent_turn(bool is_stamp) {
+        return budget_.take_urgent_turn(settings_.clock.now(), is_stamp);
+    }
+    /// For this host itself, each tick of its timer counts as a pulse.
+    timing::contact_clock pulses_of(node_id id) const {
+        auto const found = pulses_.find(id);
+        return found == pulses_.end() ? timing::contact_clock{} : found->second;
+    }
     void set_pending_writes(port& p, std::uint32_t count) {
         backlog_.on_change(std::exchange(p.pending_writes, count), count);
     }
@@ -375,6 +384,7 @@ private:
     }
 
     void on_pulse(node_id from, messages::heartbeat const& beat) {
+        pulses_[from].hear(settings_.clock.now(), settings_.election_timeout);
         table_.on_pulse(from, from_pulse(beat));
         set_disk_level(from, from_pulse(beat).level());
         set_slow_disk(from, (beat.round & slow_disk_bit) != 0);
@@ -618,6 +628,7 @@ private:
         auto const now = settings_.clock.now();
         auto const planned = std::exchange(tick_at_, instant::max());
         budget_.on_tick(now - planned);
+        pulses_[self_.id].hear(now, settings_.election_timeout);
         auto const before = table_.version();
         table_.advance(
             std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
@@ -668,6 +679,7 @@ private:
             table_.forget(id);
             slow_hosts_.erase(id);
             full_disks_.erase(id);
+            pulses_.erase(id);
             has_table_changed_ = true;
         }
     }
@@ -701,6 +713,7 @@ private:
     std::set<node_id> slow_hosts_;              ///< by their last pulses; may include this host
     std::map<node_id, disk_level> full_disks_;  ///< likewise
 
+    std::map<node_id, timing::contact_clock> pulses_;
     link_table table_;
     session_context context_;
     wake_budget budget_;

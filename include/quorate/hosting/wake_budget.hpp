@@ -25,6 +25,7 @@ public:
         : per_period_{std::max(1U, per_second / 100)},
           awake_max_{awake_max},
           heartbeat_interval_{heartbeat_interval},
+          urgent_interval_{duration{std::chrono::seconds{1}} / std::max(1U, per_second)},
           left_{per_period_} {}
 
     std::uint32_t awake() const { return awake_; }
@@ -51,10 +52,21 @@ public:
         return awake_ < (is_late || has_backlog ? std::max(1U, awake_max_ / 16) : awake_max_);
     }
 
+    /// Whether a group may write although the host refuses callers. Such turns come at the rate of
+    /// wakes, in bursts of a heartbeat interval. Stamps leave as many again to the renewals, which
+    /// they would otherwise expire (rule: renewals-pass-limits).
+    bool take_urgent_turn(instant now, bool is_stamp) {
+        if (now + (is_stamp ? 1 : 2) * heartbeat_interval_ < urgent_until_) return false;
+        urgent_until_ = std::max(urgent_until_, now) + urgent_interval_;
+        return true;
+    }
+
 private:
     std::uint32_t per_period_;
     std::uint32_t awake_max_;
     duration heartbeat_interval_;
+    duration urgent_interval_;
+    instant urgent_until_ = instant::min();  ///< when the turns that were taken are paid off
     std::uint32_t left_;
     std::uint32_t awake_ = 0;
     duration delay_{};

@@ -19,6 +19,7 @@
 #include <quorate/machines/tagged_result.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
@@ -54,13 +55,22 @@ struct byte_comparison {
     }
 };
 
+/// Replaces timing::machine_clock in a machine without time.
+struct no_clock {
+    static cluster_time now() { return {}; }
+    static constexpr std::uint32_t version_at(std::uint32_t) { return 0; }
+    static std::uint32_t version() { return 0; }
+    static void save(writer&) {}
+};
+
 }  // namespace quorate::inline v1::machines
 
 namespace quorate::inline v1 {
 
 /// Gives any state machine the plain form: one `apply` for the whole command, a member type
 /// `result`, and `save` and `load`. It also keeps the state and the results at the cluster's
-/// release (quorate::since). The optional members of `M` are passed on.
+/// release (quorate::since), and applies stamps (quorate::with_time). The optional members of `M`
+/// are passed on.
 ///
 /// Nodes, hosts, `sessions<>` and the test kits use it where they need to. Name it yourself only to
 /// put such a machine into your own wrapping_machine, or to apply the commands of `async_changes`
@@ -69,6 +79,8 @@ template <class M>
 class adapted {
     static_assert(check_state_machine<M>());
     static constexpr std::uint8_t newest = machines::newest_release<typename M::command>;
+    static constexpr bool is_timed = machines::has_time<typename M::command>;
+    using clock_type = std::conditional_t<is_timed, timing::machine_clock<M>, machines::no_clock>;
 
 public:
     using command = typename M::command;
@@ -84,14 +96,22 @@ public:
     M const& machine() const { return machine_; }
     /// The release of the cluster after the last command.
     std::uint8_t release() const { return release_; }
+    /// Its `now()` is the time of the last stamp.
+    clock_type const& clock() const { return clock_; }
 
     result apply(command const& c, entry_place const& place) { return apply(command(c), place); }
     result apply(command&& c, entry_place const& place) {
-        context const at{place, release_};
+        context const at{place, release_, clock_.now()};
+        if constexpr (is_timed)
+            if (auto const* const stamp = std::get_if<machines::stamp_level<command> - 1>(&c)) {
+                clock_.apply(machine_, stamp->now, at);
+                return result();
+            }
         if constexpr (machines::applies_whole<M> || !machines::is_variant<command>)
             return run(std::move(c), 0, at);
         else return std::visit([&](auto& held) { return run(std::move(held), c.index(), at); }, c);
     }
+    /// Precondition of these two: no command is a stamp.
     void apply(std::span<command> commands, std::span<machines::value_of<result>> results)
         requires batching_machine<M> && (!std::is_void_v<result>)
     {
@@ -118,10 +138,10 @@ public:
         return machines::marks_freeing_commands<M>() && machines::is_freeing<M>(c);
     }
 
-    /// A cluster without levels is older than any marker.
+    /// A cluster without levels is older than any marker or stamp.
     static constexpr std::uint32_t level_at_first =
-        std::min(machines::declared_first_level<M>(),
-                 machines::level_of_release(machines::alternatives_of<command>{}, 2) - 1);
+        std::min({machines::declared_first_level<M>(), machines::stamp_level<command> - 1,
+                  machines::level_of_release(machines::alternatives_of<command>{}, 2) - 1});
     /// Whether a level with a later release makes `use_level` save, and perhaps reload, the state.
     static constexpr bool resets_state = [] {
         if constexpr (newest == 1 || durable_machine<M>) return false;
@@ -135,25 +155,34 @@ public:
             if (release_ < next) reset_later_fields();
         release_ = next;
         level_ = level;
+        if constexpr (is_timed) clock_.use_level(level);
         if constexpr (requires { machine_.use_level(level); }) machine_.use_level(level);
     }
 
-    static constexpr std::uint32_t snapshot_version =
-        machines::version_of<M>() | machines::bits_of_release(newest);
+    static constexpr std::uint32_t snapshot_version = machines::version_of<M>() |
+                                                      machines::bits_of_release(newest) |
+                                                      clock_type::version_at(levels::alternatives);
     static std::uint32_t snapshot_version_at(std::uint32_t level) {
-        return machines::version_at<M>(level) |
+        return machines::version_at<M>(level) | clock_type::version_at(level) |
                machines::bits_of_release(machines::release_at<command>(level));
     }
-    void save(writer& out) const { machines::save_with(fields(), machine_, out); }
+    void save(writer& out) const {
+        clock_.save(out);
+        machines::save_with(fields(), machine_, out);
+    }
     auto freeze() const
         requires machines::freezes<M>
     {
         struct frozen {
             codecs::field_filter fields;
             std::remove_cvref_t<decltype(std::declval<M const&>().freeze())> state;
-            void save(writer& out) const { machines::save_with(fields, state, out); }
+            clock_type clock;
+            void save(writer& out) const {
+                clock.save(out);
+                machines::save_with(fields, state, out);
+            }
         };
-        return frozen{fields(), machine_.freeze()};
+        return frozen{fields(), machine_.freeze(), clock_};
     }
     void load(reader& in) { load(in, snapshot_version); }
     void load(reader& in, std::uint32_t version) {
@@ -161,11 +190,10 @@ public:
             release_ = machines::release_in(version);
             version &= ~machines::release_bits;
         }
-        codecs::filter_scope const filter{in, fields()};
-        if constexpr (requires { machine_.load(in, version); })
-            if (version != machines::version_of<M>()) return machine_.load(in, version);
-        if constexpr (machines::saves_fields<M>) in(machine_);
-        else machine_.load(in);
+        if constexpr (is_timed) {
+            load_state(in, clock_.load(in, version));
+            if (in.ok()) clock_.tell(machine_);
+        } else load_state(in, version);
     }
 
     adapted fresh() const
@@ -183,7 +211,10 @@ public:
     machine_position position() const
         requires durable_machine<M>
     {
-        return machine_.position();
+        auto const found = machine_.position();
+        if constexpr (is_timed)
+            if (found != machine_position{}) clock_.open(machine_);
+        return found;
     }
     std::uint64_t payload_bytes() const
         requires durable_machine<M> && requires(M const& m) { m.payload_bytes(); }
@@ -204,11 +235,19 @@ public:
 private:
     codecs::field_filter fields() const { return {machines::fields_of_release<command>(release_)}; }
 
+    void load_state(reader& in, [[maybe_unused]] std::uint32_t version) {
+        codecs::filter_scope const filter{in, fields()};
+        if constexpr (requires { machine_.load(in, version); })
+            if (version != machines::version_of<M>()) return machine_.load(in, version);
+        if constexpr (machines::saves_fields<M>) in(machine_);
+        else machine_.load(in);
+    }
+
     /// `index` is that of the command's alternative.
     template <class Command>
     result run([[maybe_unused]] Command&& c, [[maybe_unused]] std::size_t index,
                [[maybe_unused]] context const& at) {
-        if constexpr (machines::marker<Command>) return result();  // no marker decodes
+        if constexpr (machines::reserved<Command>) return result();  // never reached
         else if constexpr (!machines::tags_results<M>)
             return run_shared(std::forward<Command>(c), at);
         else {
@@ -254,7 +293,8 @@ private:
         writer saved;
         save(saved);
         reader in{saved.view()};
-        load(in, machines::version_at<M>(level_) | machines::bits_of_release(release_));
+        load(in, machines::version_at<M>(level_) | machines::bits_of_release(release_) |
+                     clock_.version());
         // Snapshots are loaded into fresh machines, so a load that only adds may be unnoticed.
         machines::byte_comparison loaded{saved.view()};
         writer again{{&loaded, &machines::byte_comparison::take}, 4096};
@@ -269,6 +309,7 @@ private:
     M machine_{};
     std::uint32_t level_ = level_at_first;
     std::uint8_t release_ = newest;
+    clock_type clock_;
 };
 
 }  // namespace quorate::inline v1
@@ -293,7 +334,8 @@ concept is_adapted = !std::same_as<declared_machine<M>, M>;
 template <class M>
 concept plain_machine = is_adapted<M> || wrapping_machine<M> ||
                         (applies_whole<M> && !takes_context<M, typename M::command> &&
-                         !has_markers<typename M::command> && snapshottable_machine<M>);
+                         !has_markers<typename M::command> && !has_time<typename M::command> &&
+                         snapshottable_machine<M>);
 
 /// The type in which the driver runs `M`.
 template <class M>

@@ -36,6 +36,25 @@ template <unsigned Number>
 inline constexpr unsigned marker_number<release<Number>> = Number;
 template <class T>
 concept marker = marker_number<T> != 0;
+/// True for quorate::with_time, which a program need not include.
+template <class T>
+inline constexpr bool is_stamp = false;
+/// An alternative that has no `apply`, no guard and no route.
+template <class T>
+concept reserved = marker<T> || is_stamp<T>;
+
+/// The least level that admits stamps (quorate::with_time), or 0 if the command has none.
+template <class Command>
+inline constexpr std::uint32_t stamp_level = 0;
+template <class... C>
+    requires(is_stamp<C> || ...)
+inline constexpr std::uint32_t stamp_level<std::variant<C...>> = [] {
+    std::uint32_t level = 1;
+    static_cast<void>(((!is_stamp<C> && ++level != 0) && ...));
+    return level;
+}();
+template <class Command>
+concept has_time = stamp_level<Command> != 0;
 
 /// The release of the last marker among the alternatives, or 1 if there is none.
 template <class Command>

@@ -35,7 +35,7 @@ concept applies_whole = has_result<M> && applies<M, typename M::command>;
 
 template <class M, class... Command>
 constexpr bool applies_all(codecs::type_list<Command...> /*commands*/) {
-    return ((marker<Command> || applies<M, Command>)&&...);
+    return ((reserved<Command> || applies<M, Command>)&&...);
 }
 template <class M>
 concept applies_each = !applies_whole<M> && applies_all<M>(alternatives_of<typename M::command>{});
@@ -67,7 +67,7 @@ using apply_result = std::type_identity<std::remove_cvref_t<decltype(std::declva
 
 template <class M, class Command>
 consteval auto find_return_type() {
-    if constexpr (marker<Command> || applies_whole<M>) return shared_result<M>{};
+    if constexpr (reserved<Command> || applies_whole<M>) return shared_result<M>{};
     else if constexpr (applies_with<M, Command, entry_place>)
         return apply_result<M, Command, entry_place>{};
     else if constexpr (takes_context<M, Command>) return apply_result<M, Command, context>{};
@@ -98,7 +98,7 @@ concept shares_result = has_result<M> && (std::same_as<Returned, typename M::res
                                           is_alternative<Returned, typename M::result> ||
                                           are_alternatives<Returned, typename M::result>);
 template <class M, class Command>
-concept has_own_result = !marker<Command> && !shares_result<M, Command>;
+concept has_own_result = !reserved<Command> && !shares_result<M, Command>;
 
 template <class T>
 using value_of = std::conditional_t<std::is_void_v<T>, std::monostate, T>;

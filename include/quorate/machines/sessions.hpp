@@ -417,6 +417,7 @@ public:
     explicit sessions(M machine) : machine_{std::move(machine)} {}
 
     M const& machine() const { return machines::machine_in<M>(machine_); }
+    wrapped const& wrapped_machine() const { return machine_; }
     /// The release of the cluster after the last command (quorate::release).
     std::uint8_t release() const { return machines::release_of(machine_); }
     /// The number of open sessions, and the limit that `limit_sessions` sets.

@@ -4,6 +4,7 @@
 #define QUORATE_TRANSPORTS_SHARED_HPP
 
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <string>
 #include <utility>
@@ -75,6 +76,8 @@ public:
         if (port_) links_->set_awake(*port_, is_awake);
     }
     bool may_wake() { return links_->may_wake(); }
+    bool take_urgent_turn(bool is_stamp) { return links_->take_urgent_turn(is_stamp); }
+    timing::contact_clock pulses_of(node_id id) const { return links_->pulses_of(id); }
     void set_pending_writes(std::uint32_t count) {
         if (port_) links_->set_pending_writes(*port_, count);
     }

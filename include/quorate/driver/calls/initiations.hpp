@@ -115,18 +115,21 @@ struct propose_signature<void> {
     using type = void(error_code);
 };
 
-/// Asks the machine, which has applied the log up to `at`, if the query wants to know that.
+/// Asks the machine. The query may also take the machine's position, or the estimated time.
 template <class Machine, class Query>
-decltype(auto) ask(Query& query, Machine const& machine, log_position const& at) {
+decltype(auto) ask(Query& query, Machine const& machine, asked_machine const& asked) {
     static_assert(std::invocable<Query&, Machine const&> ||
                       std::invocable<Query&, Machine const&, log_index> ||
-                      std::invocable<Query&, Machine const&, log_position const&>,
+                      std::invocable<Query&, Machine const&, log_position const&> ||
+                      std::invocable<Query&, Machine const&, cluster_time>,
                   "async_read: the query must take the state machine as Machine const&; to change "
                   "the state, pass a command to async_propose");
     if constexpr (std::invocable<Query&, Machine const&>) return query(machine);
     else if constexpr (std::invocable<Query&, Machine const&, log_index>)
-        return query(machine, at.at);
-    else return query(machine, at);
+        return query(machine, asked.applied.at);
+    else if constexpr (std::invocable<Query&, Machine const&, log_position const&>)
+        return query(machine, asked.applied);
+    else return query(machine, asked.now);
 }
 
 template <class Machine, class Query>
@@ -178,12 +181,11 @@ struct query_map {
             auto const& asked = *static_cast<asked_machine const*>(given);
             // The admin port's backup does not know the machine's type, and names std::byte.
             if constexpr (std::same_as<Machine, std::byte>) {
-                return driver::ask(query, *static_cast<Machine const*>(asked.machine),
-                                   asked.applied);
+                return driver::ask(query, *static_cast<Machine const*>(asked.machine), asked);
             } else {
                 using plain_type = machines::plain_form<Machine>;
                 auto const& plain = *static_cast<plain_type const*>(asked.machine);
-                return driver::ask(query, machines::machine_in<Machine>(plain), asked.applied);
+                return driver::ask(query, machines::machine_in<Machine>(plain), asked);
             }
         };
         if constexpr (std::is_void_v<value>) {

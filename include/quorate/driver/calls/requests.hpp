@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/cluster_time.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/entry_run.hpp>
@@ -27,6 +28,7 @@ namespace quorate::inline v1::driver {
 struct asked_machine {
     void const* machine;
     log_position applied;  ///< its state is that behind this entry
+    cluster_time now{};    ///< this node's estimate, for display; 0 unless the machine is timed
 };
 /// A read that a caller waits for. It is completed with an `asked_machine`, which is gone when the
 /// operation has asked it, or with an error and null.
@@ -67,6 +69,8 @@ struct applied_entries {
     log_position upto;    ///< the last one
     membership::era era;  ///< that of the entries before them
     std::vector<entry_run> runs;
+    /// No stamp after this index, up to `upto`, has called `on_deadline`.
+    log_index last_fired{};
 };
 using changes_operation = operation_ptr<error_code, applied_entries>;
 

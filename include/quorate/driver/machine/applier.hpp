@@ -21,6 +21,7 @@
 #include <quorate/membership/era.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
+#include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>
@@ -69,7 +70,9 @@ struct machine_turn {
     /// An entry that resets fields of the state takes as long as a save. If this is true, that
     /// entry gets a turn without other entries and reads (rule: resets-leave-the-strand).
     bool isolates_resets = false;
-    bool is_reset_next = false;  ///< the next turn is such a turn
+    bool is_reset_next = false;   ///< the next turn is such a turn
+    timing::machine_time time;    ///< of a timed machine, after the turn
+    cluster_time estimated_time;  ///< for the reads
     /// They may run when `last` is applied.
     std::vector<pending_read> reads;
     std::size_t answered = 0;  ///< so many of the reads, from the first one on, have run
@@ -205,6 +208,10 @@ public:
         bool const is_reset = t.is_reset_next;
         auto thrown =
             call_machine([&] { return last_words(t, taken_); }, [&] { apply_all(t, clock); });
+        if constexpr (time::is_timed)
+            if (!thrown)
+                thrown = call_machine([] { return "was asked for its next deadline"; },
+                                      [&] { t.time = time::status(machine_); });
         if constexpr (durable_machine<Machine>)
             if (!thrown && !t.bad && before < taken_)
                 thrown =
@@ -218,7 +225,8 @@ public:
         // Reads have as much time again. Otherwise slow commands would keep them waiting for ever.
         auto const now = clock.now();
         due_handlers answered;
-        asked_machine const asked{&machine_, {t.cluster, t.applied}};
+        asked_machine const asked{
+            &machine_, {t.cluster, t.applied}, std::max(t.estimated_time, t.time.now)};
         for (paced_steps steps{now, now + (t.until - t.since), steps_max};
              t.answered < t.reads.size() && steps.next(clock);) {
             if (auto op = t.next_read())
@@ -256,6 +264,7 @@ public:
 private:
     using command = typename Machine::command;
     using result = typename Machine::result;
+    using time = timing::access<Machine>;
     static constexpr bool returns = !std::is_void_v<result>;
     static constexpr bool takes_batches = batching_machine<Machine>;
     using inner = typename innermost<Machine>::type;
@@ -316,6 +325,8 @@ private:
             }
             t.past.pass(e.payload);
             entry_place const at{t.past.era.cluster, e.header.id()};
+            if constexpr (takes_batches && time::is_timed)
+                if (time::read_stamp(e.payload)) return take_stamp(e, at, t);
             if constexpr (takes_batches) batch_.push_back(std::move(next_));
             else if (!t.has_callers) static_cast<void>(apply(at));
             else if constexpr (returns) results_.push_back(apply(at));
@@ -325,6 +336,14 @@ private:
         }
         taken_bytes_ += e.header.encoded_size();
         if constexpr (!takes_batches) count_taken(t);
+    }
+    /// A stamp ends a batch: the commands before it came at an earlier time.
+    void take_stamp(entry_view const& e, entry_place const& at, machine_turn& t) {
+        taken_ = e.header.index - 1;
+        apply_batch(t);
+        taken_ = e.header.index;
+        static_cast<void>(apply(at));
+        taken_bytes_ += e.header.encoded_size();
     }
     decltype(auto) apply(entry_place const& at) {
         return machines::apply(machine_, std::move(next_), at);

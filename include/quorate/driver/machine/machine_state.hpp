@@ -125,6 +125,7 @@ failure check_state_version(std::uint32_t version) {
         using declared = machines::declared_machine<Machine>;
         constexpr auto release = machines::newest_release<typename declared::command>;
         constexpr auto newest = machines::version_of<declared>();
+        if (machines::has_time<typename declared::command>) version &= ~timing::version_bit;
         if (release != 1 && machines::release_in(version) <= release)
             version &= ~machines::release_bits;
         if (version == newest || (version < newest && loads_older<declared>)) return {};

@@ -21,6 +21,7 @@
 #include <quorate/machines/signatures.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/timing/access.hpp>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -43,6 +44,8 @@ errc check_forwarded(bytes_view bytes) {
         typename Machine::command decoded{};
         if (!decode_value(bytes, decoded)) return failed;
         failed = errc::command_refused;
+        if constexpr (timing::access<Machine>::is_timed)  // whatever a wrapper admits
+            if (timing::access<Machine>::read_stamp(bytes)) return failed;
         return machines::is_admissible<Machine>(decoded) ? errc::ok : failed;
     }
     BOOST_CATCH(...) { return failed; }
@@ -96,6 +99,8 @@ struct machine_traits {
     bool has_markers;
     /// The structure of the result, for messages. Null unless sessions store results in the state.
     std::string (*stored_result_text)(std::uint32_t alternative);
+    /// Null unless its command has quorate::with_time.
+    timing::functions const* time;
 
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const { return level == 0 ? level_at_first : level; }
@@ -110,10 +115,11 @@ struct innermost {
 };
 template <wrapping_machine Machine>
 struct innermost<Machine> {
-    static_assert(!machines::has_markers<typename Machine::wrapped::command> ||
+    static_assert(!(machines::has_markers<typename Machine::wrapped::command> ||
+                    machines::has_time<typename Machine::wrapped::command>) ||
                       machines::plain_machine<typename Machine::wrapped>,
                   "state_machine: a wrapper needs the plain form of a machine with "
-                  "quorate::release markers; wrap quorate::adapted<your_machine>");
+                  "quorate::release markers or with_time; wrap quorate::adapted<your_machine>");
     using type = typename innermost<typename Machine::wrapped>::type;
     static constexpr std::uint32_t wrappers =
         machines::level_bits_of<Machine>() | innermost<typename Machine::wrapped>::wrappers;
@@ -222,6 +228,7 @@ constexpr machine_traits traits_of() {
     };
     if constexpr ((innermost<Machine>::wrappers & levels::with_sessions) != 0)
         traits.stored_result_text = result_text<result>;
+    if constexpr (timing::access<Machine>::is_timed) traits.time = timing::access<Machine>::table();
     return traits;
 }
 

@@ -33,10 +33,14 @@ public:
         : count_max_{count_max}, bytes_max_{bytes_max} {}
 
     /// Takes one write of so many bytes; false, and takes nothing, if that is beyond either bound.
-    /// Two callers must not do that at once.
-    bool take_for_caller(std::uint64_t bytes) { return take(callers_, bytes); }
+    /// For an urgent write the bounds are twice as high. Two callers must not do that at once.
+    bool take_for_caller(std::uint64_t bytes, bool is_urgent = false) {
+        return take(callers_, bytes, is_urgent);
+    }
     /// The same for a write that a follower has forwarded, on the strand.
-    bool take_for_follower(std::uint64_t bytes) { return take(followers_, bytes); }
+    bool take_for_follower(std::uint64_t bytes, bool is_urgent = false) {
+        return take(followers_, bytes, is_urgent);
+    }
     /// On the strand.
     void give_back(std::uint64_t bytes) { ended_.add(bytes); }
 
@@ -64,8 +68,9 @@ private:
         }
     };
 
-    bool take(tally& from, std::uint64_t size) {
-        if (count_max_ <= count() || bytes_max_ < bytes() + size) return false;
+    bool take(tally& from, std::uint64_t size, bool is_urgent) {
+        unsigned const halve = is_urgent ? 1 : 0;
+        if (count_max_ <= count() >> halve || bytes_max_ < (bytes() + size) >> halve) return false;
         from.add(size);
         return true;
     }

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_WAITERS_WAITERS_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -31,6 +32,9 @@
 
 namespace quorate::inline v1::driver {
 
+/// Which writes a leader has no room for.
+enum class write_pressure : std::uint8_t { none, ordinary, all };
+
 /// Takes a caller's write or read from the inbox to its completion: it proposes the write, forwards
 /// it to the leader, or keeps it until there is one. It also ends them when they are cancelled,
 /// when leadership changes, or when the node stops. Used on the node's strand.
@@ -55,6 +59,7 @@ public:
 
     /// May be called from any thread.
     write_budget& budget() { return write_history_.budget; }
+    replica_clock& time() { return machine_.time(); }
 
     void begin_batch(instant now) {
         now_ = now;
@@ -91,7 +96,21 @@ public:
         seek_leader(g, raft);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
+        if (time().stamp_at() <= now_) stamp_if_due(pump);
         if (auto const token = take(g.reads)) pump.ask_index(*token);
+    }
+    /// Precondition: this node leads.
+    template <class Pump>
+    write_pressure pressure(Pump& pump) {
+        assert(pump.raft()->current_role() == role::leader);
+        auto const level = std::max(disk_level_of(options_.id), pump.note_disk_levels());
+        log_quota log;
+        if constexpr (log_stores::bounded_log<typename Policies::log_store>)
+            log = disk_.store().quota();
+        if (level == disk_level::exhausted || log.is_far_exceeded() || is_disk_far_behind())
+            return write_pressure::all;
+        bool const is_limited = level == disk_level::full || log.is_reached() || is_disk_behind();
+        return is_limited ? write_pressure::ordinary : write_pressure::none;
     }
     template <class Raft>
     void watch(requests::changes&& r, Raft const& raft) {
@@ -163,12 +182,14 @@ public:
     /// What the disk has read for a watcher.
     template <class Raft>
     void on_read(std::uint64_t watcher, entry_runs runs, Raft const& raft) {
+        watchers.note_fired(machine_.last_fired());
         watchers.on_read(watcher, raft, network_.cluster(), machine_.applied(), std::move(runs));
         tell_watchers(raft);
     }
     /// The machine has applied more, or was replaced by a snapshot.
     template <class Raft>
     void tell_watchers(Raft const& raft) {
+        watchers.note_fired(machine_.last_fired());
         if (!watchers.empty()) watchers.settle(raft, network_.cluster(), machine_.applied(), disk_);
     }
 
@@ -268,7 +289,7 @@ private:
     /// campaigning (rule: callers-wake-or-are-refused).
     template <class Pump>
     void wake_or_refuse(gathered& g, Pump& pump) {
-        if (!g.writes.empty() && !network_.may_write()) refuse_writes(g, errc::queue_full);
+        bool const is_urgent = !g.writes.empty() && !network_.may_write() && admit_urgent(g);
         auto const read_count = static_cast<std::uint64_t>(
             std::ranges::count_if(g.reads, [](pending_read const& r) { return !!r.op; }));
         bool const has_write =
@@ -280,8 +301,16 @@ private:
         auto const& raft = *pump.raft();
         if (!network_.cluster() || raft.is_removed()) return;
         if (raft.is_awake() || awaits_leader() || network_.may_wake()) return pump.wake();
+        if (is_urgent || admit_urgent(g)) return pump.wake();
         budget().note_end(errc::queue_full, read_count);
         refuse(g, errc::queue_full);
+    }
+    /// Refuses the writes of an overloaded host, except for urgent ones at a bounded rate
+    /// (rule: renewals-pass-limits). True if any write is left.
+    bool admit_urgent(gathered& g) {
+        if (writes->keep_urgent(g) && network_.take_urgent_turn(false)) return true;
+        refuse_writes(g, errc::queue_full);
+        return false;
     }
     /// As leader: appends the writes that have gathered, own ones first, or rejects them.
     template <class Pump>
@@ -289,16 +318,49 @@ private:
         auto const& raft = *pump.raft();
         // The other members may commit without this node's disk, and the budget is given back then.
         // So the budget does not bound what waits for a disk that stalls; this does.
-        if (disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max))
-            return writes->reject(g, errc::queue_full, raft.self(), network_);
+        if (is_disk_behind())
+            writes->reject_if(g, errc::queue_full, raft.self(), network_, [&](bytes_view command) {
+                return is_disk_far_behind() || !writes->is_urgent(command);
+            });
         writes->keep_to_level(g, raft);
         auto commands = writes->commands(g);
         if (commands.empty()) return;
         if (keep_to_space(g, raft.self(), pump.note_disk_levels())) commands = writes->commands(g);
         if (keep_to_quota(g, commands.size(), raft.self())) commands = writes->commands(g);
         if (commands.empty()) return;
-        auto const why = pump.append(commands, [&](log_index at) { writes->proposed(g, at); });
+        // The clock was read after these commands arrived (rule: stamps-are-fresh).
+        auto const stamp = time() ? stamp_for(raft) : bytes_view{};
+        if (!stamp.empty()) commands = writes->after_stamp(stamp);
+        auto const why = pump.append(
+            commands, [&](log_index at) { writes->proposed(g, stamp.empty() ? at : next(at)); });
         if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
+    }
+    template <class Raft>
+    bytes_view stamp_for(Raft const& raft) {
+        return time().stamp(machine_.traits().usable(raft.configuration()->era.level));
+    }
+    /// Appends a stamp for the sake of a deadline (rule: leaders-stamp-for-deadlines).
+    template <class Pump>
+    void stamp_if_due(Pump& pump) {
+        if (!pump.works() || pump.raft()->current_role() != role::leader) return;
+        auto const limit = pressure(pump);
+        if (!time().take_due(limit != write_pressure::none) || limit == write_pressure::all) return;
+        bytes_view const stamp[] = {stamp_for(*pump.raft())};
+        if (stamp[0].empty()) return;
+        if constexpr (requires { pump.wake(); })
+            if (!pump.raft()->is_awake() && !network_.may_wake() &&
+                !network_.take_urgent_turn(true))
+                return;
+        static_cast<void>(pump.append(stamp, [](log_index) {}));
+    }
+    bool is_disk_behind() const {
+        return disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max);
+    }
+    /// Twice as much waits for the disk, which is the bound for urgent writes and stamps.
+    bool is_disk_far_behind() const {
+        auto const bytes = options_.proposal_bytes_max;
+        return disk_.is_behind(2 * std::uint64_t{options_.proposals_max},
+                               bytes + std::min(bytes, ~bytes));
     }
     /// Rejects writes while this node's disk is full, or one that a quorum has `needed`
     /// (rule: full-disks-are-spared), or the transport reports a full member. False if there is
@@ -316,7 +378,8 @@ private:
             }
         if (level < disk_level::full) return false;
         writes->reject_if(g, why, self, network_, [&](bytes_view command) {
-            return level == disk_level::exhausted || !machine_.traits().frees_space(command);
+            return level == disk_level::exhausted ||
+                   !(machine_.traits().frees_space(command) || writes->is_urgent(command));
         });
         return true;
     }
@@ -328,7 +391,8 @@ private:
             auto log = disk_.store().quota();
             if (log.used + budget().bytes() + count * entry_header_size < log.limit) return false;
             writes->reject_if(g, errc::queue_full, self, network_, [&](bytes_view command) {
-                if (log.is_reached()) return true;
+                if (log.is_far_exceeded() || (log.is_reached() && !writes->is_urgent(command)))
+                    return true;
                 log.used += entry_header_size + command.size();
                 return false;
             });

@@ -56,6 +56,8 @@ struct watch_times {
 class watchers : public waiting_calls<watcher, applied_entries, 256> {
 public:
     void begin_batch(instant now) { now_ = now; }
+    /// See applied_entries::last_fired.
+    void note_fired(log_index last) { last_fired_ = last; }
     /// Whether any watcher has called since the node started. It may call again at any time.
     bool were_used() const { return last_number_ != 0; }
 
@@ -172,8 +174,8 @@ private:
     /// Gives the watcher what is applied of these entries. False if nothing is, or if the watcher
     /// only skips entries that are no commands, and goes on waiting.
     template <class Raft>
-    static bool give(watcher& w, Raft const& raft, cluster_id const& own, log_index applied,
-                     entry_runs const& runs) {
+    bool give(watcher& w, Raft const& raft, cluster_id const& own, log_index applied,
+              entry_runs const& runs) const {
         applied_entries given;
         for (auto& run : still_in_log(runs, raft, applied)) given.runs.push_back(std::move(run));
         if (given.runs.empty() || given.runs.front().first != next(w.after.at)) return false;
@@ -194,11 +196,13 @@ private:
         for (auto const& c : raft.base_at(w.after.at).configurations)
             given.era = membership::era_of(c.payload.view());
         given.upto = {own, at};
+        given.last_fired = last_fired_;
         complete(w.op, error_code{}, std::move(given));
         return true;
     }
 
     instant now_{};
+    log_index last_fired_;
     watch_times times_;
     std::uint64_t last_number_ = 0;
     std::uint64_t reading_ = 0;  ///< for this one the disk was asked

@@ -21,6 +21,7 @@
 #include <quorate/known_types.hpp>
 #include <quorate/message.hpp>
 #include <quorate/time.hpp>
+#include <quorate/timing/functions.hpp>
 #include <quorate/transport.hpp>
 #include <span>
 #include <utility>
@@ -82,7 +83,8 @@ public:
         if (!notes_.note(origin)) return;
         if (auto const why = refusal(p.body, raft, bytes_max); why != errc::ok)
             return answer(raft.self(), origin, why, endpoint);
-        if (!budget_.take_for_follower(p.body.size()))
+        if (!budget_.take_for_follower(p.body.size()) &&
+            !(is_urgent(p.body.view()) && budget_.take_for_follower(p.body.size(), true)))
             return answer(raft.self(), origin, errc::queue_full, endpoint);
         arrived_.push_back({origin, std::move(p.body)});
     }
@@ -94,6 +96,24 @@ public:
             if (w.write) commands_.push_back(command_of(own, w));
         for (auto const& f : arrived_) commands_.push_back(f.command.view());
         return commands_;
+    }
+    /// The same commands after this stamp.
+    std::span<bytes_view const> after_stamp(bytes_view stamp) {
+        commands_.insert(commands_.begin(), stamp);
+        return commands_;
+    }
+    /// Whether the machine lets this command pass limits (rule: renewals-pass-limits).
+    bool is_urgent(bytes_view command) const {
+        return machine_.time && machine_.time->is_urgent(command);
+    }
+    /// Refuses the own writes that are not urgent with queue_full. True if any write is left.
+    bool keep_urgent(gathered& own) {
+        bool has_urgent = false;
+        for (auto& w : own.writes) {
+            if (w.write && !is_urgent(command_of(own, w))) w.write.end(budget_, errc::queue_full);
+            has_urgent = has_urgent || w.write;
+        }
+        return has_urgent;
     }
     /// Refuses own writes of which the command is above the cluster's level: a node may not know it
     /// (rule: all-know-the-level). As leader; a follower's are refused by its leader.
@@ -203,7 +223,10 @@ public:
         auto const to = raft.leader();
         for (auto& w : own.writes) {
             if (!w.write) continue;
-            if (!to || sent_.size() >= budget_.count_max()) {  // counts cancelled ones, too
+            bool const is_full =  // counts cancelled ones, too
+                budget_.count_max() <= sent_.size() &&
+                (budget_.count_max() <= sent_.size() / 2 || !is_urgent(command_of(own, w)));
+            if (!to || is_full) {
                 refuse(own, w, to ? errc::queue_full : errc::no_leader);
                 continue;
             }

@@ -224,11 +224,11 @@ std::string json_of_encoded(bytes_view bytes, json_integers integers) {
     }
 }
 
-/// A marker gives an empty operation.
+/// A marker or stamp gives an empty operation.
 template <class Whole, class Part, std::size_t Index, class Output, class Stored = Output>
 constexpr machine_operation operation_of() {
     machine_operation o;
-    if constexpr (!machines::marker<Part>) {
+    if constexpr (!machines::reserved<Part>) {
         static_assert(check_json<Part>());
         o.input = &json_type_of<Part>;
         o.encode = &encode_from_json<Whole, Part, Index>;
@@ -262,8 +262,8 @@ constexpr auto command_operations(codecs::type_list<Command...>, std::index_sequ
     std::array<machine_operation, sizeof...(Command)> const all{
         operation_of<typename M::command, Command, Index, output_of<M, Command>,
                      machines::stored_result<M>>()...};
-    constexpr std::array is_marker{machines::marker<Command>...};
-    constexpr std::size_t markers = machines::newest_release<typename M::command> - 1U;
+    constexpr std::array is_marker{machines::reserved<Command>...};
+    constexpr std::size_t markers = (0U + ... + (machines::reserved<Command> ? 1U : 0U));
     std::array<machine_operation, sizeof...(Command) - markers> commands;
     for (std::size_t i = 0, skipped = 0; i != all.size(); ++i) {
         if (is_marker[i]) ++skipped;

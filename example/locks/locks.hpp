@@ -1,0 +1,85 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_LOCKS_LOCKS_HPP
+#define QUORATE_EXAMPLE_LOCKS_LOCKS_HPP
+
+#include <algorithm>
+#include <deque>
+#include <map>
+#include <quorate/deadlines.hpp>
+#include <quorate/service/machine/watch_keys.hpp>
+#include <string>
+#include <variant>
+
+// clang-format off
+/// Locks and elections (doc/locks.md). Each lock has a queue of claims, and the first one holds it.
+/// Every claim has a lease. A client makes up a new `id` for each claim.
+struct locks {
+    struct acquire { std::string lock, id; std::uint32_t lease_ms; std::string value; };
+    struct renew { std::string lock, id; };
+    struct release { std::string lock, id; };
+    using command = std::variant<acquire, renew, release, quorate::with_time>;
+    /// `token` is 0 while the claim waits, and higher for each new holder.
+    struct claim { std::string id, value; std::uint32_t lease_ms; std::uint64_t token; };
+    struct holder { std::string lock; };
+    struct deadline { std::string lock, id; };
+    using query = std::variant<holder, deadline>;
+
+    static bool admissible(command const& c) {
+        auto const* const a = std::get_if<acquire>(&c);
+        return a == nullptr || (a->lease_ms >= 100 && !a->id.empty());
+    }
+    static bool urgent(renew const&) { return true; }
+    static bool urgent(release const&) { return true; }
+
+    /// Repeating it renews the claim, with its first lease and value.
+    std::optional<claim> apply(acquire const& a, quorate::context const& at) {
+        auto& queue = queues[a.lock];
+        if (!expiry.find({a.lock, a.id}))
+            queue.push_back({a.id, a.value, a.lease_ms, queue.empty() ? token_at(at) : 0});
+        return extend(a.lock, a.id, at);
+    }
+    /// Returns nothing if the claim has ended.
+    std::optional<claim> apply(renew const& r, quorate::context const& at) {
+        return expiry.find({r.lock, r.id}) ? extend(r.lock, r.id, at) : std::nullopt;
+    }
+    void apply(release const& r, quorate::context const& at) {
+        if (expiry.cancel({r.lock, r.id})) remove(r.lock, r.id, at);
+    }
+    std::optional<quorate::cluster_time> next_deadline() const { return expiry.earliest(); }
+    void on_deadline(quorate::context const& at) {
+        for (auto const& [lock, id] : expiry.take_due(at.now)) remove(lock, id, at);
+    }
+
+    std::optional<claim> answer(holder const& q) const {
+        auto const found = queues.find(q.lock);
+        return found == queues.end() ? std::nullopt : std::optional{found->second.front()};
+    }
+    std::optional<quorate::cluster_time> answer(deadline const& q) const {
+        return expiry.find({q.lock, q.id});
+    }
+    static void query_keys(auto const& q, quorate::watch_keys& keys) { keys.add(q.lock); }
+    static void changed_keys(acquire const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
+    static void changed_keys(renew const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
+    static void changed_keys(release const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
+
+    static std::uint64_t token_at(quorate::context const& at) { return at.place.at.index.value; }
+    std::optional<claim> extend(std::string const& lock, std::string const& id,
+                                quorate::context const& at) {
+        auto const& own = *std::ranges::find(queues[lock], id, &claim::id);
+        expiry.set({lock, id}, at.now + std::chrono::milliseconds{own.lease_ms});
+        return own;
+    }
+    void remove(std::string const& lock, std::string const& id, quorate::context const& at) {
+        auto& queue = queues[lock];
+        queue.erase(std::ranges::find(queue, id, &claim::id));
+        if (queue.empty()) queues.erase(lock);
+        else if (queue.front().token == 0) queue.front().token = token_at(at);
+    }
+
+    std::map<std::string, std::deque<claim>> queues;
+    quorate::deadlines<std::pair<std::string, std::string>> expiry;  ///< by lock and id
+};
+// clang-format on
+
+#endif

@@ -1,0 +1,47 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_WITH_TIME_HPP
+#define QUORATE_WITH_TIME_HPP
+
+#include <quorate/cluster_time.hpp>
+#include <quorate/context.hpp>
+#include <quorate/machines/markers.hpp>
+#include <quorate/timing/machine_clock.hpp>
+#include <quorate/timing/timed_access.hpp>
+
+namespace quorate::inline v1 {
+
+/// Gives a state machine a replicated clock (doc/time.md). It is an alternative of the `command`
+/// variant, but not the first one:
+///
+///     using command = std::variant<acquire, renew, release, quorate::with_time>;
+///
+/// The leader appends such a *stamp* before each batch of commands, and when a deadline is due.
+/// `apply` then finds the time in `context::now`. A stamp has no `apply` and no route, and
+/// proposing one fails with command_refused. `async_changes` reports stamps like other commands.
+///
+/// The machine may have these members. Like `apply`, they must be deterministic.
+///
+/// - `std::optional<cluster_time> next_deadline() const` and `void on_deadline(context const&)`. A
+///   stamp at or after the deadline calls `on_deadline` exactly once, before the commands that
+///   follow it. That call may handle only a part of what is due; the leader then stamps again.
+/// - `static bool urgent(command const&)`, or such overloads for some alternatives. An urgent
+///   command, such as a renewal, is accepted while others fail with queue_full, host_full or
+///   store_full, up to twice the node's limits. It must depend on the command alone, and is called
+///   on any thread.
+/// - `void use_time(cluster_time)`, which is called at each stamp and after `load`. A machine that
+///   takes batches gets the time only this way. A stamp ends a batch.
+///
+/// A durable machine must store the argument of `use_time` with its next `commit`, and return it
+/// from `cluster_time saved_time() const`, which is called once after `position`.
+struct with_time {
+    cluster_time now{};
+    friend constexpr bool operator==(with_time, with_time) = default;
+};
+
+}  // namespace quorate::inline v1
+
+template <>
+inline constexpr bool quorate::machines::is_stamp<quorate::with_time> = true;
+
+#endif
