@@ -269,11 +269,18 @@ public:
     {
         return !endpoint_ || endpoint_->may_write();
     }
-    /// Whether a stamp or an urgent write may pass although `may_wake` or `may_write` says no.
+    /// Whether a stamp may wake this node, or an urgent write may pass although `may_wake` or
+    /// `may_write` says no.
     bool take_urgent_turn([[maybe_unused]] bool is_stamp) {
         if constexpr (requires { endpoint_->take_urgent_turn(is_stamp); })
             return !endpoint_ || endpoint_->take_urgent_turn(is_stamp);
         else return true;
+    }
+    /// When to ask again for a stamp that got no turn.
+    instant take_retry_time() {
+        if constexpr (requires { endpoint_->take_retry_time(); })
+            if (endpoint_) return endpoint_->take_retry_time();
+        return instant::min();
     }
     /// A transport that counts no pulses still reports a silent peer, which ends the rest.
     timing::contact_clock pulses_of([[maybe_unused]] node_id id, instant now) {

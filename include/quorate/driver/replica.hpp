@@ -190,8 +190,7 @@ public:
         if (!is_open()) return instant::max();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         return std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
-                         snapshots_.deadline(), conductor_.deadline(), space_deadline(),
-                         machine_.time().stamp_at()});
+                         snapshots_.deadline(), conductor_.deadline(), space_deadline()});
     }
 
     // ---- what may begin a batch

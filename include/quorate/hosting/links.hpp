@@ -271,8 +271,10 @@ public:
         return budget_.admits_caller(settings_.clock.now() - tick_at_, backlog_.is_full());
     }
     bool take_urgent_turn(bool is_stamp) {
-        return budget_.take_urgent_turn(settings_.clock.now(), is_stamp);
+        auto const now = settings_.clock.now();
+        return budget_.take_urgent_turn(now, is_stamp, now - tick_at_);
     }
+    instant take_retry_time() { return budget_.take_retry_time(settings_.clock.now()); }
     /// For this host itself, each tick of its timer counts as a pulse.
     timing::contact_clock pulses_of(node_id id) const {
         auto const found = pulses_.find(id);

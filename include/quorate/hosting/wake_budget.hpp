@@ -36,8 +36,7 @@ public:
     /// usual rate, and leaves a quarter of `awake_max` to callers (rule: wakes-are-paced).
     void on_tick(duration delay) {
         delay_ = delay;
-        bool const is_strained = period < delay || awake_max_ - awake_max_ / 4 <= awake_;
-        left_ = is_strained ? std::max(1U, per_period_ / 20) : per_period_;
+        left_ = is_strained(delay) ? std::max(1U, per_period_ / 20) : per_period_;
     }
     /// Whether the host may start or notify one more group before the next tick.
     bool has_room() const { return left_ != 0; }
@@ -55,18 +54,33 @@ public:
     /// Whether a group may write although the host refuses callers. Such turns come at the rate of
     /// wakes, in bursts of a heartbeat interval. Stamps leave as many again to the renewals, which
     /// they would otherwise expire (rule: renewals-pass-limits).
-    bool take_urgent_turn(instant now, bool is_stamp) {
+    ///
+    /// Every stamp that wakes a group needs a turn, and a strained host with many awake groups
+    /// gives a twentieth as many (rule: stamps-are-paced). `overdue` is as above.
+    bool take_urgent_turn(instant now, bool is_stamp, duration overdue = {}) {
         if (now + (is_stamp ? 1 : 2) * heartbeat_interval_ < urgent_until_) return false;
-        urgent_until_ = std::max(urgent_until_, now) + urgent_interval_;
+        bool const is_slow =
+            is_stamp && awake_max_ / 16 < awake_ && is_strained(std::max(delay_, overdue));
+        urgent_until_ = std::max(urgent_until_, now) + (is_slow ? 20 : 1) * urgent_interval_;
         return true;
+    }
+    /// When a group whose stamp got no turn should ask again. These times follow each other at the
+    /// rate of wakes, so that thousands of waiting groups do not keep the host busy.
+    instant take_retry_time(instant now) {
+        return last_retry_ = std::max(last_retry_, now) + urgent_interval_;
     }
 
 private:
+    bool is_strained(duration delay) const {
+        return period < delay || awake_max_ - awake_max_ / 4 <= awake_;
+    }
+
     std::uint32_t per_period_;
     std::uint32_t awake_max_;
     duration heartbeat_interval_;
     duration urgent_interval_;
     instant urgent_until_ = instant::min();  ///< when the turns that were taken are paid off
+    instant last_retry_ = instant::min();
     std::uint32_t left_;
     std::uint32_t awake_ = 0;
     duration delay_{};

@@ -77,6 +77,7 @@ public:
     }
     bool may_wake() { return links_->may_wake(); }
     bool take_urgent_turn(bool is_stamp) { return links_->take_urgent_turn(is_stamp); }
+    instant take_retry_time() { return links_->take_retry_time(); }
     timing::contact_clock pulses_of(node_id id) const { return links_->pulses_of(id); }
     void set_pending_writes(std::uint32_t count) {
         if (port_) links_->set_pending_writes(*port_, count);

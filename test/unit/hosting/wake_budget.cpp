@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <cstdint>
 #include <quorate/hosting/wake_budget.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_wake_budget)
@@ -41,6 +42,30 @@ BOOST_AUTO_TEST_CASE(the_sweep_slows_down_when_three_quarters_are_awake) {
     BOOST_TEST(taken_after_tick(b, 0ms) == 5);
     b.on_resting();
     BOOST_TEST(taken_after_tick(b, 0ms) == 100);
+}
+
+// (rule: stamps-are-paced)
+BOOST_AUTO_TEST_CASE(a_strained_host_with_many_awake_groups_gives_a_twentieth_of_the_stamps) {
+    auto const burst = [](std::uint32_t awake, duration overdue, bool is_stamp = true) {
+        wake_budget b{2000, 160, 100ms};
+        while (b.awake() < awake) b.on_woken();
+        int count = 0;
+        while (count < 1000 && b.take_urgent_turn({}, is_stamp, overdue)) ++count;
+        return count;
+    };
+    BOOST_TEST(burst(119, 10ms) == 201);
+    BOOST_TEST(burst(120, 0ms) == 11);
+    BOOST_TEST(burst(11, 11ms) == 11);
+    BOOST_TEST(burst(10, 1s) == 201);
+    BOOST_TEST(burst(160, 1s, false) == 401);
+}
+
+BOOST_AUTO_TEST_CASE(stamps_without_a_turn_ask_again_at_the_rate_of_wakes) {
+    wake_budget b{1000, 160, 100ms};
+    instant const now{1h};
+    BOOST_CHECK(b.take_retry_time(now) == now + 1ms);
+    BOOST_CHECK(b.take_retry_time(now) == now + 2ms);
+    BOOST_CHECK(b.take_retry_time(now + 1s) == now + 1001ms);
 }
 
 // (rule: overload-is-refused)

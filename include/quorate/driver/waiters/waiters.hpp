@@ -68,7 +68,7 @@ public:
         watchers.begin_batch(now);
     }
     instant deadline() const {
-        return std::min({writes->deadline(), reads->deadline(), watchers.deadline()});
+        return std::min({writes->deadline(), reads->deadline(), watchers.deadline(), stamp_at()});
     }
 
     // ---- from callers
@@ -96,7 +96,7 @@ public:
         seek_leader(g, raft);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
-        if (time().stamp_at() <= now_) stamp_if_due(pump);
+        if (stamp_at() <= now_) stamp_if_due(pump);
         if (auto const token = take(g.reads)) pump.ask_index(*token);
     }
     /// Precondition: this node leads.
@@ -339,6 +339,7 @@ private:
     bytes_view stamp_for(Raft const& raft) {
         return time().stamp(machine_.traits().usable(raft.configuration()->era.level));
     }
+    instant stamp_at() const { return std::max(machine_.time().stamp_at(), stamp_retry_at_); }
     /// Appends a stamp for the sake of a deadline (rule: leaders-stamp-for-deadlines).
     template <class Pump>
     void stamp_if_due(Pump& pump) {
@@ -348,9 +349,10 @@ private:
         bytes_view const stamp[] = {stamp_for(*pump.raft())};
         if (stamp[0].empty()) return;
         if constexpr (requires { pump.wake(); })
-            if (!pump.raft()->is_awake() && !network_.may_wake() &&
-                !network_.take_urgent_turn(true))
+            if (!pump.raft()->is_awake() && !network_.take_urgent_turn(true)) {
+                stamp_retry_at_ = network_.take_retry_time();  // (rule: stamps-are-paced)
                 return;
+            }
         static_cast<void>(pump.append(stamp, [](log_index) {}));
     }
     bool is_disk_behind() const {
@@ -478,9 +480,10 @@ private:
     store_lane<typename Policies::log_store>& disk_;
     machine_lane<Policies>& machine_;
     node_options<Policies>& options_;
-    instant now_{};           ///< of this batch
-    office office_;           ///< in which the operations were taken
-    instant office_since_{};  ///< when it began
+    instant now_{};                            ///< of this batch
+    office office_;                            ///< in which the operations were taken
+    instant office_since_{};                   ///< when it began
+    instant stamp_retry_at_ = instant::min();  ///< the host has put off a stamp until then
     full_members full_members_;
 };
 
