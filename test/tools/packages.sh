@@ -102,6 +102,11 @@ redis_py_install() {
         PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --target "$to" redis
 }
 
+etcd_install() { # etcd_install PREFIX: the benchmarks compare with PREFIX/bin/etcd
+    [ -x "$1/bin/etcd" ] ||
+        micromamba create --yes --quiet --prefix "$1" --override-channels -c conda-forge etcd
+}
+
 # packages_exist GROUP...: whether apt knows their packages; 77 if it knows none at all.
 packages_exist() {
     apt-cache show debootstrap >/dev/null 2>&1 || { echo "apt has no lists" && return 77; }
