@@ -246,6 +246,7 @@ foreach(name bench catch_up commit_index frozen_store growth kv_floor restart se
     quorate_bench(${name})
 endforeach()
 quorate_bench(admin quorate::compiled quorate::service)
+quorate_bench(deadlines quorate::compiled quorate::hosted)
 quorate_bench(failover quorate::compiled)
 quorate_bench(keyed_stock quorate::serve)
 quorate_bench(open_loop quorate::compiled)

@@ -59,14 +59,18 @@ run_sanitizers() { # runs all tests and examples with ASan and UBSan
 }
 
 start_bench() { # gofmt parses the files, and downloads nothing
-    python3 -B test/bench/groups.py --help || return
+    python3 -B test/bench/groups.py --help && test/bench/deadlines.py --help || return
     hash gofmt 2>/dev/null && { gofmt -d test/bench/dragonboat 2>&1 || :; } | grep . && return 1
     # shellcheck disable=SC2046  # names of targets
     compiles clang $(ninja -C build/clang -t targets all | grep -o '^bench_\w*')
 }
-run_bench() { # checks that the benchmarks build
+run_bench() { # checks that the benchmarks build, and that deadlines meet their speed targets
     install_optional peers
     built gcc bench
+    local etcd=$PWD/build/bench/etcd
+    etcd_install "$etcd" || { skip etcd "micromamba cannot install it" && etcd=; }
+    built demo bench_deadlines locks &&
+        check test/bench/deadlines.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
 }
 
 start_fuzz() {
