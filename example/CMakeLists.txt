@@ -17,7 +17,7 @@ if(NOT WIN32)  # it uses the terminal of POSIX
 endif()
 
 # These are rarely the bottleneck, and would take half as long again to compile with -O3.
-set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp quoratectl/main.cpp
+set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp locks/elect.cpp quoratectl/main.cpp
     quoratectl/common/commands.cpp shards/server.cpp sqlite/main.cpp stock/client.cpp PROPERTIES
     COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
@@ -38,6 +38,8 @@ endif()
 quorate_program(stock stock/stock.cpp LINK quorate::serve)
 quorate_program(stock2 stock/stock2.cpp LINK quorate::serve)
 quorate_program(stock_client stock/client.cpp LINK quorate::client)
+quorate_program(locks locks/server.cpp LINK quorate::serve)
+quorate_program(locks_elect locks/elect.cpp LINK quorate::client)
 quorate_program(shard_server shards/server.cpp LINK quorate::hosted quorate::service)
 quorate_program(kv_client kv_client LINK ${tls})
 

@@ -23,7 +23,8 @@ struct locks {
     struct claim { std::string id, value; std::uint32_t lease_ms; std::uint64_t token; };
     struct holder { std::string lock; };
     struct deadline { std::string lock, id; };
-    using query = std::variant<holder, deadline>;
+    struct place { std::string lock, id; };  ///< the number of claims ahead of this one
+    using query = std::variant<holder, deadline, place>;
 
     static bool admissible(command const& c) {
         auto const* const a = std::get_if<acquire>(&c);
@@ -57,6 +58,12 @@ struct locks {
     }
     std::optional<quorate::cluster_time> answer(deadline const& q) const {
         return expiry.find({q.lock, q.id});
+    }
+    std::optional<std::uint64_t> answer(place const& q) const {
+        if (!expiry.find({q.lock, q.id})) return std::nullopt;
+        auto const& queue = queues.at(q.lock);
+        auto const own = std::ranges::find(queue, q.id, &claim::id);
+        return static_cast<std::uint64_t>(own - queue.begin());
     }
     static void query_keys(auto const& q, quorate::watch_keys& keys) { keys.add(q.lock); }
     static void changed_keys(acquire const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
