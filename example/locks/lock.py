@@ -1,0 +1,246 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""A client of the lock service, with the standard library only (doc/locks.md).
+
+Commands need no session, because repeating them does no harm. If the servers need an access token,
+put it into QUORATE_TOKEN."""
+import contextlib
+import http.client
+import json
+import math
+import os
+import secrets
+import sys
+import threading
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+Value = Any  # as the module json reads it
+Json = dict[str, Value]
+WATCH_INTERVAL = 0.05  # a server evaluates its watches at most this often
+WATCH_SECONDS = 3  # a live server answers a watch after this time, or a second later
+
+
+def now() -> float:
+    """The clock of leases, in seconds. It goes on while the computer is suspended."""
+    if sys.platform == "linux":
+        return time.clock_gettime(time.CLOCK_BOOTTIME)
+    elif sys.platform == "darwin":
+        return time.clock_gettime(time.CLOCK_MONOTONIC)
+    else:
+        return time.monotonic()
+
+
+class Rejected(Exception):
+    """A server has refused the request, and retrying cannot help."""
+
+
+class LockLost(Exception):
+    """The lock was lost before the end of the `with` block."""
+
+
+class Service:
+    """For one thread. It uses one server until that fails or is silent for `timeout` seconds."""
+
+    def __init__(self, servers: Sequence[str], timeout: float = 2) -> None:
+        if isinstance(servers, str) or not servers:
+            raise ValueError("servers: give a list of one or more addresses, as HOST:PORT")
+        self._servers = [http.client.HTTPConnection(address) for address in servers]
+        self._timeout = timeout
+        self._headers = {"Content-Type": "application/json", "Prefer": f"wait={WATCH_SECONDS}"}
+        if token := os.environ.get("QUORATE_TOKEN"):
+            self._headers["Authorization"] = f"Bearer {token}"
+
+    def call(self, route: str, body: Mapping[str, object], until: float = math.inf) -> Json:
+        """Returns the response. Raises Rejected, or TimeoutError when `now()` reaches `until`."""
+        timeout = self._timeout + (WATCH_SECONDS + 1 if "?unlike=" in route else 0)
+        problem = "no server has answered in time"
+        while (left := until - now()) > 0:
+            server = self._servers[0]
+            server.timeout = min(timeout, left)
+            try:
+                if server.sock:
+                    server.sock.settimeout(server.timeout)
+                server.request("POST", f"/v1/{route}", json.dumps(body).encode(), self._headers)
+                response = server.getresponse()
+                answer: Json = dict(json.load(response))
+                if response.status == 200 and "result" in answer:
+                    return answer
+                problem = answer.get("text", f"HTTP status {response.status}")
+                if response.status < 500 and answer.get("outcome") == "rejected":
+                    raise Rejected(f"{server.host}:{server.port}: {problem}")
+            except (OSError, http.client.HTTPException, TypeError, ValueError) as error:
+                problem = str(error)
+            problem = f"{server.host}:{server.port}: {problem}"
+            server.close()
+            if (left := until - now()) > 0:
+                self._servers.append(self._servers.pop(0))
+                time.sleep(min(0.05, left))
+        raise TimeoutError(problem)
+
+    def holders(self, lock: str) -> Iterator[Json | None]:
+        """Yields the holder's claim or None, now and after each change. It may skip some."""
+        answer = self.call("queries/holder", {"lock": lock})
+        while True:
+            yield answer["result"]
+            tag = answer["tag"]
+            while answer["tag"] == tag:
+                answer = self.call(f"queries/holder?unlike={tag}", {"lock": lock})
+
+    def copy(self) -> "Service":
+        """For another thread. It begins with the server that this one uses."""
+        return Service([f"[{each.host}]:{each.port}" for each in self._servers], self._timeout)
+
+    def close(self) -> None:
+        for server in self._servers:
+            server.close()
+
+
+class Lock:
+    """Waits for a lock, and renews its lease of `lease` seconds on a thread.
+
+    The query `holder` shows `value` while this object has the lock. Any thread may ask whether the
+    lock is held, but only one at a time may acquire or release it."""
+
+    def __init__(self, servers: Sequence[str], name: str, lease: float = 10,
+                 value: str = "") -> None:
+        if not 0.1 <= lease <= 4e6:
+            raise ValueError(f"the lease is {lease} s, but must be from 0.1 to 4,000,000 s")
+        self.token = 0  # the fencing token of the last `acquire`
+        self._name, self._value, self._lease_ms = name, value, int(lease * 1000)
+        self._lease = self._lease_ms / 1000
+        # A silent server must leave time to renew at another one.
+        self._service = Service(servers, timeout=min(max(self._lease / 6, 0.25), 5))
+        self._claim: dict[str, str] = {}  # its lock and ID; empty if there is none
+        self._has_joined = False  # a server has confirmed the claim
+        self._held_until = -math.inf
+        self._changed = threading.Condition()
+        self._renewer: threading.Thread | None = None
+
+    def __enter__(self) -> "Lock":
+        try:
+            self.acquire()
+        except BaseException:
+            self.release()
+            raise
+        return self
+
+    def __exit__(self, exception_type: object, *_: object) -> None:
+        was_held = self.is_held()
+        self.release()
+        if not was_held and exception_type is None:
+            raise LockLost(f"the lock '{self._name}' was lost, and another client may have had it")
+
+    def acquire(self, timeout: float = math.inf) -> int:
+        """Waits in the queue, also through outages, and returns the fencing token.
+
+        After a loss, it resumes the claim if that still exists: the same token shows that nobody
+        else had the lock. Raises Rejected or TimeoutError; call `release` then."""
+        self._stop_renewing()
+        until = now() + timeout
+        while True:
+            sent = now()  # the call may make several attempts
+            if (token := self._join_or_renew(until)) is None:
+                continue
+            renew_at = sent + self._lease / 3
+            if token == 0:
+                with contextlib.suppress(TimeoutError):
+                    self._wait_for_turn(min(renew_at, until))
+                if now() >= until:
+                    raise TimeoutError("another client has the lock")
+            elif now() < renew_at:  # a late answer leaves too little of the lease
+                with self._changed:
+                    self.token, self._held_until = token, self._end_of_lease(sent)
+                    arguments = self._service.copy(), self._claim, sent
+                    self._renewer = threading.Thread(target=self._keep, args=arguments, daemon=True)
+                    self._renewer.start()
+                return token
+
+    def is_held(self) -> bool:
+        """Once it is false, it stays false until the next `acquire`."""
+        with self._changed:
+            return now() < self._held_until
+
+    def held_until(self) -> float:
+        """Nobody else gets the lock before this time of `now()`, unless it is released."""
+        return self._held_until
+
+    def wait_lost(self, timeout: float = math.inf) -> bool:
+        """Returns True as soon as the lock is not held, whether or not a server answers."""
+        until = now() + timeout
+        with self._changed:
+            while (left := min(self._held_until, until) - now()) > 0:
+                self._changed.wait(min(left, 0.1))  # short waits notice a suspension
+            return not self.is_held()
+
+    def release(self) -> None:
+        """Gives up the lock, or the place in the queue.
+
+        If no server answers within five seconds, it returns anyway, and the lease runs out."""
+        self._stop_renewing()
+        claim, self._claim = self._claim, {}
+        if claim:
+            with contextlib.suppress(Rejected, TimeoutError):
+                self._service.call("commands/release", claim, now() + 5)
+        self._service.close()
+
+    def _end_of_lease(self, sent: float) -> float:
+        return sent + 0.9 * self._lease  # a tenth is for drift
+
+    def _join_or_renew(self, until: float) -> int | None:
+        """Returns the token, 0 while the claim waits, or None if it has ended."""
+        if not self._claim:
+            self._claim = {"lock": self._name, "id": secrets.token_hex(16)}
+            self._has_joined = False
+        if self._has_joined:
+            result = self._service.call("commands/renew", self._claim, until)["result"]
+        else:
+            request = {**self._claim, "lease_ms": self._lease_ms, "value": self._value}
+            result = self._service.call("commands/acquire", request, until)["result"]
+        self._has_joined = True
+        if result is None:
+            self._claim = {}
+            return None
+        return int(result["token"])
+
+    def _wait_for_turn(self, until: float) -> None:
+        """Returns when the claim is first or has ended.
+
+        Watches alone would allow 20 hand-overs a second. So just after the queue has moved, a
+        waiter asks directly: less often the farther back it is, and the longer nothing happens."""
+        answer, moved_at = self._service.call("queries/place", self._claim, until), now()
+        while place := answer["result"]:
+            quiet = now() - moved_at
+            pause = max(quiet / 2, place / 1000)
+            route = f"queries/place?unlike={answer['tag']}"
+            if quiet + pause < WATCH_INTERVAL:
+                time.sleep(pause)
+                route = "queries/place"
+            answer = self._service.call(route, self._claim, until)
+            if answer["result"] != place:
+                moved_at = now()
+
+    def _keep(self, service: Service, claim: Mapping[str, str], sent: float) -> None:
+        """Renews until the lock is not held."""
+        def is_over() -> bool:
+            return self._renewer is not threading.current_thread() or not self.is_held()
+
+        with contextlib.closing(service), contextlib.suppress(Rejected, TimeoutError):
+            while True:
+                with self._changed:
+                    if self._changed.wait_for(is_over, sent + self._lease / 3 - now()):
+                        return
+                sent = now()
+                result = service.call("commands/renew", claim, self._held_until)["result"]
+                with self._changed:
+                    if is_over():
+                        return
+                    is_ours = result and result["token"] == self.token
+                    self._held_until = self._end_of_lease(sent) if is_ours else -math.inf
+                    self._changed.notify_all()
+
+    def _stop_renewing(self) -> None:
+        with self._changed:
+            self._renewer, self._held_until = None, -math.inf
+            self._changed.notify_all()
