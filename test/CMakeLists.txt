@@ -160,6 +160,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
     quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
 
+    quorate_check(locks 600 "${here}/locks/run" <locks> <locks_elect> <preloaded>)
+
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)
 endif()
