@@ -5,6 +5,7 @@
 
 #include <quorate/codec.hpp>
 #include <quorate/entry_run.hpp>
+#include <quorate/machines/markers.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/service/machine/watch_keys.hpp>
@@ -59,10 +60,13 @@ class key_function;
 template <class Name, class M, class Whole, class... Part>
 class key_function<Name, M, Whole, codecs::type_list<Part...>> {
     template <class T>
-    static constexpr bool takes =
-        requires(T const& value, watch_keys& keys) { Name::template call<M>(value, keys); };
+    static constexpr bool takes = requires(T const& value, watch_keys& keys) {
+        requires !machines::reserved<T>;  // a function template need not compile for these
+        Name::template call<M>(value, keys);
+    };
     template <class T>
     static constexpr bool is_wrong_for = !takes<T> && requires(M& m, T& value, watch_keys& keys) {
+        requires !machines::reserved<T>;
         Name::call_on_object(m, value, keys);
     };
     /// Otherwise each alternative would be copied into a variant.
@@ -78,7 +82,10 @@ public:
         if constexpr (!is_usable || (is_wrong_for<Part> || ...)) Name::template warn<M>();
         return is_usable;
     }
+    /// A stamp has no keys. The caller finds out whether it has fired a deadline.
     static void call(Whole const& whole, watch_keys& keys) {
+        if constexpr (machines::has_time<Whole>)
+            if (whole.index() + 1 == machines::stamp_level<Whole>) return;
         [[maybe_unused]] auto const ask = [&]<class T>([[maybe_unused]] T const& value) {
             if constexpr (takes<T>) Name::template call<M>(value, keys);
             else keys.add_all();

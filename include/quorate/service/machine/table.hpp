@@ -66,6 +66,8 @@ struct machine_table {
     void (*query_keys)(bytes_view query, watch_keys&) = nullptr;
     void (*changed_keys)(entry_run const& applied, watch_keys&) = nullptr;
     bool needs_level = false;  ///< `prepare` reads `client_write::level`
+    /// Whether a command of the log is a stamp. Null unless the machine has quorate::with_time.
+    bool (*is_stamp)(bytes_view command) = nullptr;
 };
 
 }  // namespace quorate::inline v1::service

@@ -25,6 +25,7 @@
 #include <quorate/service/machine/interface.hpp>
 #include <quorate/service/machine/keys_of.hpp>
 #include <quorate/service/machine/table.hpp>
+#include <quorate/timing/access.hpp>
 #include <string>
 #include <string_view>
 #include <type_traits>
@@ -299,6 +300,11 @@ constexpr machine_table with_optional_functions(machine_table table) {
     if constexpr (service::names_keys<M>()) {
         table.query_keys = &add_query_keys<M>;
         table.changed_keys = &add_changed_keys<Machine, M>;
+    }
+    if constexpr (machines::has_time<typename M::command>) {
+        table.is_stamp = [](bytes_view command) {
+            return timing::access<typename served<Machine>::plain>::read_stamp(command).has_value();
+        };
     }
     table.needs_level =
         machines::names_user<typename M::command> && machines::has_markers<typename M::command>;

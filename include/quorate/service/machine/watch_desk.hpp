@@ -151,11 +151,28 @@ private:
         if (keys.has_all()) n.schedule.set_keys(id, {});
         else n.schedule.set_keys(id, keys.hashes());
     }
-    /// False if anything may have changed since `after`. The node omits entries that a snapshot has
-    /// replaced, and may omit those that are no commands (rule: watches-miss-no-change).
-    bool find_changed_keys(log_index after, driver::applied_entries const& applied,
-                           watch_keys& keys) const {
-        if (applied.runs.empty() || applied.runs.front().first != next(after)) return false;
+    /// Whether the entries show all that has changed since `after`. The node omits entries that a
+    /// snapshot has replaced, and may omit those that are no commands (rule: watches-miss-no-change).
+    /// No entry shows what `on_deadline` has changed (rule: deadlines-wake-watches).
+    static bool shows_all_changes(log_index after, driver::applied_entries const& applied) {
+        return !applied.runs.empty() && applied.runs.front().first == next(after) &&
+               applied.last_fired <= after;
+    }
+    bool has_only_stamps(driver::applied_entries const& applied) const {
+        auto const is_stamp = calls_->machine().is_stamp;
+        bool only_stamps = is_stamp != nullptr;
+        for (auto const& run : applied.runs) {
+            if (!only_stamps) break;
+            for_each_entry(run, [&](entry_view const& e) {
+                only_stamps =
+                    only_stamps && e.header.kind == entry_kind::command && is_stamp(e.payload);
+            });
+        }
+        return only_stamps;
+    }
+    /// False if the entries may have changed any key.
+    bool find_changed_keys(driver::applied_entries const& applied, watch_keys& keys) const {
+        if (!calls_->machine().changed_keys) return false;
         BOOST_TRY {
             for (auto const& run : applied.runs) calls_->machine().changed_keys(run, keys);
         }
@@ -224,7 +241,8 @@ private:
                         error_code ec, driver::applied_entries applied) {
             // A snapshot has replaced the entries that follow, so there are some.
             if (ec == errc::log_cut) applied.upto = {after.cluster, next(after.at)};
-            if (!self->calls_->machine().changed_keys) applied.runs.clear();
+            auto const& machine = self->calls_->machine();
+            if (!machine.changed_keys && !machine.is_stamp) applied.runs.clear();
             boost::asio::post(self->strand_, [self, weak, ec, after, applied = std::move(applied)] {
                 if (auto const watched = weak.lock())
                     self->changed(*watched, ec, after.at, applied);
@@ -236,7 +254,9 @@ private:
                  driver::applied_entries const& applied) {
         n.stop_awaiting = {};
         auto const now = clock::now();
-        if (watch_keys keys; find_changed_keys(after, applied, keys))
+        bool const is_known = shows_all_changes(after, applied);
+        if (is_known && has_only_stamps(applied)) n.schedule.skipped(applied.upto.at);
+        else if (watch_keys keys; is_known && find_changed_keys(applied, keys))
             n.schedule.changed(applied.upto.at, keys.hashes(), n.node.seen().at, now);
         else n.schedule.changed(applied.upto.at);
         enqueue(n, now);

@@ -20,7 +20,8 @@ namespace quorate::inline v1 {
 ///
 /// An alternative without an overload has all keys, and so has one whose function throws. A watch
 /// misses a change unless the command and the query share a key. The functions run on the port's
-/// strand, also for commands that had no effect, and must not keep the reference.
+/// strand, also for commands that had no effect, and must not keep the reference. They never get a
+/// quorate::with_time; a call of `on_deadline` counts as a change of all keys.
 class watch_keys {
 public:
     watch_keys() = default;

@@ -94,6 +94,11 @@ public:
         for (auto const key : keys) mark_stale(key);
         if (stale_.empty()) pause_until_ = std::max(pause_until_, now + quiet_interval);
     }
+    /// The same if those entries have changed no answer.
+    void skipped(log_index upto) {
+        is_awaiting_ = false;
+        changed_at_ = std::max(changed_at_, upto);
+    }
     log_index changed_at() const { return changed_at_; }
 
     step next(time_point now) {

@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <deque>
+#include <initializer_list>
 #include <map>
 #include <memory>
 #include <quorate/driver/entry_batch.hpp>
@@ -11,6 +12,7 @@
 #include <quorate/service/machine/watch_desk.hpp>
 #include <stdexcept>
 #include <string>
+#include <support/served_leases.hpp>
 #include <support/served_machine.hpp>
 #include <utility>
 #include <vector>
@@ -154,7 +156,7 @@ struct keyed_tally : tally {
 
 /// It has one watch of the total.
 struct desks_with_keys : desks_at_a_node {
-    desks_with_keys() : desks_at_a_node{false, keyed} {
+    explicit desks_with_keys(machine_table const& served = keyed) : desks_at_a_node{false, served} {
         watch(1, 0);
         answer_reads();
     }
@@ -182,6 +184,36 @@ struct desks_with_keys : desks_at_a_node {
                                          .answer = &answer_query<machine>,
                                          .query_keys = &add_query_keys<keyed_tally>,
                                          .changed_keys = &add_changed_keys<machine, keyed_tally>};
+};
+
+/// The log has the commands of `leases`. The watch still reads the total, and has the key 1.
+struct desks_with_time : desks_with_keys {
+    using timed = quorate::sessions<leases>;
+
+    using desks_with_keys::desks_with_keys;
+    /// Reports these entries together, and returns how many queries that causes.
+    std::uint64_t queries_after_all(std::initializer_list<leases::command> commands) {
+        driver::applied_entries entries;
+        for (auto const& c : commands) {
+            auto const bytes = quorate::encode_value(timed::command{c});
+            quorate::bytes_view const payloads[] = {bytes};
+            entries.runs.push_back(driver::seal_run({.term = {1}, .index = {++applied}},
+                                                    quorate::entry_kind::command, payloads));
+        }
+        entries.upto = {{1, 1}, {applied}};
+        entries.last_fired = last_fired;
+        return queries_after({}, std::move(entries));
+    }
+    static machine_table table_with(decltype(machine_table::query_keys) query_keys) {
+        auto const of_leases = with_optional_functions<timed>({});
+        auto made = keyed;
+        made.query_keys = query_keys;
+        made.changed_keys = query_keys ? of_leases.changed_keys : nullptr;
+        made.is_stamp = of_leases.is_stamp;
+        return made;
+    }
+
+    quorate::log_index last_fired;
 };
 
 using outcomes = std::map<std::uint64_t, errc>;
@@ -435,6 +467,44 @@ BOOST_FIXTURE_TEST_CASE(keys_spare_a_watch_only_if_all_changes_are_known, desks_
     applied += 10;  // it has loaded a snapshot
     BOOST_TEST(queries_after(errc::log_cut, driver::applied_entries{}) == 1U);
     BOOST_TEST(queries_after(tally::add{2}) == 0U);
+}
+
+// (rule: deadlines-wake-watches)
+BOOST_AUTO_TEST_CASE(a_stamp_evaluates_watches_only_if_it_fires_a_deadline) {
+    auto const with_key = desks_with_time::table_with(&add_query_keys<keyed_tally>);
+    auto const with_all_keys = desks_with_time::table_with([](auto, auto&) {});
+    auto const without_keys = desks_with_time::table_with(nullptr);
+    quorate::with_time const stamp;
+    for (auto const* const served : {&with_key, &with_all_keys, &without_keys}) {
+        desks_with_time d{*served};
+        BOOST_TEST(d.queries_after_all({stamp}) == 0U);
+        BOOST_TEST(d.queries_after_all({stamp, stamp}) == 0U);
+        auto const for_another_key = served == &with_key ? 0U : 1U;
+        BOOST_TEST(d.queries_after_all({leases::grant{2}}) == for_another_key);
+        BOOST_TEST(d.queries_after_all({stamp, leases::renew{2}, stamp}) == for_another_key);
+        BOOST_TEST(d.queries_after_all({stamp, leases::renew{1}}) == 1U);
+        d.last_fired = {d.applied + 1};
+        BOOST_TEST(d.queries_after_all({stamp}) == 1U);
+        BOOST_TEST(d.queries_after_all({stamp}) == 0U);
+        d.last_fired = {d.applied + 1};
+        BOOST_TEST(d.queries_after_all({stamp, leases::grant{2}}) == 1U);
+        ++d.applied;  // the node omits an entry
+        BOOST_TEST(d.queries_after_all({stamp}) == 1U);
+    }
+}
+
+// (rule: deadlines-wake-watches)
+BOOST_AUTO_TEST_CASE(a_key_function_for_the_whole_command_gets_no_stamp) {
+    struct whole {
+        static void changed_keys(leases::command const& c, quorate::watch_keys& keys) {
+            keys.add(c.index());
+        }
+    };
+    using function = key_function<changed_keys_name, whole, leases::command>;
+    quorate::watch_keys keys;
+    function::call(quorate::with_time{}, keys);
+    function::call(leases::renew{}, keys);
+    BOOST_TEST((!keys.has_all() && keys.hashes() == std::vector<std::uint64_t>{2}));
 }
 
 // (rule: watches-end-in-time)
