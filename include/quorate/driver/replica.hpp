@@ -59,8 +59,8 @@ template <class Quorum, class... More>
 using usual_request =
     std::variant<requests::start<Quorum>, requests::transfer, requests::change<Quorum>,
                  requests::report<Quorum>, requests::snapshot, requests::lend, requests::changes,
-                 requests::stop, requests::wait, requests::announce, requests::cancel,
-                 requests::abandon, More...>;
+                 requests::stop, requests::wait, requests::announce, requests::warn,
+                 requests::cancel, requests::abandon, More...>;
 /// What callers ask of a node as a whole, in the order in which they ask.
 template <class Quorum>
 using any_request =
@@ -279,6 +279,9 @@ private:
         waiters_.watch(std::move(r), *pump_.raft());
     }
     void on_request(requests::wait& r) { status_waiters_.add(std::move(r)); }
+    void on_request(requests::warn& r) {
+        if (conductor_.runs()) says_.tell(events::notice{r.text});
+    }
     void on_request(requests::cancel& r) {
         admin_.cancel(r.what);
         snapshots_.cancel(r.what.id);

@@ -75,6 +75,7 @@ public:
     QUORATE_OF_ENGINE void ask(requests::stop r);
     QUORATE_OF_ENGINE void ask(requests::wait r);
     QUORATE_OF_ENGINE void ask(requests::announce r);
+    QUORATE_OF_ENGINE void ask(requests::warn r);
     QUORATE_OF_ENGINE void ask(requests::abandon r);
     QUORATE_OF_ENGINE void cancel_request(cancellation c);
 

@@ -142,6 +142,10 @@ struct announce {
     std::string announced_addresses::*which;
     std::string address;
 };
+/// Gives the observer a warning about work that the library does beside the node.
+struct warn {
+    std::string text;
+};
 /// Ends the wait of an operation.
 struct cancel {
     cancellation what;
