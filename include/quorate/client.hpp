@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <quorate/cluster_time.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -207,6 +208,24 @@ public:
     template <service::query_of<M> Query, class Token>
     auto async_watch(Query query, answer<Query> const& last, Token&& token) {
         return watch(std::move(query), last, std::nullopt, std::forward<Token>(token));
+    }
+
+    /// Asks a server for its estimate of the replicated clock (quorate::with_time). A deadline
+    /// minus this time is the time that is left, for display only: the estimate is old when it
+    /// arrives, and a later one may be lower. It is not below the time of any acknowledged write.
+    ///
+    /// Completes with the time, or at the call's deadline. Signature: void(error_code,
+    /// cluster_time). Further errors: request_invalid (the server's machine has no clock, or the
+    /// server is too old). Cancellation (all types): `cancelled`.
+    template <class Token>
+    auto async_time(time_limit timeout, Token&& token) {
+        return start<cluster_time, errc::frame_corrupt>({.kind = service::call_kind::read},
+                                                        timeout.value, service::no_query{},
+                                                        std::forward<Token>(token));
+    }
+    template <class Token>
+    auto async_time(Token&& token) {
+        return async_time(engine_->default_timeout(), std::forward<Token>(token));
     }
 
     /// A position that includes every write and read that this client has completed: for

@@ -25,7 +25,7 @@ enum class call_kind : std::uint8_t { write, read, watch };
 
 struct client_call {
     call_kind kind = call_kind::write;
-    bytes_view payload{};      ///< the encoded command or query; not empty
+    bytes_view payload{};      ///< the encoded command or query; empty to read the time
     read_mode mode{};          ///< of a read
     std::uint64_t unlike = 0;  ///< of a watch
     instant deadline = instant::max();

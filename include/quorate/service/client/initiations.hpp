@@ -71,6 +71,9 @@ struct call_canceller {
     }
 };
 
+/// The payload of a read that asks for the time.
+struct no_query {};
+
 /// Sends a command or a query, and completes with a `Value`. The server sends it as a `Stored`.
 template <class Value, errc IfMalformed, class Stored = Value>
 struct initiate_client_call : driver::initiation<client_engine> {
@@ -78,12 +81,12 @@ struct initiate_client_call : driver::initiation<client_engine> {
     std::optional<duration> timeout;  ///< counts from the initiation
 
     template <class Handler, class Payload>
-    void operator()(Handler&& handler, Payload const& payload) const {
+    void operator()(Handler&& handler, [[maybe_unused]] Payload const& payload) const {
         using map = driver::map_to<reply_map<Stored, IfMalformed>, Stored, Value>;
         using operation_type = driver::handler_operation<std::decay_t<Handler>, executor_type, map,
                                                          error_code, bytes_view>;
         codecs::encoding_buffer buffer;
-        encode_value(buffer.out, payload);
+        if constexpr (!std::is_same_v<Payload, no_query>) encode_value(buffer.out, payload);
         auto whole = call;
         whole.payload = buffer.out.view();
         auto slot = boost::asio::get_associated_cancellation_slot(handler);

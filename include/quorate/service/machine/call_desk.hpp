@@ -51,7 +51,7 @@ inline failure machine_threw(std::string const& when) {
                                       "; report this to the service's developers"};
 }
 
-enum class request_kind : std::uint8_t { write, read, watch, session_count };
+enum class request_kind : std::uint8_t { write, read, watch, session_count, time };
 
 /// A request that the node has not answered yet.
 struct pending_request : list_hook<struct of_receiver> {
@@ -108,8 +108,11 @@ public:
         }
         propose(c, w);
     }
+    /// Without a query, the answer is the node's estimate of the `cluster_time`.
     void read(read_message const& r, receiver_pointer to, request_label label) {
-        auto& c = begin(std::move(to), label, request_kind::read);
+        bool const asks_time = r.query.empty();
+        auto& c = begin(std::move(to), label, asks_time ? request_kind::time : request_kind::read);
+        if (asks_time && !machine_.operations.has_time) return fail(c, lack_of_time());
         if (auto bad = find_node(c)) return fail(c, std::move(bad));
         submit(c, r);
     }
@@ -275,6 +278,10 @@ private:
         c.position = asked.applied;
         if (c.kind == request_kind::session_count) {
             machine_.count_sessions(asked.machine, c.result.value);
+            return {};
+        }
+        if (c.kind == request_kind::time) {
+            encode_value(c.result.value, asked.now);
             return {};
         }
         BOOST_TRY {

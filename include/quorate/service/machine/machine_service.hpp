@@ -51,6 +51,7 @@ public:
           timer_{strand},
           owner_{std::move(of)},
           desks_{std::move(desks)},
+          route_list_{machine_route_list(machine(), host() != nullptr)},
           needs_credentials_{needs_credentials},
           origins_{std::move(origins)},
           unknown_status_{unknown_status},
@@ -69,7 +70,7 @@ public:
 
     more_routes routes() {
         // The port keeps all these functions as long as the first one.
-        return {host() ? machine_route_list_of_host : machine_route_list,
+        return {route_list_,
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
                 [this] { tick_later(); },
                 [this] { desks_.watches->close(); },
@@ -163,7 +164,7 @@ private:
             if (!self) return;
             if (reply.error != errc::ok || respond.has_room(reply.value.size()))
                 return respond(self->response_to(route, reply, integers, is_local));
-            if (route.is == query) return respond(rejection(503, lack_of_memory()));
+            if (route.is_read()) return respond(rejection(503, lack_of_memory()));
             auto const bad = dropped_result();
             respond(refusal_response(bad.code, bad.text));
         };
@@ -180,7 +181,7 @@ private:
             return desks_.watches->add({*p.unlike, body_.view()}, std::move(to), label,
                                        std::chrono::steady_clock::now() + p.wait);
         }
-        if (route.is == query) desks_.calls->read({p.mode, body_.view()}, std::move(to), label);
+        if (route.is_read()) desks_.calls->read({p.mode, body_.view()}, std::move(to), label);
         else desks_.calls->write(write_of(route, r, p), std::move(to), label);
         return {};
     }
@@ -281,6 +282,7 @@ private:
     boost::asio::steady_timer timer_;
     port_owner owner_;
     machine_desks desks_;
+    std::string route_list_;
     bool needs_credentials_;
     std::vector<std::string> origins_;
     unsigned unknown_status_;

@@ -107,6 +107,7 @@ public:
         for (auto const& command : machine_.commands) write_command(command);
         for (auto const& query : machine_.queries) write_query(query);
         if (machine_.has_sessions) write_session_routes();
+        if (machine_.has_time) write_time();
         auto const rejected = error_schema(
             "rejected", R"({"type":"string","enum":["busy","too_early","other_command",)"
                         R"("given_up","not_owner"]})");
@@ -216,6 +217,23 @@ private:
                     null_schema});
     }
 
+    void write_time() {
+        begin_path("time");
+        out_.key("get").begin_object().field("operationId", "time");
+        out_.field("description",
+                   "Estimates the time of the replicated clock, in nanoseconds. Subtract it from a "
+                   "deadline to display the time that is left, but do not count a lease with it. "
+                   "Needs the right `read`.");
+        write_parameters({&integers_field, 1});
+        out_.key("responses").begin_object();
+        auto const time = any_of(R"({"type":"integer","format":"int64","minimum":0})",
+                                 R"({"type":"string","pattern":"^[0-9]+$"})");
+        write_response("200", "This server's estimate of the time.", "application/json",
+                       object({{"result", time}, {"position", id_schema}}));
+        write_errors(openapi_route::query);
+        out_.end_object().end_object().end_object();
+    }
+
     void write_ready(std::string_view rejected) {
         out_.key("/ready").begin_object().key("get").begin_object().field("operationId", "ready");
         out_.field("description", "Reports whether this server takes requests.");
@@ -269,9 +287,13 @@ private:
                    : e.description;
     }
 
-    void write_post(post_route const& r) {
-        out_.key((is_host_ ? "/v1/groups/{group}/" : "/v1/") + r.path).begin_object();
+    /// `path` is below /v1/ or a group.
+    void begin_path(std::string const& path) {
+        out_.key((is_host_ ? "/v1/groups/{group}/" : "/v1/") + path).begin_object();
         if (is_host_) write_parameters({&group_number, 1});
+    }
+    void write_post(post_route const& r) {
+        begin_path(r.path);
         out_.key("post").begin_object().field("operationId", r.id);
         out_.key("tags").begin_array().value(r.path.substr(0, r.path.find('/'))).end_array();
         out_.field("description", r.description);

@@ -40,6 +40,7 @@ struct machine_operations {
     std::span<machine_operation const> commands{};
     std::span<machine_operation const> queries{};
     bool has_sessions = false;
+    bool has_time = false;  ///< its command has quorate::with_time
 };
 
 }  // namespace quorate::inline v1::service

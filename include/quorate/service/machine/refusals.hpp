@@ -27,6 +27,11 @@ inline failure lack_of_sessions() {
     return {errc::request_invalid, "this service has no sessions: send writes without a session"};
 }
 
+inline failure lack_of_time() {
+    return {errc::request_invalid,
+            "this service has no clock: to give it one, append quorate::with_time to its commands"};
+}
+
 /// What is wrong with a write, whatever its command is.
 inline failure refuse_write(client_write const& w, bool has_sessions) {
     bool const is_command = w.is == client_write::kind::command;

@@ -3,6 +3,8 @@
 #ifndef QUORATE_SERVICE_MACHINE_RESPONSES_HPP
 #define QUORATE_SERVICE_MACHINE_RESPONSES_HPP
 
+#include <quorate/cluster_time.hpp>
+#include <quorate/codec.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/node/position.hpp>
@@ -112,10 +114,15 @@ inline http_response reply_response(machine_route const& route, reply_message co
     if (reply.outcome != expected) return refusal_response(session_refusal(reply.outcome));
     json_writer out;
     out.begin_object();
-    if (route.is != query) out.field("outcome", "applied");
+    if (!route.is_read()) out.field("outcome", "applied");
     out.key("result");
     if (route.is == open_session) {
         out.begin_object().field("session", session_text(reply.session)).end_object();
+    } else if (route.is == machine_route::kind::time) {
+        auto const now = decode_value<cluster_time>(reply.value).value_or(cluster_time{});
+        auto const nanoseconds = std::to_string(now.time_since_epoch().count());
+        if (integers == json_integers::text) out.value(nanoseconds);
+        else out.literal(nanoseconds);
     } else if (route.operation && route.operation->output) {
         auto const json = route.operation->to_json(reply.value, integers);
         if (json.empty())

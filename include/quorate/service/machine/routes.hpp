@@ -38,25 +38,28 @@ struct machine_route {
         close_session,
         stream,
         openapi,
-        set_session_limit
+        set_session_limit,
+        time
     };
     kind is = kind::command;
     /// Of a command or a query; null if the machine has none with this name.
     machine_operation const* operation = nullptr;
     group_id group{};  ///< none unless the path is below /v1/groups/ID/
 
-    bool is_post() const { return is != kind::stream && is != kind::openapi; }
+    bool is_post() const { return is != kind::stream && is != kind::openapi && is != kind::time; }
+    bool is_read() const { return is == kind::query || is == kind::time; }
     right needs() const {
         if (is == kind::set_session_limit) return right::admin;
         return is_post() && is != kind::query ? right::write : right::read;
     }
 };
 
-inline constexpr std::string_view machine_route_list =
-    "/v1/commands/NAME, /v1/queries/NAME, /v1/sessions, /v1/openapi.json, ";
-inline constexpr std::string_view machine_route_list_of_host =
-    "/v1/groups/ID/commands/NAME, /v1/groups/ID/queries/NAME, /v1/groups/ID/sessions, "
-    "/v1/openapi.json, ";
+/// The beginning of the list of routes that a response with status 404 has.
+inline std::string machine_route_list(machine_operations const& machine, bool is_host) {
+    std::string const base = is_host ? "/v1/groups/ID/" : "/v1/";
+    return base + "commands/NAME, " + base + "queries/NAME, " + base + "sessions, " +
+           (machine.has_time ? base + "time, " : "") + "/v1/openapi.json, ";
+}
 
 /// Whether the segment of a path is this name. Clients write the bytes of a name that is not ASCII
 /// as in "%C3".
@@ -99,6 +102,7 @@ inline std::optional<machine_route> machine_route_of(std::string_view path,
     if (path == "sessions") return machine_route{open_session, nullptr, group};
     if (path == "sessions/close") return machine_route{close_session, nullptr, group};
     if (path == "sessions/limit") return machine_route{set_session_limit, nullptr, group};
+    if (path == "time") return machine_route{machine_route::kind::time, nullptr, group};
     return std::nullopt;
 }
 
@@ -258,10 +262,11 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
     if ((route.is == open_session || route.is == close_session || route.is == set_session_limit) &&
         !machine.has_sessions)
         return rejection(404, lack_of_sessions());
-    std::string_view const allowed = route.is_post()       ? "POST"
-                                     : route.is == openapi ? "GET, HEAD"
-                                                           : "GET";
-    if (route.is == openapi ? !head.is_get() : head.method != allowed)
+    if (route.is == machine_route::kind::time && !machine.has_time)
+        return rejection(404, lack_of_time());
+    bool const takes_head = !route.is_post() && route.is != stream;
+    std::string_view const allowed = route.is_post() ? "POST" : takes_head ? "GET, HEAD" : "GET";
+    if (takes_head ? !head.is_get() : head.method != allowed)
         return rejection(405,
                          {errc::request_invalid, head.path + " takes only " + std::string{allowed}},
                          "Allow: " + std::string{allowed} + "\r\n");

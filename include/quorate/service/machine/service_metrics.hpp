@@ -44,6 +44,7 @@ public:
             routes_.emplace_back().name = name;
         for (auto const& c : machine.commands) routes_.emplace_back().name = c.path("commands");
         for (auto const& q : machine.queries) routes_.emplace_back().name = q.path("queries");
+        if (machine.has_time) routes_.emplace_back().name = "time";
         for (auto const& q : machine.queries) routes_.emplace_back().name = q.path("watches");
     }
 
@@ -54,6 +55,7 @@ public:
         if (route.is == open_session) return open;
         if (route.is == close_session) return close;
         if (route.is == set_session_limit) return admin;
+        if (route.is == machine_route::kind::time) return time_route();
         if (!route.operation) return other;
         auto const all = route.is == command ? machine_.commands : machine_.queries;
         auto const index = static_cast<std::size_t>(route.operation - all.data());
@@ -65,7 +67,7 @@ public:
         return route_in(machine_.commands, first_command, m.command);
     }
     std::size_t route_of(read_message const& m) const {
-        return route_in(machine_.queries, first_query(), m.query);
+        return m.query.empty() ? time_route() : route_in(machine_.queries, first_query(), m.query);
     }
     std::size_t route_of(watch_message const& m) const {
         return route_in(machine_.queries, first_watch(), m.query);
@@ -157,7 +159,10 @@ private:
         return static_cast<std::uint64_t>(std::chrono::floor<std::chrono::seconds>(now).count());
     }
     std::size_t first_query() const { return first_command + machine_.commands.size(); }
-    std::size_t first_watch() const { return first_query() + machine_.queries.size(); }
+    std::size_t first_watch() const { return routes_.size() - machine_.queries.size(); }
+    std::size_t time_route() const {
+        return machine_.has_time ? first_watch() - 1 : std::size_t{other};
+    }
     /// An encoded variant has the number of its alternative after the codec's version.
     static std::size_t route_in(operations all, std::size_t first, bytes_view encoded) {
         if (encoded.empty() || all.empty()) return other;

@@ -302,6 +302,7 @@ constexpr machine_table with_optional_functions(machine_table table) {
         table.changed_keys = &add_changed_keys<Machine, M>;
     }
     if constexpr (machines::has_time<typename M::command>) {
+        table.operations.has_time = true;
         table.is_stamp = [](bytes_view command) {
             return timing::access<typename served<Machine>::plain>::read_stamp(command).has_value();
         };

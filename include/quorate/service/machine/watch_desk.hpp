@@ -151,9 +151,9 @@ private:
         if (keys.has_all()) n.schedule.set_keys(id, {});
         else n.schedule.set_keys(id, keys.hashes());
     }
-    /// Whether the entries show all that has changed since `after`. The node omits entries that a
-    /// snapshot has replaced, and may omit those that are no commands (rule: watches-miss-no-change).
-    /// No entry shows what `on_deadline` has changed (rule: deadlines-wake-watches).
+    /// Whether the entries show every change since `after` (rule: watches-miss-no-change). The node
+    /// omits entries that a snapshot has replaced, and may omit those that are no commands. No
+    /// entry shows what `on_deadline` has changed (rule: deadlines-wake-watches).
     static bool shows_all_changes(log_index after, driver::applied_entries const& applied) {
         return !applied.runs.empty() && applied.runs.front().first == next(after) &&
                applied.last_fired <= after;

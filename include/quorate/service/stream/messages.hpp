@@ -81,7 +81,7 @@ struct write_message {
 struct read_message {
     static constexpr auto kind = frame_kind::read;
     read_mode mode{};
-    bytes_view query{};
+    bytes_view query{};  ///< empty: the answer is the server's estimate of the `cluster_time`
 
     bytes_view write(writer& out) const {
         out(static_cast<std::uint8_t>(mode.is), mode.seen, mode.age_ms);
