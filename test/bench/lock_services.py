@@ -2,8 +2,8 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Compares the locks of example/locks with those of etcd, for deadlines.py.
 
-Both get the same kind of client: a Python process with one HTTP connection to the leader. It sends
-only the requests that its service needs for a safe lock, and repeats none."""
+Each client is a Python process that uses HTTP and JSON, at the leader. quorate gets two kinds: the
+example's own, which polls while the queue moves, and one that only waits for watches."""
 import ctypes
 import http.client
 import json
@@ -12,6 +12,7 @@ import os
 import pathlib
 import signal
 import statistics
+import sys
 import time
 import uuid
 from base64 import b64encode
@@ -21,13 +22,17 @@ from typing import Any
 from hosts import Failure
 from service import Clusters
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "example/locks"))
+from lock import Lock
+
 SHORT_LEASE = 2  # seconds; the least that etcd grants with its default timeouts
 LONG_LEASE = 60  # outlasts a measurement, so it needs no renewal
 CONTENDERS = (2, 16)
 ROUNDS = 3
-ROUND_SECONDS = 1.5
-DEATHS = 20
-DEATH_STEP = 0.125  # seconds between two deaths; together they cover five of etcd's expiry scans
+ROUND_SECONDS = 1
+DEATHS = 16
+DEATH_STEP = 0.125  # seconds between two deaths; together they cover four of etcd's expiry scans
+WATCHES_ONLY = "quorate with watches only"
 
 forking = multiprocessing.get_context("fork")
 
@@ -46,7 +51,12 @@ class Connection:
         return json.loads(body)
 
 
-class QuorateLock(Connection):
+class ExampleLock(Lock):
+    def renew(self) -> None:
+        self.acquire()  # it resumes the claim
+
+
+class WatchedLock(Connection):
     def __init__(self, address: str, name: str, lease: int) -> None:
         super().__init__(address)
         self.name, self.lease, self.id = name, lease, ""
@@ -90,7 +100,7 @@ class EtcdLock(Connection):
         self.post("/v3/lock/unlock", key=self.key)
 
 
-MakeLock = Callable[[str, int], QuorateLock | EtcdLock]  # from the name and the lease
+MakeLock = Callable[[str, int], ExampleLock | WatchedLock | EtcdLock]  # takes name and lease
 
 
 def run_all(work: Callable[[int], None], exit_codes: Sequence[int]) -> None:
@@ -111,7 +121,7 @@ def run_all(work: Callable[[int], None], exit_codes: Sequence[int]) -> None:
 
 
 def handovers_per_second(make: MakeLock, contenders: int) -> float:
-    """Each client releases the lock at once. Taking it twice in a row is no handover."""
+    """Each client releases the lock at once. Taking it twice in a row is no hand-over."""
     name = uuid.uuid4().hex
     holder, handovers = forking.RawValue(ctypes.c_int, -1), forking.RawValue(ctypes.c_int, 0)
     begin = time.monotonic() + 0.3
@@ -158,12 +168,14 @@ def takeover_seconds(make: MakeLock) -> list[float]:
 
 
 def compare(locks: pathlib.Path, etcd: str | None, directory: str) -> Iterator[str]:
-    """Yields the lines of the report. Both clusters run throughout, and get their loads in turns."""
+    """Yields the lines of the report. Both clusters run throughout, and are used in turns."""
     with Clusters(directory) as clusters:
         our_leader = clusters.of_quorate(locks)
         their_leader = clusters.of_etcd(etcd) if etcd else None
         ours = our_leader()
-        services: dict[str, MakeLock] = {"quorate": lambda n, s: QuorateLock(ours, n, s)}
+        services: dict[str, MakeLock] = {
+            "quorate": lambda n, s: ExampleLock([ours], n, s),
+            WATCHES_ONLY: lambda n, s: WatchedLock(ours, n, s)}
         if their_leader:
             theirs = their_leader()
             services["etcd"] = lambda n, s: EtcdLock(theirs, n, s)
@@ -174,9 +186,10 @@ def compare(locks: pathlib.Path, etcd: str | None, directory: str) -> Iterator[s
         for contenders in CONTENDERS:
             rounds = [[handovers_per_second(make, contenders) for make in services.values()]
                       for _ in range(ROUNDS)]
-            yield f"handovers a second among {contenders} clients: " + ", ".join(
-                f"{name} {statistics.median(rates):,.0f} ({min(rates):,.0f} to {max(rates):,.0f})"
-                for name, rates in zip(services, zip(*rounds, strict=True), strict=True))
+            for name, rates in zip(services, zip(*rounds, strict=True), strict=True):
+                yield (f"{name}, {contenders} clients: {statistics.median(rates):,.0f} hand-overs "
+                       f"a second ({min(rates):,.0f} to {max(rates):,.0f})")
+        del services[WATCHES_ONLY]  # after a long wait, the example's client also uses a watch
         for name, make in services.items():
             times = takeover_seconds(make)
             yield (f"{name}, from kill -9 of a holder with a lease of {SHORT_LEASE} s to the next "
