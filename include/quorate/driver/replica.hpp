@@ -354,7 +354,7 @@ private:
         if (view.leads()) {
             view.level = machine_.traits().usable(pump_.raft()->configuration()->era.level);
             view.refuses_all = waiters_.pressure(pump_) == write_pressure::all;
-        }
+        } else view.refuses_all = waiters_.disk_level_of(options_.id) == disk_level::exhausted;
         if (auto const warning = machine_.time().end_batch(view); !warning.empty())
             says_.notice(std::string{warning});
     }

@@ -31,8 +31,8 @@ struct replica_view {
     log_index commit{};
     log_index last{};
     bool rests = false;
-    // These two are set only for a leader, at the end of a batch.
-    std::uint32_t level = 0;   ///< of the newest configuration
+    // These two are set only at the end of a batch.
+    std::uint32_t level = 0;   ///< of a leader's newest configuration
     bool refuses_all = false;  ///< it has no room even for urgent commands
     std::span<member_id const> members{};
 
