@@ -69,13 +69,12 @@ public:
         pause_ = is_limited ? heartbeat_interval_ : pause_min;
     }
     duration retry_interval() const { return heartbeat_interval_; }
-
-private:
     bool is_stuck() const {
         return machine_.deadline <= machine_.now &&
                stuck_timeouts * election_timeout_ <= machine_.now - moved_at_;
     }
 
+private:
     duration heartbeat_interval_;
     duration election_timeout_;
     log_id last_at_;  ///< of the last stamp that this replica has appended

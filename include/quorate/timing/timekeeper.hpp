@@ -49,7 +49,8 @@ public:
     void on_cut(log_index last, bool is_reset) { estimate_.on_cut(last, is_reset); }
     void on_applied(log_index upto, machine_time const& machine) {
         estimate_.on_applied(upto, machine.now);
-        must_warn_ = schedule_.on_applied(upto, machine) || must_warn_;
+        bool const is_newly_stuck = schedule_.on_applied(upto, machine);
+        must_warn_ = is_newly_stuck || (must_warn_ && schedule_.is_stuck());
     }
 
     /// The time to stamp now, if it is known.
@@ -80,9 +81,8 @@ public:
         if (r.leads() && std::exchange(must_warn_, false))
             p.warning =
                 "the state machine's next_deadline() has been due for ten election timeouts and "
-                "has "
-                "not changed, so on_deadline is now called only once per election timeout; make "
-                "on_deadline remove or postpone the earliest deadline";
+                "has not changed, so on_deadline is now called only once per election timeout; "
+                "make on_deadline remove or postpone the earliest deadline";
         return p;
     }
 
