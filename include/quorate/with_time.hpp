@@ -4,6 +4,7 @@
 #define QUORATE_WITH_TIME_HPP
 
 #include <quorate/cluster_time.hpp>
+#include <quorate/codecs/contents.hpp>
 #include <quorate/context.hpp>
 #include <quorate/machines/markers.hpp>
 #include <quorate/timing/machine_clock.hpp>
@@ -11,7 +12,7 @@
 
 namespace quorate::inline v1 {
 
-/// Gives a state machine a replicated clock (doc/time.md). It is an alternative of the `command`
+/// Gives a state machine a replicated clock (doc/time.md). It is one alternative of the `command`
 /// variant, but not the first one:
 ///
 ///     using command = std::variant<acquire, renew, release, quorate::with_time>;
@@ -43,5 +44,8 @@ struct with_time {
 
 template <>
 inline constexpr bool quorate::machines::is_stamp<quorate::with_time> = true;
+template <>
+inline constexpr quorate::codecs::contents quorate::codecs::contents_of<quorate::with_time>{
+    .has_marker = true};
 
 #endif

@@ -14,7 +14,7 @@ namespace quorate::inline v1::codecs {
 struct contents {
     std::uint32_t newest_field = 1;  ///< the latest release of a `since`
     std::uint32_t users = 0;         ///< `user` fields, in the alternative that has the most
-    bool has_marker = false;
+    bool has_marker = false;         ///< a `release` or `with_time`
     bool has_hook = false;
 
     /// False if the type has the same encoding in every release.

@@ -50,8 +50,9 @@ template <class M, class Command, unsigned Release>
 consteval bool check_command_type() {
     constexpr auto has = codecs::contents_of<Command>;
     static_assert(!has.has_marker,
-                  "state_machine: the command shown here contains quorate::release<N>; a marker "
-                  "must be an alternative of command itself, which must be a std::variant");
+                  "state_machine: the command shown here contains quorate::release<N> or "
+                  "quorate::with_time; a marker must be an alternative of command itself, which "
+                  "must be a std::variant");
     static_assert(has.users == 0 || (std::is_aggregate_v<Command> &&
                                      codecs::shape<Command>::is == codecs::kind::product &&
                                      !std::same_as<Command, user> &&
@@ -76,7 +77,8 @@ consteval bool check_alternatives(codecs::type_list<Next, Rest...> /*commands*/)
         static_assert(marker_number<Next> == Release + 1,
                       "state_machine: the markers of command are out of order; they must be "
                       "quorate::release<2>, release<3> and so on, without gaps");
-    else static_assert(check_command_type<M, Next, Release>());
+    else if constexpr (!is_stamp<Next> || !has_time<typename M::command>)
+        static_assert(check_command_type<M, Next, Release>());
     if constexpr (sizeof...(Rest) == 0) return true;
     else
         return check_alternatives < M,

@@ -34,12 +34,19 @@ concept stores_time = uses_time<M> && requires(M const& m) {
     { m.saved_time() } -> std::same_as<cluster_time>;
 };
 
+template <class... Command>
+constexpr int count_stamps(codecs::type_list<Command...> /*commands*/) {
+    return (0 + ... + (machines::is_stamp<Command> ? 1 : 0));
+}
+
 /// Fails to compile, with the reason, unless the members of `M` are as with_time.hpp says.
 template <class M>
 consteval bool check_timed_machine() {
     static_assert(
         1 < machines::stamp_level<typename M::command>,
         "state_machine: command begins with quorate::with_time; put it after the commands");
+    static_assert(count_stamps(machines::alternatives_of<typename M::command>{}) == 1,
+                  "state_machine: command has quorate::with_time more than once; keep the first");
     static_assert(has_on_deadline<M> || !has_next_deadline<M>,
                   "state_machine: next_deadline needs a public void on_deadline(quorate::context "
                   "const&)");
@@ -49,6 +56,9 @@ consteval bool check_timed_machine() {
     static_assert(!durable_machine<M> || stores_time<M>,
                   "state_machine: a durable machine with quorate::with_time must store the time; "
                   "give it void use_time(cluster_time) and cluster_time saved_time() const");
+    static_assert(!batching_machine<M> || uses_time<M>,
+                  "state_machine: apply for batches gets no context; with quorate::with_time, give "
+                  "the machine void use_time(quorate::cluster_time)");
     static_assert((machines::version_of<M>() >> 29U) == 0,
                   "state_machine: with quorate::with_time, snapshot_version must be below 2^29");
     if constexpr (!has_next_deadline<M> && !has_on_deadline<M>)

@@ -1,0 +1,9 @@
+// error: or quorate::with_time; a marker must be an alternative of command itself
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <quorate/with_time.hpp>
+
+struct machine {
+    using command = quorate::with_time;
+};
+static_assert(quorate::check_state_machine<machine>());
