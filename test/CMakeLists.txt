@@ -31,7 +31,8 @@ endif()
 quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores unit/machines
     unit/membership unit/observers unit/sim unit/snapshot_stores)
 quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/command_guards.cpp unit/error_category.cpp
-    unit/quorum_kind.cpp unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node)
+    unit/quorum_kind.cpp unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node
+    unit/deadlines.cpp unit/timing)
 quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/service
     unit/transports)
 quorate_unit(quorums unit/analysis unit/bench unit/quorums)

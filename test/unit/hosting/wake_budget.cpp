@@ -70,4 +70,19 @@ BOOST_AUTO_TEST_CASE(the_smallest_bounds_still_let_one_group_wake) {
     BOOST_TEST(admitted(b, 1s) == 1);
 }
 
+// (rule: renewals-pass-limits)
+BOOST_AUTO_TEST_CASE(urgent_turns_come_at_the_rate_of_wakes_and_stamps_leave_some_to_renewals) {
+    wake_budget b{1000, 100, 100ms};
+    auto const turns = [&](duration now, bool is_stamp) {
+        int count = 0;
+        while (count < 1000 && b.take_urgent_turn(instant{now}, is_stamp)) ++count;
+        return count;
+    };
+    BOOST_TEST(turns(1s, true) == 101);
+    BOOST_TEST(turns(1s, false) == 100);
+    BOOST_TEST(turns(1050ms, true) == 0);
+    BOOST_TEST(turns(1050ms, false) == 50);
+    BOOST_TEST(turns(1h, false) == 201);  // nothing is saved up
+}
+
 BOOST_AUTO_TEST_SUITE_END()
