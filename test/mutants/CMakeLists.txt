@@ -50,7 +50,8 @@ set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.c
     sim/steady_load.cpp sim/store.cpp)
 set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp
     node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/releases.cpp
-    node/watching.cpp)
+    node/time.cpp node/time_firing.cpp node/time_limits.cpp node/time_states.cpp
+    node/time_upgrade.cpp node/watching.cpp)
 set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
     unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
     unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
@@ -76,7 +77,9 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/service/client/groups.cpp unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
     unit/transports/route.cpp
-    unit/hosting/links.cpp
+    unit/hosting/links.cpp unit/hosting/wake_budget.cpp unit/timing/contact_clock.cpp
+    unit/timing/machine_clock.cpp unit/timing/stamp_schedule.cpp unit/timing/time_estimate.cpp
+    unit/timing/timekeeper.cpp
     unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp)
 with_bugs_by_group(noticing nodes parts simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/boost_json.cpp" "${tests}/support/preloaded.cpp")
