@@ -291,7 +291,7 @@ constexpr void warn_of_ignored_apply() {
     constexpr bool takes_place = requires(M& m, Command c, entry_place at) {
         m.apply(std::move(c), {at});
     } || requires(M& m, Command c, entry_place at) { m.apply(c, {at}); };
-    if constexpr (takes_place && !placing_machine<M>)
+    if constexpr (takes_place && !placing_machine<M> && !takes_context<M, Command>)
         QUORATE_WARN(M,
                      "state_machine: apply with an entry_place is ignored; it must be "
                      "result apply(command, entry_place const&)");

@@ -127,6 +127,10 @@ struct with_helper : base {
     result apply(command, quorate::entry_place const&);
 };
 static_assert(quorate::check_state_machine<with_helper>());
+struct with_context : base {
+    result apply(command, quorate::context const&);
+};
+static_assert(quorate::check_state_machine<with_context>());
 struct derived_wrapper : quorate::sessions<base> {};
 static_assert(quorate::check_state_machine<derived_wrapper>());
 
