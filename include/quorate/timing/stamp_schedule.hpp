@@ -25,7 +25,8 @@ public:
     /// The least time from any stamp to the next one of this kind.
     static constexpr duration pause_min = std::chrono::milliseconds{1};
     /// A due deadline that has not moved for so many election timeouts is stuck. Many deadlines may
-    /// have the same time, so one call of `on_deadline` proves nothing.
+    /// have the same time, so one call of `on_deadline` proves nothing. A stamp counts as
+    /// `pause_min` at most, so a slow cluster gets as many calls as a fast one.
     static constexpr int stuck_timeouts = 10;
 
     explicit stamp_schedule(core_options const& o)
@@ -44,7 +45,8 @@ public:
     bool on_applied(log_index upto, machine_time const& machine) {
         bool const was_stuck = is_stuck();
         if (machine.deadline != machine_.deadline || machine_.now < machine_.deadline)
-            moved_at_ = machine.now;
+            unmoved_for_ = {};
+        else unmoved_for_ += std::min(machine.now - machine_.now, pause_min);
         applied_ = upto;
         machine_ = machine;
         return is_stuck() && !was_stuck;
@@ -69,10 +71,7 @@ public:
         pause_ = is_limited ? heartbeat_interval_ : pause_min;
     }
     duration retry_interval() const { return heartbeat_interval_; }
-    bool is_stuck() const {
-        return machine_.deadline <= machine_.now &&
-               stuck_timeouts * election_timeout_ <= machine_.now - moved_at_;
-    }
+    bool is_stuck() const { return stuck_timeouts * election_timeout_ <= unmoved_for_; }
 
 private:
     duration heartbeat_interval_;
@@ -80,8 +79,8 @@ private:
     log_id last_at_;  ///< of the last stamp that this replica has appended
     cluster_time last_{};
     log_index applied_;
-    machine_time machine_;     ///< at `applied_`
-    cluster_time moved_at_{};  ///< since then the deadline has been the same, and due
+    machine_time machine_;    ///< at `applied_`
+    duration unmoved_for_{};  ///< so long the deadline has been the same, and due
     instant not_before_ = instant::min();
     duration pause_ = pause_min;  ///< after the next stamp
     bool has_new_peer_ = false;

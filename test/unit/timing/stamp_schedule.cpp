@@ -90,9 +90,9 @@ BOOST_FIXTURE_TEST_CASE(a_due_deadline_waits_until_the_last_stamp_is_applied, sc
 BOOST_FIXTURE_TEST_CASE(a_deadline_is_stuck_ten_timeouts_after_it_first_fired, scheduled) {
     stamp(0s);
     BOOST_TEST(!apply(1h));
-    for (duration const at : {0ms, 5000ms, 9999ms}) {
+    for (duration at{}; at < 10s; at += 500us) {
         stamp(1h + at);
-        BOOST_TEST(!apply(1h));
+        BOOST_REQUIRE(!apply(1h));
     }
     stamp(1h + 10s);
     BOOST_TEST(apply(1h));
@@ -103,6 +103,13 @@ BOOST_FIXTURE_TEST_CASE(a_deadline_is_stuck_ten_timeouts_after_it_first_fired, s
     BOOST_TEST(!apply(1h + 1ns));  // it is still due, but has moved
     stamp(1h + 12s);
     BOOST_CHECK(schedule.not_before() == instant{1h + 12'001ms});
+}
+
+BOOST_FIXTURE_TEST_CASE(slow_commits_leave_as_many_stamps_before_a_deadline_is_stuck, scheduled) {
+    int stamps = 0;
+    do stamp(1h + stamps * 50ms);
+    while (!apply(1h) && ++stamps < 20'000);
+    BOOST_TEST(stamps == 10'000);
 }
 
 // (rule: renewals-pass-limits)

@@ -24,6 +24,10 @@ struct keeping : quorate_test::timed_replica<timing::timekeeper> {
             clock.on_applied(view.last, {cluster_time{time}, cluster_time{deadline}, {}});
         });
     }
+    /// Stamps each millisecond until before `end`, while the deadline stays at `deadline`.
+    void spin(duration deadline, duration end) {
+        for (auto time = deadline; time < end; time += 1ms) stamp(time, deadline);
+    }
     timing::plan lead() {
         return batch(0s, [&] { begin_term(1); });
     }
@@ -91,7 +95,7 @@ BOOST_FIXTURE_TEST_CASE(a_deadline_centuries_away_does_not_overflow_the_plan, ke
 }
 
 BOOST_FIXTURE_TEST_CASE(a_stuck_deadline_is_reported_once_by_whoever_leads, keeping) {
-    stamp(10s, 10s);
+    spin(10s, 20s);
     BOOST_TEST(stamp(20s, 10s).warning.empty());
     stamp(21s, 10s);
     BOOST_TEST(lead().warning.ends_with("remove or postpone the earliest deadline"));
@@ -99,7 +103,7 @@ BOOST_FIXTURE_TEST_CASE(a_stuck_deadline_is_reported_once_by_whoever_leads, keep
 }
 
 BOOST_FIXTURE_TEST_CASE(a_new_leader_does_not_report_a_deadline_that_was_stuck_before, keeping) {
-    stamp(10s, 10s);
+    spin(10s, 20s);
     stamp(20s, 10s);
     stamp(21s, 1h);
     BOOST_TEST(lead().warning.empty());
