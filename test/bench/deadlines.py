@@ -31,7 +31,7 @@ HOUR = 3600
 REST_PERIOD = 60  # seconds between two heartbeats of a resting leader
 STAMP_PERIOD = HOUR / 10  # seconds between two idle stamps, when the deadline is an hour away
 IDLE_SHARE_MAX = 0.03  # of a core, for each host
-STUCK_SECONDS = 10  # after so long, a leader slows down if the next deadline has not changed
+FIRED_PER_SECOND_MIN = 20_000  # a leader that takes the deadline for stuck fires 1,024 a second
 
 
 def arm(host: Host, count: int, first: float, step: float = 0, pause: float = 0) -> None:
@@ -231,14 +231,15 @@ class Bench:
             leader.ask("skip")
             began, entries = time.monotonic(), leader.ask("status")["entries"]
             with contextlib.suppress(Failure):  # the report says how many are left
-                wait_until(lambda: fired(nodes) == many, "all", 2 * STUCK_SECONDS, pause=0.05)
+                wait_until(lambda: fired(nodes) == many, "all", 1 + many / FIRED_PER_SECOND_MIN,
+                           pause=0.05)
             took, count = time.monotonic() - began, fired(nodes)
             stamps = leader.ask("status")["entries"] - entries
             terms = max(each(nodes, "terms")) - terms
             self.report(f"all are due together: {count:,} fire in {took:.1f} s, with {stamps:,} "
                         f"stamps; {terms} new terms",
-                        count == many and took < STUCK_SECONDS and terms == 0,
-                        f"all before the leader slows down after {STUCK_SECONDS} s, no election")
+                        count == many and terms == 0,
+                        f"all, at {FIRED_PER_SECOND_MIN:,} a second or more, and no election")
             for count in 1000, many:
                 times = leader.ask("operations", count)
                 self.report(f"the container alone with {count:,} deadlines, ns for each: "
