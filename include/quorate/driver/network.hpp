@@ -26,6 +26,9 @@
 #include <variant>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// What the transport has said and the node has not looked at yet: the receiver of the endpoint.
@@ -338,5 +341,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif
