@@ -232,6 +232,7 @@ quorate_program(fuzz_record fuzz/record.cpp EXCLUDE_FROM_ALL LINK quorate::servi
 quorate_program(json_samples json_schema EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quorate::compiled)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)
+quorate_program(locks_guard locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
 quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL
     LINK quorate::hosted quorate::service)
 quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)

@@ -42,6 +42,7 @@ def supervise(command: Sequence[str], holder: Connection, grace: float) -> int:
     This is a process of its own, so the program also ends if the holder is killed or stopped."""
     token, held_until = holder.recv()
     if now() >= held_until:
+        print("with_lock: the lock was lost before the program could start", file=sys.stderr)
         return os.EX_TEMPFAIL
     try:
         program = subprocess.Popen(command, env=os.environ | {"LOCK_TOKEN": str(token)},

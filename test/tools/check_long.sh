@@ -131,10 +131,11 @@ run_groups() { # writes to thousands of groups while their hosts are killed, dra
     check test/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
 }
 
-start_locks() { test/locks/run --long --help; } # CI runs its short form
+start_locks() { compiles clang locks_guard; } # CI runs the short form
 run_locks() { # measures when leases end, while leaders are killed and wall clocks jump
-    built demo locks locks_elect && built clang preloaded &&
-        check test/locks/run --long $demo/locks{,_elect} build/clang/test/libpreloaded.so
+    built demo locks locks_elect && built clang locks_guard preloaded &&
+        check test/locks/run --long --guard $clang/locks_guard $demo/locks{,_elect} \
+            build/clang/test/libpreloaded.so
 }
 
 start_policies() {
