@@ -44,15 +44,15 @@ def supervise(command: Sequence[str], holder: Connection, grace: float) -> int:
     if now() >= held_until:
         print("with_lock: the lock was lost before the program could start", file=sys.stderr)
         return os.EX_TEMPFAIL
-    try:
+    try:  # the holder learns the process group before the program runs
         program = subprocess.Popen(command, env=os.environ | {"LOCK_TOKEN": str(token)},
-                                   start_new_session=True)
+                                   start_new_session=True,
+                                   preexec_fn=lambda: holder.send(os.getpid()))
     except OSError as error:
         print(f"with_lock: cannot run {command[0]}: {error.strerror}", file=sys.stderr)
         return 127 if isinstance(error, FileNotFoundError) else 126
     try:
         with contextlib.suppress(EOFError, ConnectionError):  # the holder has died
-            holder.send(program.pid)
             while (left := held_until - grace - now()) > 0:
                 if (code := program.poll()) is not None:
                     return code if code >= 0 else 128 - code
@@ -78,7 +78,8 @@ def fork_supervisor(command: Sequence[str], grace: float) -> tuple[int, Connecti
     ours.close()
     os.setsid()  # the terminal must not stop it
     on_signals(lambda _: None)
-    with contextlib.suppress(EOFError):  # the lock was not acquired
+    # These mean that the holder has ended before the program could start.
+    with contextlib.suppress(EOFError, subprocess.SubprocessError):
         sys.exit(supervise(command, theirs, grace))
     sys.exit(0)
 

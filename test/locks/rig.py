@@ -4,7 +4,6 @@
 import contextlib
 import email.utils
 import itertools
-import math
 import os
 import pathlib
 import random
@@ -44,13 +43,15 @@ class Hold(NamedTuple):
 
 
 def holds_in(log: str, client: str) -> list[Hold]:
-    """A client counts on the time that it has printed, also if it is killed, until it releases."""
-    released = min(map(float, re.findall(r"(?m)^(\S+) releasing$", log)), default=math.inf)
+    """A client counts on the time that it has printed, also if it is killed, until it gives up."""
     holds: dict[int, Hold] = {}
-    for at, token, end in re.findall(r"(?m)^(\S+) holding token (\d+) until (\S+)\n", log):
-        if float(at) <= float(end):  # or else it was paused before it could print
+    line = r"(?m)^(\S+) (?:holding token (\d+) until (\S+)|releasing|lost the lock)\n"
+    for at, token, end in re.findall(line, log):
+        if not token:
+            holds = {key: old._replace(end=min(old.end, float(at))) for key, old in holds.items()}
+        elif float(at) <= float(end):  # or else it was paused before it could print
             start = holds[int(token)].start if int(token) in holds else float(at)
-            holds[int(token)] = Hold(start, min(float(end), released), int(token), client)
+            holds[int(token)] = Hold(start, float(end), int(token), client)
     return list(holds.values())
 
 
