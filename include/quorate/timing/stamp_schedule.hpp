@@ -34,11 +34,14 @@ public:
     void on_stamp(log_id at, cluster_time time, instant now) {
         last_at_ = at;
         last_ = time;
-        has_new_peer_ = false;
+        if (repeat_at_ <= time) repeat_at_ = cluster_time::max();
+        if (std::exchange(has_new_peer_, false) && machine_.deadline != cluster_time::max())
+            repeat_at_ = time + 3 * heartbeat_interval_;
         not_before_ = now + std::max(std::exchange(pause_, pause_min),
                                      is_stuck() ? election_timeout_ : duration{});
     }
-    /// A member that has restarted counts only from its next stamp on, and may soon lead.
+    /// A member that has restarted counts only from its next stamp on, and may soon lead. That
+    /// stamp is late by the time that the member takes to catch up, so a second one follows.
     void on_peer() { has_new_peer_ = true; }
     /// Returns true once when the deadline turns out to be stuck (rule: stamps-do-not-spin).
     bool on_applied(log_index upto, machine_time const& machine) {
@@ -59,7 +62,7 @@ public:
         if (deadline <= last_) return applied_ < last_at_.index ? cluster_time::max() : last_;
         auto const tenth = (deadline - last_) / 10;
         if (tenth >= idle_interval_min) return last_ + tenth;
-        return has_new_peer_ ? last_ : std::min(deadline, last_ + idle_interval_min);
+        return has_new_peer_ ? last_ : std::min({deadline, last_ + idle_interval_min, repeat_at_});
     }
     instant not_before() const { return not_before_; }
     /// The leader tries to append a due stamp, which may fail. `is_limited`: it rejects other
@@ -85,6 +88,7 @@ private:
     instant not_before_ = instant::min();
     duration pause_ = pause_min;  ///< after the next stamp
     bool has_new_peer_ = false;
+    cluster_time repeat_at_ = cluster_time::max();  ///< of the second stamp for a new peer
 };
 
 }  // namespace quorate::inline v1::timing

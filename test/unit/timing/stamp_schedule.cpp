@@ -63,7 +63,7 @@ BOOST_FIXTURE_TEST_CASE(a_stamp_is_due_at_once_in_a_new_term, scheduled) {
     BOOST_CHECK(schedule.due({2}) <= time);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_new_peer_gets_one_stamp_in_the_last_ten_minutes, scheduled) {
+BOOST_FIXTURE_TEST_CASE(a_new_peer_gets_two_stamps_in_the_last_ten_minutes, scheduled) {
     stamp(5s);
     schedule.on_peer();
     apply(5s + 10min);
@@ -71,6 +71,17 @@ BOOST_FIXTURE_TEST_CASE(a_new_peer_gets_one_stamp_in_the_last_ten_minutes, sched
     apply(10min);
     BOOST_CHECK(due() == time);
     stamp(6s);
+    BOOST_CHECK(due() == time + 300ms);
+    stamp(6100ms);  // the peer may still be catching up
+    BOOST_CHECK(due() == time + 200ms);
+    stamp(6300ms);
+    BOOST_CHECK(due() == time + 1min);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_peer_that_came_before_the_deadline_gets_no_second_stamp, scheduled) {
+    schedule.on_peer();
+    stamp(5s);
+    apply(5min);
     BOOST_CHECK(due() == time + 1min);
 }
 
