@@ -29,6 +29,10 @@ struct access {
     static constexpr bool is_timed = false;
 };
 
+/// Has the `functions` of a timed machine.
+template <class Machine>
+class bound_timekeeper;
+
 /// The clock in `adapted<M>`.
 template <class M>
 class machine_clock;
