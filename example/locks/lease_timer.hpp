@@ -19,7 +19,7 @@ public:
         quorate::duration const lease = std::chrono::milliseconds{claim.lease_ms};
         renew_at_ = std::max(renew_at_, sent + lease / 3);
         if (claim.token == 0) return;
-        token_ = claim.token;
+        token_ = std::max(token_, claim.token);  // answers may arrive out of order
         held_until_ = std::max(held_until_, sent + lease - lease / 10);  // a tenth is for drift
     }
 
