@@ -13,6 +13,8 @@
 #include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/time_stamps.hpp>
+#include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>
@@ -28,6 +30,9 @@
 /// `place.open()` gives a machine as a program that starts has it; there is one at a time.
 /// `place.image()` copies the files as they are now, while a machine is at work on them, and gives
 /// a machine over the copy: that is what a kill at this moment leaves.
+///
+/// A machine with quorate::with_time also gets stamps, some of which fire its deadlines. Its time
+/// and its next deadline must then be those of the last commit, too.
 namespace quorate::inline v1::testing {
 
 template <class Place>
@@ -57,12 +62,16 @@ public:
     }
 
 private:
+    using time = timing::access<machine>;
+
     /// Three commands a turn. After each of them a kill may come.
     void apply_all(machine& m) {
         for (std::size_t i = 0; i < commands_.size(); ++i) {
+            if constexpr (time::is_timed)
+                if (i % 2 == 0) apply_stamp(m, i % 4 == 2);
             command c{};
             decode_value(commands_[i], c);
-            static_cast<void>(machines::apply(m, std::move(c), {{1, 1}, {{1}, {1 + i}}}));
+            static_cast<void>(machines::apply(m, std::move(c), next_place()));
             if (i % 3 != 2) {
                 expect_image("apply: a crash before commit must leave the old state");
                 continue;
@@ -71,7 +80,18 @@ private:
             expect_image("commit: the committed state and its log position must survive a crash");
         }
         commit(m);
+        if constexpr (time::is_timed)
+            for (bool const fires : {false, true}) {
+                apply_stamp(m, fires);
+                commit(m);
+                expect_image("commit: must store a turn that has only a stamp");
+            }
     }
+    void apply_stamp(machine& m, bool fires) {
+        static_cast<void>(machines::apply(m, testing::sample_stamp(m, fires), next_place()));
+        expect_image("use_time, on_deadline: a crash before commit must leave the old state");
+    }
+    entry_place next_place() { return {{1, 1}, {{1}, {++applied_}}}; }
     /// A state that is loaded takes the place of the one at work.
     void exchange(machine& m) {
         bytes const old = save(m);
@@ -95,6 +115,7 @@ private:
     void commit(machine& m) {
         committed_ = {{1, 2}, {{3}, {++index_}}};
         state_ = save(m);
+        if constexpr (time::is_timed) time_ = time::status(m);
         m.commit(committed_);
         expect(save(m) == state_, "commit: must not change the state");
     }
@@ -102,6 +123,13 @@ private:
         machine const left(place_.image());
         expect(left.position() == committed_, what);
         expect(committed_ == machine_position{} || save(left) == state_, what);
+        if constexpr (time::is_timed) {
+            auto const found = time::status(left);
+            expect(found.now == time_.now,
+                   "saved_time: must return what use_time had got before the last commit");
+            expect(found.deadline == time_.deadline,
+                   "open: must restore the deadlines, so that next_deadline() is as at the commit");
+        }
     }
     static bytes save(machine const& m) {
         writer out;
@@ -112,8 +140,10 @@ private:
     Place& place_;
     std::vector<bytes> commands_;
     std::uint64_t index_ = 0;
+    std::uint64_t applied_ = 0;
     machine_position committed_;
     bytes state_;
+    timing::machine_time time_;  ///< at the last commit
 };
 
 template <class Place, class Command>

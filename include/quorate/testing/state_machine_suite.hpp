@@ -14,6 +14,8 @@
 #include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/time_stamps.hpp>
+#include <quorate/timing/access.hpp>
 #include <span>
 #include <string>
 #include <type_traits>
@@ -32,6 +34,10 @@
 /// The callable gives a fresh machine each time. Give commands that use everything the machine can
 /// do, some of them twice. A machine gets each command as another node would, decoded from its
 /// bytes. Results and states are compared by their bytes.
+///
+/// A machine with quorate::with_time gets the commands twice, with stamps between them. In the
+/// first round only milliseconds pass, and in the second one its deadlines fire. The commands may
+/// also include stamps of your own.
 namespace quorate::inline v1::testing {
 
 struct state_machine_scope {
@@ -53,6 +59,7 @@ public:
                         state_machine_scope const& scope)
         : make_{make}, scope_{scope}, random_{scope.seed} {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
+        if constexpr (time::is_timed) add_stamps();
     }
 
     /// The run that all others are held against: one machine, never saved, then once.
@@ -160,8 +167,11 @@ public:
         if constexpr (batching_machine<machine>)
             for (std::size_t const size : {std::size_t{1}, std::size_t{3}, commands_.size()}) {
                 auto m = make_();
-                for (std::size_t at = 0; at < commands_.size(); at += size)
-                    apply_batch(m, at, std::min(at + size, commands_.size()));
+                for (std::size_t at = 0; at < commands_.size(); at += size) {
+                    auto const end = std::min(at + size, commands_.size());
+                    if constexpr (time::is_timed) apply_between_stamps(m, at, end);
+                    else apply_batch(m, at, end);
+                }
                 expect(save(m) == saved_.back(),
                        "apply of several commands: must leave the same state as single calls");
             }
@@ -181,6 +191,7 @@ public:
     }
 
 private:
+    using time = timing::access<machine>;
     static constexpr std::size_t piece_bytes = 7;
     /// Applies a command each time when it gets a piece.
     struct busy_taker {
@@ -209,10 +220,53 @@ private:
         }
     };
 
+    /// The times of the stamps depend on the deadlines that a machine sets for these commands.
+    void add_stamps() {
+        auto const samples = std::exchange(commands_, {});
+        auto m = make_();
+        auto const add = [&](bytes encoded) {
+            commands_.push_back(std::move(encoded));
+            static_cast<void>(apply(m, commands_.size() - 1));
+            times_.push_back(time::status(m));
+        };
+        times_.push_back(time::status(m));
+        for (bool const fires : {false, true})
+            for (std::size_t i = 0; i < samples.size(); ++i) {
+                if (i % 3 == 0) add(encode_value(testing::sample_stamp(m, fires)));
+                add(samples[i]);
+            }
+        add(encode_value(testing::sample_stamp(m, true)));
+        expect_deadline_moves(m);
+    }
+    void expect_deadline_moves(machine& m) try {
+        auto last = place_of(commands_.size());
+        expect(testing::fire_due(m, times_.back().now, last),
+               "on_deadline: must remove or postpone the deadline that is due");
+    } catch (std::exception const&) {
+        expect(false, "on_deadline: must not throw, because that would stop every node");
+    }
+    /// A node ends a batch at each stamp.
+    void apply_between_stamps(machine& m, std::size_t begin, std::size_t end) {
+        for (auto i = begin; i < end; ++i) {
+            if (!time::read_stamp(commands_[i])) continue;
+            if (begin != i) apply_batch(m, begin, i);
+            static_cast<void>(apply(m, i));
+            begin = i + 1;
+        }
+        if (begin != end) apply_batch(m, begin, end);
+    }
+    void expect_time(machine const& loaded, std::size_t at) {
+        auto const found = time::status(loaded);
+        expect(found.now == times_[at].now, "load: must restore the time of the last stamp");
+        expect(found.deadline == times_[at].deadline,
+               "load: must restore the deadlines, so that next_deadline() is as it was at save");
+    }
+
     void load_and_go_on(machine& m, std::size_t at, char const* what) {
         if (!load(m, saved_[at]))
             return expect(false, "load: must read all that save wrote, and no more");
         expect(save(m) == saved_[at], what);
+        if constexpr (time::is_timed) expect_time(m, at);
         for (auto i = at; i < commands_.size(); ++i)
             expect(apply(m, i) == results_[i],
                    "load: a loaded machine must behave like one that applied every command");
@@ -286,6 +340,8 @@ private:
     std::vector<bytes> commands_;
     std::vector<bytes> results_;  // of each command
     std::vector<bytes> saved_;    // before the first command and behind each
+    /// Of a timed machine, at the same places as `saved_`.
+    std::conditional_t<time::is_timed, std::vector<timing::machine_time>, bool> times_{};
 };
 
 template <class Make, class Command = typename decltype(std::declval<Make&>()())::command>
