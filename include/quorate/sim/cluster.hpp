@@ -139,6 +139,7 @@ public:
         if (options_.members == 0) options_.members = o.nodes;
         assert(0 < o.nodes && o.nodes <= nodes_max &&
                std::ranges::equal(quorum.members(), first_ids(options_.members)));
+        oracle_.measure_time(world_, clock_errors_of(o));
         calm();
     }
     /// More than half of the nodes decide.
@@ -483,12 +484,16 @@ void basic_cluster<Subject>::check_end() {
         oracle_.fail("O17: " + text);
     history_.check_end([this](std::size_t n) { return !status(n).leader; });
     history_.judge();
+    // While deadlines keep a log busy, it reuses its old segments instead of removing them.
+    bool const is_idle =
+        !oracle_.has_time_stamp_after(world_.now() - 10 * options_.core.election_timeout);
     for (std::size_t n = 1; n <= size(); ++n) {
         if (hosts_[n].open_transfers != 0)
             oracle_.fail_at(n, "O12: a leadership transfer never completes");
         if (!alive(n) || gave_up(n) || rotten(n)) continue;
         auto const much = hosts_[n].excess_at_rest(oracle_.at(n), status(n), options_);
-        if (!much.empty()) oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);
+        if (is_idle && !much.empty())
+            oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);
         auto now = status(n);
         now.pending_reads -= history_.waiting_at(run_of(n));
         if (auto const held = what_is_held(now); !held.empty())

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/options.hpp>
 #include <quorate/sim/executor.hpp>
+#include <quorate/sim/time_law.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <vector>
@@ -40,6 +41,10 @@ struct cluster_options {
     bool has_disk_executor = true;
     bool drain_before_transfer = false;  ///< as in node_options
 };
+
+inline clock_errors clock_errors_of(cluster_options const& o) {
+    return {o.drift_ppm_most, o.clock_step, o.looks_per_stop != 0};
+}
 
 /// The ids of the first nodes of a cluster: 1, 2, 3, ...
 inline std::vector<node_id> first_ids(std::size_t nodes) {

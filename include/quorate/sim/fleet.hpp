@@ -32,14 +32,19 @@ namespace quorate::inline v1::sim {
 
 /// Production hosts 1, 2, 3, ... in a world of their own, with oracles for each of their groups.
 /// Everything happens in `run_*`, in the calling thread. The first violated oracle ends it.
-class fleet {
+/// Of `Subject`, only the machine and the workload are used.
+template <class Subject>
+class basic_fleet {
 public:
-    fleet(std::uint64_t seed, fleet_options const& o)
+    using host_type = basic_fleet_host<Subject>;
+    using group_type = basic_fleet_group<Subject>;
+
+    basic_fleet(std::uint64_t seed, fleet_options const& o)
         : options_{o}, world_{seed}, network_{world_, oracle_}, hosts_(o.cluster.nodes + 1) {
         assert(0 < size() && size() <= nodes_max);
         calm();
     }
-    ~fleet() {
+    ~basic_fleet() {
         for (std::size_t n = 1; n <= size(); ++n) end_process(n);
     }
 
@@ -52,7 +57,7 @@ public:
     duration timeouts(int count) const { return count * options_.cluster.core.election_timeout; }
     std::size_t size() const { return options_.cluster.nodes; }
     /// The disk, the speeds and the process of host n. Its `node` is the production host.
-    sim::host<fleet_host>& at(std::size_t n) { return hosts_[n]; }
+    sim::host<host_type>& at(std::size_t n) { return hosts_[n]; }
     /// Whether host n is open, and was not asked to stop.
     bool is_serving(std::size_t n) const {
         auto const& h = hosts_[n];
@@ -62,16 +67,17 @@ public:
     report& counts() { return counts_; }
 
     /// Makes the oracles and clients of a group with the next number. No host knows it yet.
-    fleet_group& add_group() {
+    group_type& add_group() {
         group_id const id{groups_.size() + 1};
         auto& oracle = oracles_.try_emplace(id, size()).first->second;
         oracle.report_to(oracle_, id);
+        oracle.measure_time(world_, clock_errors_of(options_.cluster));
         network_.watch(id, oracle);
         return groups_.emplace_back(id, world_, oracle, options_.cluster);
     }
-    std::deque<fleet_group>& groups() { return groups_; }
+    std::deque<group_type>& groups() { return groups_; }
     /// Lets the group's clients find the nodes that the hosts have now.
-    fleet_group& refresh(fleet_group& g) {
+    group_type& refresh(group_type& g) {
         for (std::size_t n = 1; n <= size(); ++n)
             if (hosts_[n].alive()) g.see(n, hosts_[n].node->find(g.id()), *hosts_[n].clock);
         return g;
@@ -89,11 +95,11 @@ public:
         h.disk.speed = &h.disk_latency;
         h.told_before = h.disk.told;
         h.clock = draw_clock(world_, p, options_.cluster);
-        h.node =
-            std::make_unique<fleet_host>(executor{world_, p, executor::kind::cpu, h.cpu_latency},
-                                         options_of_host(n), [this, &p](group_id group) {
-                                             return ledger<registers>{oracles_.at(group), p};
-                                         });
+        h.node = std::make_unique<host_type>(
+            executor{world_, p, executor::kind::cpu, h.cpu_latency}, options_of_host(n),
+            [this, &p](group_id group) {
+                return ledger<typename Subject::machine>{oracles_.at(group), p};
+            });
         h.node->async_open([this, &h, n](error_code ec) {
             h.started = !ec;
             if (!ec) inspect(n);
@@ -196,29 +202,31 @@ private:
                 .files = on,
                 .direct_writes = options_.cluster.direct_writes};
     }
-    fleet_host::options options_of_host(std::size_t n) {
+    host_options<fleet_policies> options_of_host(std::size_t n) {
         auto& h = hosts_[n];
         auto& p = *h.process;
         auto const& c = options_.cluster;
-        fleet_host::options o{.id = {n},
-                              .name = name,
-                              .directory = "data",
-                              .transport = {.net = &network_, .owner = &p},
-                              .node = {.core = c.core,
-                                       .proposals_max = c.proposals_max,
-                                       .snapshot_log_bytes = c.snapshot_log_bytes,
-                                       .forward_timeout = c.forward_timeout,
-                                       .leader_wait = options_.leader_wait,
-                                       .drain_before_transfer = c.drain_before_transfer},
-                              .store = log_on({world_, h.disk, p}),
-                              .clock = *h.clock,
-                              .entropy = {world_.dice().split()},
-                              .observer = {{&oracle_.snapshots}, &oracles_, &p},
-                              .awake_groups_max = options_.awake_groups_max,
-                              .wakes_per_second = options_.wakes_per_second,
-                              .snapshot_transfers_max = options_.snapshot_transfers_max,
-                              .log_slack_bytes = options_.log_slack_bytes,
-                              .small_state_bytes_max = options_.small_state_bytes_max};
+        host_options<fleet_policies> o{.id = {n},
+                                       .name = name,
+                                       .directory = "data",
+                                       .transport = {.net = &network_, .owner = &p},
+                                       .node = {.core = c.core,
+                                                .proposals_max = c.proposals_max,
+                                                .snapshot_log_bytes = c.snapshot_log_bytes,
+                                                .forward_timeout = c.forward_timeout,
+                                                .leader_wait = options_.leader_wait,
+                                                .drain_before_transfer = c.drain_before_transfer},
+                                       .store = log_on({world_, h.disk, p}),
+                                       .clock = *h.clock,
+                                       .entropy = {world_.dice().split()},
+                                       .observer = {{&oracle_.snapshots}, &oracles_, &p},
+                                       .live_bytes_max = options_.live_bytes_max,
+                                       .awake_groups_max = options_.awake_groups_max,
+                                       .pending_writes_max = options_.pending_writes_max,
+                                       .wakes_per_second = options_.wakes_per_second,
+                                       .snapshot_transfers_max = options_.snapshot_transfers_max,
+                                       .log_slack_bytes = options_.log_slack_bytes,
+                                       .small_state_bytes_max = options_.small_state_bytes_max};
         if (c.has_disk_executor) o.disk = executor{world_, p, executor::kind::disk, h.disk_latency};
         if (c.machine) o.machine = executor{world_, p, executor::kind::cpu, h.machine_latency};
         return o;
@@ -274,10 +282,12 @@ private:
     witness oracle_{0};
     std::map<group_id, group_witness> oracles_;
     sim::network network_;
-    std::deque<fleet_group> groups_;
-    std::deque<sim::host<fleet_host>> hosts_;  ///< by id; 0 is no host
+    std::deque<group_type> groups_;
+    std::deque<sim::host<host_type>> hosts_;  ///< by id; 0 is no host
     report counts_;
 };
+
+using fleet = basic_fleet<default_subject>;
 
 }  // namespace quorate::inline v1::sim
 

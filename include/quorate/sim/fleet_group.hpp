@@ -13,29 +13,32 @@
 #include <quorate/sim/cluster_options.hpp>
 #include <quorate/sim/fleet_policies.hpp>
 #include <quorate/sim/ledger.hpp>
-#include <quorate/sim/registers.hpp>
+#include <quorate/sim/subject.hpp>
 #include <quorate/sim/world.hpp>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::sim {
 
-using fleet_host = quorate::host<ledger<registers>, fleet_policies>;
+template <class Subject>
+using basic_fleet_host = quorate::host<ledger<typename Subject::machine>, fleet_policies>;
 
 /// One group of a fleet, as its clients see it. It offers what `services` needs of a cluster. The
 /// replica of host n is node n.
-class fleet_group {
+template <class Subject>
+class basic_fleet_group {
 public:
-    using node_type = fleet_host::node_type;
-    using node_pointer = decltype(std::declval<fleet_host>().find({}));
+    using node_type = typename basic_fleet_host<Subject>::node_type;
+    using node_pointer = decltype(std::declval<basic_fleet_host<Subject>>().find({}));
+    using history_type = client_calls<typename Subject::machine, typename Subject::workload>;
 
-    fleet_group(group_id id, sim::world& w, group_witness& oracle, cluster_options const& o)
+    basic_fleet_group(group_id id, sim::world& w, group_witness& oracle, cluster_options const& o)
         : id_{id}, world_{w}, oracle_{oracle}, options_{o}, seats_(o.nodes + 1) {}
 
     group_id id() const { return id_; }
     sim::world& world() { return world_; }
     group_witness& oracle() { return oracle_; }
-    client_calls<registers, registers_workload>& clients() { return clients_; }
+    history_type& clients() { return clients_; }
     cluster_options const& options() const { return options_; }
     std::size_t size() const { return options_.nodes; }
 
@@ -67,8 +70,8 @@ public:
     std::uint64_t write(std::size_t n, std::size_t size, Told told) {
         return clients_.write(
             node(n), run_of(n),
-            registers_workload::command(world_.dice(), clients_.next_number(), size),
-            [told = std::move(told)](error_code ec, std::uint64_t) { told(ec); });
+            Subject::workload::command(world_.dice(), clients_.next_number(), size),
+            [told = std::move(told)](error_code ec, auto const&) { told(ec); });
     }
     std::uint64_t read(std::size_t n) { return clients_.read(node(n), run_of(n)); }
     template <class Condition>
@@ -108,10 +111,13 @@ private:
     sim::world& world_;
     group_witness& oracle_;
     cluster_options const& options_;
-    client_calls<registers, registers_workload> clients_{world_, oracle_};
+    history_type clients_{world_, oracle_};
     std::vector<seat> seats_;  ///< by host; 0 is no host
     std::deque<process> runs_;
 };
+
+using fleet_host = basic_fleet_host<default_subject>;
+using fleet_group = basic_fleet_group<default_subject>;
 
 }  // namespace quorate::inline v1::sim
 

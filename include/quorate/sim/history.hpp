@@ -15,9 +15,12 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/ledger.hpp>
 #include <quorate/sim/oracles.hpp>
+#include <quorate/sim/time_law.hpp>
 #include <quorate/sim/workload.hpp>
 #include <quorate/testing/laws/commits.hpp>
 #include <quorate/testing/linearizability.hpp>
+#include <quorate/testing/time_stamps.hpp>
+#include <quorate/timing/access.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -50,11 +53,13 @@ public:
     using result = typename ledger<Machine>::result;
     using question = question_of<Workload>;
     using answer = answer_of<Workload, Machine>;
+    static constexpr bool is_timed = timing::access<ledger<Machine>>::is_timed;
 
     explicit history(witness& oracle) : oracle_{oracle} {}
 
     /// Begins an operation at a node. Gives its number, which is also the number of the command.
     std::uint64_t begin_write(command c, process const& where) {
+        if constexpr (is_timed) oracle_.on_propose(next_number());
         return begin({.write = true, .floor = known_, .where = &where, .asked = std::move(c)});
     }
     /// A read that need not see all that was acknowledged: so many commands.
@@ -180,6 +185,22 @@ public:
         model_.save(out);
         return shared_bytes::copy_of(out.view());
     }
+    /// Whether a ledger saves these bytes after as many committed commands as they count. Time
+    /// stamps may never end, so a timed machine may have no final state.
+    bool is_committed_state(bytes_view saved) {
+        auto const count = reader{saved}.u64();
+        if (oracle_.committed_commands().size() < count) return false;
+        ledger<Machine> replayed;
+        for (std::size_t i = 0; i < count; ++i) apply_committed(replayed, i);
+        writer out;
+        replayed.save(out);
+        return std::ranges::equal(out.view(), saved);
+    }
+    /// The time and the next deadline of a timed machine, after all that is committed.
+    timing::machine_time final_time() {
+        follow();
+        return timing::access<ledger<Machine>>::status(model_);
+    }
     client_totals const& counts() const { return totals_; }
     /// The machine behind all that is committed.
     Machine const& final_machine() {
@@ -216,7 +237,7 @@ private:
     testing::moment now() {
         auto const& all = oracle_.committed_commands();
         for (; dated_ < all.size(); ++dated_) {
-            // No client asked for this command: `follow` reports it.
+            // No client asked for this command. It is a time stamp, or `follow` reports it.
             if (operations_.size() < all[dated_]) continue;
             auto& o = operations_[all[dated_] - 1];
             o.committed = moments_ + 1;
@@ -230,18 +251,20 @@ private:
     }
     /// Applies to the machine of the oracles what is committed by now.
     void follow() {
-        auto const& all = oracle_.committed_commands();
-        while (results_.size() < all.size()) {
-            auto const number = all[results_.size()];
-            if (number == 0 || operations_.size() < number) {
-                oracle_.fail("O10: command " + std::to_string(number) +
-                             " is committed, but no client proposed it");
-                results_.push_back({model_.at().after(number), {}});
-            } else {
-                results_.push_back(model_.apply({number, operations_[number - 1].asked},
-                                                oracle_.place_of(results_.size())));
-            }
-        }
+        while (results_.size() < oracle_.committed_commands().size())
+            results_.push_back(apply_committed(model_, results_.size()));
+    }
+    result apply_committed(ledger<Machine>& to, std::size_t position) {
+        auto const number = oracle_.committed_commands()[position];
+        auto const at = oracle_.place_of(position);
+        if constexpr (is_timed)
+            if (auto const time = time_in(number))
+                return to.apply(testing::time_stamp<ledger<Machine>>(*time), at);
+        if (number != 0 && number <= operations_.size())
+            return to.apply({number, operations_[number - 1].asked}, at);
+        oracle_.fail("O10: command " + std::to_string(number) +
+                     " is committed, but no client proposed it");
+        return {to.at().after(number), {}};
     }
     void check_chain(std::uint64_t number, place told) {
         follow();

@@ -5,13 +5,19 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <quorate/cluster_time.hpp>
+#include <quorate/codec.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/oracles.hpp>
+#include <quorate/sim/time_law.hpp>
 #include <quorate/sim/world.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/testing/time_stamps.hpp>
+#include <quorate/timing/access.hpp>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -48,7 +54,7 @@ public:
     static constexpr bool says_nothing = std::is_void_v<typename plain::result>;
 
     struct command {
-        std::uint64_t number = 0;  ///< unique, not 0
+        std::uint64_t number = 0;  ///< not 0; unique, unless it is that of a time stamp
         typename Machine::command order;
     };
     struct result {
@@ -70,6 +76,7 @@ public:
     ledger fresh() const { return oracle_ ? ledger{*oracle_, *owner_} : ledger{}; }
     place at() const { return place_; }
     Machine const& machine() const { return machines::machine_in<Machine>(machine_); }
+    plain const& plain_machine() const { return machine_; }
 
     void save(writer& out) const { save(place_, machine_, out); }
     /// It can be frozen if its machine can.
@@ -104,6 +111,35 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
+
+namespace quorate::inline v1::timing {
+
+/// The stamp of a ledger is that of its machine, with a number that tells the oracles the time.
+template <class Machine>
+    requires access<machines::plain_form<Machine>>::is_timed
+struct access<sim::ledger<Machine>> {
+    using ledger = sim::ledger<Machine>;
+    using plain = machines::plain_form<Machine>;
+
+    static constexpr bool is_timed = true;
+    static constexpr std::uint32_t level = 1;  ///< the command of a ledger is no variant
+    static constexpr functions const* table() { return &bound_timekeeper<ledger>::table; }
+
+    static constexpr bool marks_commands() { return access<plain>::marks_commands(); }
+    static void write_stamp(writer& out, cluster_time now) {
+        encode_value(out, typename ledger::command{sim::number_of_time_stamp(now),
+                                                   testing::time_stamp<plain>(now)});
+    }
+    static std::optional<cluster_time> read_stamp(bytes_view command) {
+        return sim::time_in(sim::command_number(command));
+    }
+    static machine_time status(ledger const& l) { return access<plain>::status(l.plain_machine()); }
+    static bool is_urgent(typename ledger::command const& c) {
+        return access<plain>::is_urgent(c.order);
+    }
+};
+
+}  // namespace quorate::inline v1::timing
 
 template <class Machine>
 inline constexpr bool quorate::machines::embeds_machine<quorate::sim::ledger<Machine>> = true;

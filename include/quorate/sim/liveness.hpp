@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <quorate/cluster_time.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -15,6 +16,8 @@
 #include <quorate/sim/history.hpp>
 #include <quorate/sim/host.hpp>
 #include <quorate/sim/random.hpp>
+#include <quorate/sim/shadow.hpp>
+#include <quorate/sim/time_law.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -43,6 +46,7 @@ public:
         for (std::size_t n = 1; n <= c_.size(); ++n)
             if (core_.contains(n - 1)) bring_up(n);
         converge(limit);
+        if constexpr (is_timed) await_deadline(limit);
         retire();
         hand_over();
         // Operations that waited for the last of these entries are told now. A log that has begun a
@@ -106,6 +110,8 @@ public:
     }
 
 private:
+    static constexpr bool is_timed = Cluster::history_type::is_timed;
+
     template <class Pred>
     slot_set those(Pred pred) const {
         slot_set all;
@@ -183,6 +189,17 @@ private:
         check_stable();
     }
 
+    /// O27: the earliest deadline fires without a write, unless it is more than `limit` away.
+    void await_deadline(duration limit) {
+        auto const time = c_.clients().final_time();
+        if (c_.failed() || time.now + limit < time.deadline) return;
+        auto const has_moved = [&] { return c_.clients().final_time().deadline != time.deadline; };
+        if (c_.run_while(2 * limit, has_moved)) return;
+        c_.oracle().fail(c_.clients().final_time().now < time.deadline
+                             ? "O27: the leader writes no time stamp for a deadline"
+                             : "O27: next_deadline() stays due, although on_deadline is called");
+    }
+
     /// The certificate of the leader expires. Another voter that can lead must take over (Z111).
     void retire() {
         auto const old = c_.leader();
@@ -254,7 +271,7 @@ private:
         for (std::size_t n = 1; n <= c_.size() && same; ++n) {
             if (!there.contains(n - 1)) continue;
             auto const& disk = c_.oracle().at(n).durable();
-            bool const has_log = disk.log == log;
+            bool const has_log = differ_in_time_stamps_at_most(disk.log, log);
             same = has_log && !disk.repairs() && saves(n, goal);
             auto const who = "node " + std::to_string(n);
             unequal_ =
@@ -265,13 +282,23 @@ private:
         }
         return same;
     }
-    /// Whether a read at node n sees this state.
+    /// A leader may write time stamps faster than they reach all disks.
+    static bool differ_in_time_stamps_at_most(std::vector<stamp> const& a,
+                                              std::vector<stamp> const& b) {
+        auto const [rest_a, rest_b] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
+        auto const has_time = [](stamp const& e) { return time_in(e.command).has_value(); };
+        return (rest_a == a.end() && std::all_of(rest_b, b.end(), has_time)) ||
+               (rest_b == b.end() && std::all_of(rest_a, a.end(), has_time));
+    }
+    /// Whether a read at node n sees this state, or the right one after further time stamps.
     bool saves(std::size_t n, shared_bytes const& goal) {
         bool waiting = true;
         bool same = false;
         c_.save_state(n, [&](error_code const& ec, shared_bytes const& told) {
             waiting = false;
             same = !ec && std::ranges::equal(told.view(), goal.view());
+            if constexpr (is_timed)
+                same = same || (!ec && c_.clients().is_committed_state(told.view()));
         });
         if (c_.run_while(std::chrono::seconds{20}, [&] { return !waiting; })) return same;
         missed("a read at a healthy node never completes");

@@ -14,7 +14,9 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/decision_rule.hpp>
 #include <quorate/sim/shadow.hpp>
+#include <quorate/sim/time_law.hpp>
 #include <quorate/sim/violation.hpp>
+#include <quorate/sim/world.hpp>
 #include <quorate/testing/laws/commits.hpp>
 #include <quorate/testing/laws/configurations.hpp>
 #include <quorate/testing/laws/leaders.hpp>
@@ -158,14 +160,24 @@ public:
         fleet_ = &fleet;
         group_ = group;
     }
+    /// It judges time stamps by the time of this world, which must outlive it (O26).
+    void measure_time(world const& w, clock_errors errors) {
+        world_ = &w;
+        time_ = time_law{errors};
+    }
     void fail_at(std::size_t node, std::string const& text) {
         fail("node " + std::to_string(node) + ": " + text);
     }
     shadow const& at(std::size_t node) const { return shadows_[node]; }
-    /// Every command that was ever committed, in the order of the log.
+    /// Every command that was ever committed, in the order of the log. Time stamps are among them.
     std::vector<std::uint64_t> const& committed_commands() const { return commands_.in_order; }
     /// Where the command stands that has this position among them.
     entry_place place_of(std::size_t command) const { return {cluster_, commands_.at[command]}; }
+    /// Whether the last committed command is a time stamp that was appended after that instant.
+    bool has_time_stamp_after(instant when) const {
+        return !commands_.at.empty() && time_in(commands_.in_order.back()) &&
+               when < appended(commands_.at.back());
+    }
     log_index committed() const { return {committed_.size()}; }
     /// The entries up to i, for a log that is reset: a snapshot holds committed ones only.
     std::vector<stamp> committed_up_to(log_index i) {
@@ -247,6 +259,9 @@ public:
 
     /// The configurations in the logs: stamps name them by their numbers.
     known_configurations& configurations() { return known_; }
+
+    /// A client proposes the command with this number.
+    void on_propose(std::uint64_t command) { proposed_[command] = now(); }
 
     // A node's store is opened, is asked to write, and has written.
     void on_open(std::size_t node, recovered_log const& found) {
@@ -344,6 +359,10 @@ public:
     lost_logs lost;
 
 private:
+    instant now() const { return world_ ? world_->now() : instant{}; }
+    instant appended(log_id at) const {
+        return entries_.at({at.index.value - 1, at.term}).appended;
+    }
     void judge(std::size_t node, char const* oracle, std::string const& why) {
         if (!why.empty()) fail_at(node, oracle + (": " + why));
     }
@@ -373,6 +392,7 @@ private:
         auto const now = laws::placed(log, at);
         auto const [known, fresh] =
             entries_.emplace(std::pair{i, log[i].term}, known_entry{now.entry, now.before});
+        if (fresh) known->second.appended = this->now();
         auto const& first = known->second;
         if (!fresh) judge(node, "O2", laws::one_entry(at, {first.entry, first.before}, now));
     }
@@ -439,13 +459,21 @@ private:
             committed_.push(log[i], in);
             if (log[i].configuration != 0) committed_configuration_ = {i + 1, log[i].configuration};
             if (log[i].command == 0) continue;
-            if (!commands_.known.insert(log[i].command).second)
-                fail_at(node,
-                        "O10: command " + std::to_string(log[i].command) + " is committed twice");
-            commands_.in_order.push_back(log[i].command);
-            commands_.at.push_back({log[i].term, {i + 1}});
+            commit_command(node, {log[i].term, {i + 1}}, log[i].command);
         }
         check_commit_quorum(node, upto);
+    }
+    void commit_command(std::size_t node, log_id at, std::uint64_t command) {
+        commands_.in_order.push_back(command);
+        commands_.at.push_back(at);
+        if (auto const time = time_in(command)) {
+            if (auto why = time_.on_stamp(at, *time, appended(at)); !why.empty())
+                fail(std::move(why));
+            return;
+        }
+        if (!commands_.known.insert(command).second)
+            fail_at(node, "O10: command " + std::to_string(command) + " is committed twice");
+        time_.on_command(at.index, proposed_[command]);
     }
     /// O5: the newest committed entry is on the disks of a commit quorum; by O2 so are all before
     /// it. The quorum is one of the newest configuration in the log, or of one before it, which
@@ -487,6 +515,7 @@ private:
     struct known_entry {
         stamp entry;
         term before;
+        instant appended{};  ///< by its leader
     };
 
     bool elections_must_meet_;
@@ -503,8 +532,11 @@ private:
     struct {
         std::vector<std::uint64_t> in_order;
         std::vector<log_id> at;
-        std::set<std::uint64_t> known;  ///< the same commands
-    } commands_;                        ///< the committed ones
+        std::set<std::uint64_t> known;           ///< the same commands, without time stamps
+    } commands_;                                 ///< the committed ones
+    std::map<std::uint64_t, instant> proposed_;  ///< by the number of the command
+    world const* world_ = nullptr;
+    time_law time_;
     cluster_id cluster_;
     std::string violation_;
     witness* fleet_ = nullptr;

@@ -355,7 +355,7 @@ BOOST_AUTO_TEST_CASE(a_violation_names_the_property_and_what_to_do) {
     BOOST_TEST(sim::oracle_of(text) == "O17");
     for (auto const* part : {"the same state", "state_machine_suite", "bug in quorate", "seed"})
         BOOST_TEST(text.find(part) != text.npos, part);
-    for (int number = 1; number <= 25; ++number) {
+    for (int number = 1; number <= 27; ++number) {
         auto const bare = "O" + std::to_string(number) + ": broken";
         BOOST_TEST(sim::explained(bare) != bare);
     }
