@@ -37,6 +37,7 @@ endif()
 # --- services -------------------------------------------------------------------------------------
 quorate_program(stock stock/stock.cpp LINK quorate::serve)
 quorate_program(stock2 stock/stock2.cpp LINK quorate::serve)
+quorate_program(outbox outbox LINK quorate::serve)
 quorate_program(stock_client stock/client.cpp LINK quorate::client)
 quorate_program(shard_server shards/server.cpp LINK quorate::hosted quorate::service)
 quorate_program(kv_client kv_client LINK ${tls})

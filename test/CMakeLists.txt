@@ -119,6 +119,7 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
 
     quorate_program(serve_sample serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
     quorate_check(serve 300 "${here}/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_check(outbox 300 "${here}/serve/outbox.py" <outbox>)
     quorate_check(proxies 300 "${here}/serve/proxies.py" <stock>)
     foreach(name stock kv shard_server)
         quorate_check(stop_${name} 300 "${here}/serve/stop.py" <${name}> <quoratectl>)
