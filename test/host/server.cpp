@@ -9,10 +9,12 @@
 #include <memory>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/server.hpp>
+#include <quorate/service/machine/routes.hpp>
 #include <set>
 #include <string>
 #include <string_view>
 #include <support/http_caller.hpp>
+#include <support/served_leases.hpp>
 #include <support/served_machine.hpp>
 #include <support/stream_caller.hpp>
 #include <vector>
@@ -292,6 +294,29 @@ BOOST_FIXTURE_TEST_CASE(the_metrics_show_the_fullest_table_of_sessions, served_f
                all.has("refused_sessions_total 1\n") &&
                all.has(R"(requests_total{route="sessions",outcome="ok"} 3)");
     }));
+}
+
+// (rule: deadlines-wake-watches)
+BOOST_AUTO_TEST_CASE(each_group_has_its_own_time_and_its_deadlines_end_watches) {
+    fleet<default_policies, leases> f;
+    quorate::server const server{f.make(1), served_fleet::options()};
+    BOOST_REQUIRE(!completed([&](auto h) { f.at(1).async_open(std::move(h)); }));
+    auto const ask = [&](std::string const& method, std::string const& route,
+                         std::string const& body = "") {
+        return http_test::ask(server.local_address(), method, "/v1/groups/" + route, body);
+    };
+    auto const is_0 = [](response const& r) { return r.has(R"({"result":0,)"); };
+    for (std::uint64_t const group : {7U, 8U}) {
+        BOOST_REQUIRE(!f.create(1, {group}, f.members({1})));
+        BOOST_REQUIRE(
+            eventually([&] { return is_0(ask("GET", std::to_string(group) + "/time")); }));
+    }
+    BOOST_TEST(ask("POST", "7/commands/grant", R"({"key":1,"ms":1000})").status == 200);
+    auto const held = service::tag_text(service::tag_of(service::bytes_of(encoded(true))));
+    BOOST_TEST(ask("POST", "7/queries/is_held?unlike=" + held, R"({"key":1})").has(":false,"));
+    BOOST_TEST(std::stoll(ask("GET", "7/time").body.substr(10)) >= 1'000'000'000);
+    BOOST_TEST(is_0(ask("GET", "8/time")));
+    BOOST_TEST(ask("GET", "9/time").has("wrong_group"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

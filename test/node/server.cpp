@@ -8,6 +8,7 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <fstream>
+#include <functional>
 #include <future>
 #include <map>
 #include <memory>
@@ -19,6 +20,7 @@
 #include <string>
 #include <support/http_caller.hpp>
 #include <support/lone_node.hpp>
+#include <support/served_leases.hpp>
 #include <support/served_machine.hpp>
 #include <support/stream_caller.hpp>
 #include <vector>
@@ -29,6 +31,7 @@ BOOST_AUTO_TEST_SUITE(node_server)
 using namespace quorate::service;
 using namespace served_test;
 using namespace std::chrono_literals;
+using boost::asio::use_future;
 using http_test::ask;
 using http_test::eventually;
 using quorate::errc;
@@ -39,9 +42,13 @@ namespace {
 /// One node whose context has two threads. The test is the client, on a third one.
 template <class Machine = quorate::sessions<tally>>
 struct served_node {
-    explicit served_node(quorate::server_options o = {}, std::string const& access = "") {
-        node.emplace(context.get_executor(),
-                     quorate_test::lone_node_options(directory.path(), disk));
+    using options = typename quorate::node<Machine>::options;
+
+    explicit served_node(quorate::server_options o = {}, std::string const& access = "",
+                         std::function<void(options&)> const& configure = {}) {
+        auto of_node = quorate_test::lone_node_options(directory.path(), disk);
+        if (configure) configure(of_node);
+        node.emplace(context.get_executor(), std::move(of_node));
         o.listen = "0";
         o.log = [](std::string_view) {};
         if (!access.empty()) o.access = write_access(access);
@@ -120,6 +127,24 @@ struct printer {
     std::uint32_t last = 0;
     static inline std::atomic<int> evaluations{0};  ///< of `was_last`
 };
+
+/// A timed service and its C++ client.
+struct timed_service : served_node<quorate::sessions<leases>> {
+    using served_node::served_node;
+
+    static constexpr std::uint32_t hour_ms = 3'600'000;
+    quorate::client<leases> client{context.get_executor(), {.servers = {address}}};
+};
+
+template <class T>
+error_code error_of(std::future<T> call) {
+    try {
+        call.get();
+    } catch (boost::system::system_error const& e) {
+        return e.code();
+    }
+    return {};
+}
 
 }  // namespace
 
@@ -422,6 +447,117 @@ BOOST_AUTO_TEST_CASE(requests_are_counted_by_route_and_outcome) {
           R"(requests_total{route="other",outcome="invalid"} 1)",
           R"(request_seconds_count{route="commands/add"} 5)", "watches 1", "connections 2"})
         BOOST_TEST(eventually([&] { return s.has_metric(sample); }), sample);
+}
+
+// (rule: deadlines-wake-watches)
+BOOST_FIXTURE_TEST_CASE(a_deadline_ends_a_watch_of_its_key, timed_service) {
+    client.async_propose(leases::grant{7, hour_ms}, use_future).get();
+    auto watch = client.async_watch(leases::is_held{7}, true, 20s, use_future);
+    BOOST_REQUIRE(eventually([&] { return has_metric("watches 1"); }));
+    BOOST_TEST(client.async_propose(leases::renew{7, 300}, use_future).get());
+    BOOST_TEST(!watch.get());
+}
+
+// (rule: deadlines-fire-through-the-log)
+BOOST_FIXTURE_TEST_CASE(a_stamp_has_no_route_and_no_client_can_send_one, timed_service) {
+    BOOST_TEST(post("commands/with_time", R"({"now":5})")
+                   .has("the commands are /v1/commands/grant, /v1/commands/renew\""));
+    for (auto const* path : {"/v1/openapi.json", "/metrics"}) {
+        auto const text = ask(address, "GET", path);
+        BOOST_TEST((text.has("commands/renew") && !text.has("with_time")), path);
+    }
+    client.async_propose(leases::grant{7, hour_ms}, use_future).get();
+    leases::command const stamp = quorate::with_time{quorate::cluster_time{2h}};
+    BOOST_CHECK(error_of(client.async_propose(stamp, use_future)) == errc::command_refused);
+    stream_caller c{address, "", "", frame(0, hello_of(interface_of<leases>))};
+    BOOST_TEST((c.call(frame(1, write_message{.command = bytes_of(encoded(stamp))})).error ==
+                errc::command_refused));
+    BOOST_TEST(client.async_propose(leases::renew{7, hour_ms}, use_future).get());
+    BOOST_TEST(has_metric(R"(requests_total{route="commands/renew",outcome="ok"} 1)"));
+    BOOST_TEST(has_metric(R"(requests_total{route="other",outcome="invalid"} 3)"));
+}
+
+BOOST_FIXTURE_TEST_CASE(clients_read_a_time_that_runs_on_after_the_last_stamp, timed_service) {
+    auto const time_over_http = [&] {
+        auto const r = ask(address, "GET", "/v1/time");
+        BOOST_REQUIRE(r.body.starts_with(R"({"result":)") && r.has(R"(,"position":")"));
+        return quorate::cluster_time{quorate::duration{std::stoll(r.body.substr(10))}};
+    };
+    BOOST_CHECK(time_over_http() == quorate::cluster_time{});
+    BOOST_TEST(ask(address, "GET", "/v1/time", "", "Quorate-Integers: text\r\n").has(R"(:"0",)"));
+    BOOST_CHECK(client.async_time(use_future).get() == quorate::cluster_time{});
+    BOOST_TEST(has_metric(R"(requests_total{route="time",outcome="ok"} 3)"));
+
+    auto const began = std::chrono::steady_clock::now();
+    auto const granted = client.async_propose(leases::grant{7, hour_ms}, use_future).get();
+    BOOST_TEST(eventually([&] { return granted + 20ms < client.async_time(use_future).get(); }));
+    auto const now = time_over_http();
+    BOOST_CHECK(granted + 20ms < now);
+    BOOST_CHECK(now.time_since_epoch() <= std::chrono::steady_clock::now() - began);
+    BOOST_TEST(ask(address, "GET", "/v1/time?within=5").status == 400);
+    BOOST_TEST(ask(address, "GET", "/v1/times").has("/v1/time, "));
+    stream_caller c{address, "", "", frame(0, hello_of(interface_of<leases>))};
+    BOOST_TEST((c.call(frame(1, watch_message{})).error == errc::request_invalid));
+}
+
+BOOST_AUTO_TEST_CASE(a_service_without_time_says_how_to_get_it) {
+    served_node s;
+    auto const r = ask(s.address, "GET", "/v1/time");
+    BOOST_TEST((r.status == 404 && r.has("append quorate::with_time")));
+    BOOST_TEST(!ask(s.address, "GET", "/metrics").has(R"(route="time")"));
+    quorate::client<tally> client{s.context.get_executor(), {.servers = {s.address}}};
+    auto const why = error_of(client.async_time(10s, use_future));
+    BOOST_CHECK(why == errc::request_invalid);
+    BOOST_TEST(quorate::message_of(why).find("append quorate::with_time") != std::string::npos);
+}
+
+// (rule: renewals-pass-limits)
+BOOST_AUTO_TEST_CASE(urgent_commands_pass_a_server_that_rejects_other_writes) {
+    boost::asio::thread_pool machine{1};
+    timed_service s{{}, "", [&](auto& o) {
+                        o.machine = machine.get_executor();
+                        o.proposals_max = 4;
+                    }};
+    s.client.async_propose(leases::grant{7, s.hour_ms}, use_future).get();
+    auto const opened = s.post("sessions", "").body;
+    auto const begin = opened.find(R"("session":")") + 11;
+    auto const in_session = "Quorate-Number: 1\r\nQuorate-Session: " +
+                            opened.substr(begin, opened.find('"', begin) - begin) + "\r\n";
+    std::string const body = R"({"key":7,"ms":3600000})";
+    std::string const close = "Connection: close\r\n";
+
+    // While the machine's thread is blocked, each write keeps its place at the node.
+    std::promise<void> resume;
+    boost::asio::post(machine, [resumed = resume.get_future()] { resumed.wait(); });
+    auto const is_committed = [&](auto send) {
+        auto const before = s.node->status().last_index;
+        send();
+        return eventually([&] { return before < s.node->status().commit; });
+    };
+    for (int i = 0; i < 4; ++i)
+        BOOST_REQUIRE(
+            is_committed([&] { s.node->async_propose(leases::grant{8}, [](auto...) {}); }));
+    for (auto const& fields : {std::string{}, in_session}) {
+        auto const rejected = s.post("commands/grant", body, fields);
+        BOOST_TEST((rejected.status == 503 && rejected.has("queue_full")));
+    }
+    http_test::caller alone{s.address};
+    http_test::caller of_session{s.address};
+    std::future<bool> of_client;
+    auto const renew = [&](http_test::caller& c, std::string const& fields) {
+        return is_committed(
+            [&] { c.send(http_test::request("POST", "/v1/commands/renew", body, fields)); });
+    };
+    BOOST_TEST(renew(alone, close));
+    BOOST_TEST(renew(of_session, in_session + close));
+    BOOST_TEST(is_committed([&] {
+        of_client = s.client.async_propose(leases::renew{7, s.hour_ms}, use_future);
+    }));
+    resume.set_value();
+    for (auto* const c : {&alone, &of_session})
+        BOOST_TEST(http_test::response{c->read_all()}.has(R"("applied","result":true,)"));
+    BOOST_TEST(of_client.get());
+    s.node->async_stop(use_future).get();
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -69,6 +69,16 @@ BOOST_AUTO_TEST_CASE(each_route_has_an_identifier_of_its_own) {
                "limit_sessions ready ");
 }
 
+BOOST_AUTO_TEST_CASE(a_timed_machine_has_a_route_for_the_time) {
+    machine_operations const timed{.name = "shop", .has_time = true};
+    auto const all = described(timed, false);
+    BOOST_TEST(keys(all.at("paths")) == "/v1/time /ready ");
+    BOOST_TEST(parameters(at(all, {"paths", "/v1/time", "get"})) == "Quorate-Integers ");
+    BOOST_TEST(result_of(at(all, {"paths", "/v1/time", "get"})).starts_with(R"({"anyOf":)"));
+    auto const of_host = boost::json::parse(quorate::service::openapi_text(timed, false, true));
+    BOOST_TEST(parameters(at(of_host, {"paths", "/v1/groups/{group}/time"})) == "group! ");
+}
+
 BOOST_AUTO_TEST_CASE(the_routes_of_a_host_name_their_group) {
     auto const all = boost::json::parse(
         quorate::service::openapi_text({"shop", {}, queries, true}, false, true));

@@ -96,6 +96,20 @@ BOOST_AUTO_TEST_CASE(each_group_has_the_routes_of_the_machine) {
     BOOST_TEST(machine_route_of("/v1/stream", p.machine, true).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(any_reader_gets_the_time_of_a_timed_machine) {
+    machine_port p;
+    BOOST_TEST(p.ask("GET", "/v1/time", 'r') == 404U);
+    p.machine.has_time = true;
+    for (auto const* path : {"/v1/time", "/v1/groups/7/time"}) {
+        BOOST_TEST(p.ask("GET", path, 0) == 401U, path);
+        BOOST_TEST(p.ask("GET", path, 'r') == 0U, path);
+        BOOST_TEST(p.ask("HEAD", path, 'r') == 0U, path);
+        BOOST_TEST(p.ask("POST", path, 'w') == 405U, path);
+    }
+    BOOST_TEST(!machine_route_of("/v1/time", p.machine, true));
+    BOOST_TEST(machine_route_list(p.machine, true).ends_with("/ID/time, /v1/openapi.json, "));
+}
+
 // (rule: browsers-only-read)
 BOOST_AUTO_TEST_CASE(no_web_page_opens_a_stream) {
     machine_port const p;
