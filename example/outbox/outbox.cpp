@@ -14,8 +14,8 @@
 #include <deque>
 #include <memory>
 #include <optional>
-#include <quorate/node/while_leading.hpp>
 #include <quorate/serve.hpp>
+#include <quorate/while_leading.hpp>
 #include <stdexcept>
 #include <string>
 #include <string_view>

@@ -14,7 +14,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <quorate/node/while_leading.hpp>
+#include <quorate/while_leading.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>

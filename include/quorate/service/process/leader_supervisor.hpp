@@ -1,19 +1,16 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_NODE_WHILE_LEADING_HPP
-#define QUORATE_NODE_WHILE_LEADING_HPP
+#ifndef QUORATE_SERVICE_PROCESS_LEADER_SUPERVISOR_HPP
+#define QUORATE_SERVICE_PROCESS_LEADER_SUPERVISOR_HPP
 
 #include <algorithm>
 #include <boost/asio/any_io_executor.hpp>
-#include <boost/asio/async_result.hpp>
-#include <boost/asio/awaitable.hpp>
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/strand.hpp>
-#include <boost/asio/use_awaitable.hpp>
 #include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
 #include <cstdint>
@@ -24,26 +21,25 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/node.hpp>
 #include <quorate/node/office.hpp>
+#include <quorate/node/status.hpp>
 #include <string>
-#include <type_traits>
 #include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
-namespace quorate::inline v1::leader_work {
+namespace quorate::inline v1::service {
 
 /// Implements `async_while_leading`. Its handlers own it, and run on its strand.
 template <class Node, class Work>
-class supervisor : public std::enable_shared_from_this<supervisor<Node, Work>> {
+class leader_supervisor : public std::enable_shared_from_this<leader_supervisor<Node, Work>> {
     using clock = std::chrono::steady_clock;
     static constexpr clock::duration pause_min = std::chrono::milliseconds{100};
     static constexpr clock::duration pause_max = std::chrono::seconds{5};
 
 public:
-    supervisor(Node& node, Work work, driver::operation_ptr<error_code> stopped)
+    leader_supervisor(Node& node, Work work, driver::operation_ptr<error_code> stopped)
         : node_{node},
           work_{std::move(work)},
           stopped_{std::move(stopped)},
@@ -146,62 +142,7 @@ private:
     clock::duration pause_ = pause_min;  ///< before the next restart
 };
 
-}  // namespace quorate::inline v1::leader_work
-
-namespace quorate::inline v1 {
-
-/// Runs the coroutine `boost::asio::awaitable<void> work(Node&, office)` during each leadership of
-/// a node (doc/applications.md). It may be called before the node starts.
-///
-/// - A run starts when `async_lead` completes. It gets a terminal cancellation when the node learns
-///   that this leadership has ended, or stops. Its pending operation then fails, and so does each
-///   later `co_await`; let that exception pass.
-/// - The runs of one call never overlap: the next one waits until the canceled one has ended. A
-///   run at another node may overlap with it.
-/// - If a run returns, the next one starts with the next leadership.
-/// - If a run throws while its leadership lasts, the observer gets an events::notice, and the run
-///   is restarted after a pause of steady time. The pause doubles from 100 ms to 5 s, and is 100 ms
-///   again after a run of 5 s. Any later exception is ignored.
-///
-/// All runs share one strand of the node's executor, so they must not block. `work` is kept until
-/// completion, so a lambda may use its captures. The node must live until then too, or until its
-/// execution context no longer runs. A suspended run is destroyed with that context.
-///
-/// Completes when the node has stopped and the last run has ended. Signature: void(error_code),
-/// which is always success. Cancellation: none; stop the node.
-template <class Node, class Work, class Token>
-auto async_while_leading(Node& node, Work work, Token&& token) {
-    constexpr bool fits =
-        std::is_invocable_r_v<boost::asio::awaitable<void>, Work&, Node&, office const&>;
-    static_assert(fits,
-                  "while_leading: the coroutine must be boost::asio::awaitable<void> f(Node&, "
-                  "quorate::office); under serve, Node is quorate::serve_options<M>::node_type");
-    auto begin = [&node](auto handler, [[maybe_unused]] Work own) {
-        auto op = driver::make_operation<error_code>(std::move(handler), node.get_executor());
-        if constexpr (fits)
-            std::make_shared<leader_work::supervisor<Node, Work>>(node, std::move(own),
-                                                                  std::move(op))
-                ->await_leadership();
-    };
-    return boost::asio::async_initiate<Token, void(error_code)>(std::move(begin), token,
-                                                                std::move(work));
-}
-
-/// Returns a function that starts `async_while_leading` with a copy of `work` at the node that it
-/// gets. It fits `serve_options::use_node`:
-///
-///     return quorate::serve<shop>(argc, argv, {.use_node = quorate::while_leading(send_all)});
-///
-/// `serve` does not wait for a run that goes on after its cancellation. It destroys such a run
-/// after the node.
-template <class Work>
-auto while_leading(Work work) {
-    return [work = std::move(work)](auto& node) {
-        quorate::async_while_leading(node, work, [](error_code) {});
-    };
-}
-
-}  // namespace quorate::inline v1
+}  // namespace quorate::inline v1::service
 
 #include <quorate/macros/pop.hpp>
 
