@@ -51,7 +51,7 @@ MEMBERS = {
     "compiled host": {"host_src"},
     # What a user names of service/. No other layer includes it, and quorate.hpp does not.
     "service": {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
-                "serve_tls", "server", "threaded_node", "with_tls"},
+                "serve_tls", "server", "threaded_node", "while_leading", "with_tls"},
 }
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
