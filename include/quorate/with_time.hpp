@@ -30,8 +30,9 @@ namespace quorate::inline v1 {
 ///   command, such as a renewal, is accepted while others fail with queue_full, host_full or
 ///   store_full, up to twice the node's limits. It must depend on the command alone, and is called
 ///   on any thread.
-/// - `void use_time(cluster_time)`, which is called at each stamp and after `load`. A machine that
-///   takes batches gets the time only this way. A stamp ends a batch.
+/// - `void use_time(cluster_time)`, which is called at each stamp, after `load`, and before the
+///   first command or `commit` of a restarted durable machine. A machine that takes batches gets
+///   the time only this way. A stamp ends a batch.
 ///
 /// A durable machine must store the argument of `use_time` with its next `commit`, and return it
 /// from `cluster_time saved_time() const`, which is called once after `position`.

@@ -107,6 +107,7 @@ public:
                 clock_.apply(machine_, stamp->now, at);
                 return result();
             }
+        resume_clock();
         if constexpr (machines::applies_whole<M> || !machines::is_variant<command>)
             return run(std::move(c), 0, at);
         else return std::visit([&](auto& held) { return run(std::move(held), c.index(), at); }, c);
@@ -116,6 +117,7 @@ public:
         requires batching_machine<M> && (!std::is_void_v<result>)
     {
         using shared = machines::shared_result_of<M>;
+        resume_clock();
         if constexpr (std::same_as<result, shared>) {
             machine_.apply(commands, results);
         } else if constexpr (std::is_void_v<shared>) {
@@ -130,6 +132,7 @@ public:
     void apply(std::span<command> commands)
         requires batching_machine<M> && std::is_void_v<result>
     {
+        resume_clock();
         machine_.apply(commands);
     }
 
@@ -204,6 +207,7 @@ public:
     void commit(machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes = 0)
         requires durable_machine<M>
     {
+        resume_clock();
         if constexpr (requires { machine_.commit(to, payload_bytes); })
             machine_.commit(to, payload_bytes);
         else machine_.commit(to);
@@ -234,6 +238,9 @@ public:
 
 private:
     codecs::field_filter fields() const { return {machines::fields_of_release<command>(release_)}; }
+    void resume_clock() {
+        if constexpr (is_timed && durable_machine<M>) clock_.resume(machine_);
+    }
 
     void load_state(reader& in, [[maybe_unused]] std::uint32_t version) {
         codecs::filter_scope const filter{in, fields()};

@@ -109,11 +109,20 @@ public:
         if (now_ < cluster_time{}) in.fail();
         return version & ~version_bit;
     }
-    void tell([[maybe_unused]] M& machine) const {
+    void tell([[maybe_unused]] M& machine) {
+        must_tell_ = false;
         if constexpr (uses_time<M>) machine.use_time(now_);
     }
-    /// Takes the time from a durable machine.
-    void open(M const& machine) const { now_ = machine.saved_time(); }
+    /// Takes the time from a durable machine. Call `resume` before each command and commit.
+    void open(M const& machine) const {
+        now_ = machine.saved_time();
+        must_tell_ = true;
+    }
+    /// A restarted machine may get a command or a commit before any stamp. It would use or store
+    /// the time 0, unlike the other replicas (rule: snapshots-have-the-time).
+    void resume(M& machine) {
+        if (must_tell_) tell(machine);
+    }
 
 private:
     static cluster_time deadline_of([[maybe_unused]] M const& machine) {
@@ -123,7 +132,9 @@ private:
         else return cluster_time::max();
     }
 
-    mutable cluster_time now_{};  ///< `open` is a part of `position() const`
+    // `open` is a part of `position() const`.
+    mutable cluster_time now_{};
+    mutable bool must_tell_ = false;
     log_index fired_;
     std::uint32_t version_ = version_bit;
 };

@@ -8,6 +8,7 @@
 #include <quorate/machines/adapted.hpp>
 #include <quorate/timing/machine_clock.hpp>
 #include <quorate/with_time.hpp>
+#include <span>
 #include <variant>
 #include <vector>
 
@@ -39,6 +40,28 @@ struct bell {
     cluster_time told;
 };
 using timed_bell = adapted<bell>;
+
+/// A durable machine that takes batches. It knows the time only from `use_time`.
+struct recorder {
+    using command = std::variant<bool, with_time>;
+    using result = cluster_time;
+
+    result apply(command const& /*command*/) const { return told; }
+    void apply(std::span<command> /*commands*/, std::span<result> results) {
+        std::ranges::fill(results, told);
+    }
+    void use_time(cluster_time now) { told = now; }
+    cluster_time saved_time() const { return stored; }
+    void commit(machine_position const& /*to*/) { stored = told; }
+    machine_position position() const { return at; }
+    recorder fresh() const { return {.at = at}; }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) {}
+
+    machine_position at{{1, 2}, {{3}, {4}}};
+    cluster_time stored{5s};
+    cluster_time told{};
+};
 
 struct ringing {
     void stamp(duration time) { machine.apply(with_time{cluster_time{time}}, next_place()); }
@@ -105,6 +128,21 @@ BOOST_FIXTURE_TEST_CASE(a_saved_or_frozen_state_has_the_time_and_loads_without_f
     BOOST_CHECK(machine.machine().told == cluster_time{5s});
     BOOST_CHECK(set(1h) == cluster_time{5s});
     BOOST_TEST(calls().empty());
+}
+
+// (rule: snapshots-have-the-time)
+BOOST_AUTO_TEST_CASE(a_durable_machine_gets_its_saved_time_before_a_command_or_commit) {
+    adapted<recorder> opened;
+    auto const position = opened.position();
+    BOOST_CHECK(adapted<recorder>{opened}.apply(true, {}) == cluster_time{5s});
+
+    recorder::command command;
+    cluster_time result;
+    adapted<recorder>{opened}.apply(std::span{&command, 1}, std::span{&result, 1});
+    BOOST_CHECK(result == cluster_time{5s});
+
+    opened.commit(position);  // as for the blank entry of a new leader
+    BOOST_CHECK(opened.machine().stored == cluster_time{5s});
 }
 
 BOOST_FIXTURE_TEST_CASE(the_state_lacks_the_time_until_the_level_admits_stamps, ringing) {
