@@ -7,9 +7,9 @@
 
 namespace quorate::inline v1 {
 
-/// What a client of a service may do: `read`, `write` or `admin`. A state machine can reserve
-/// commands by `static quorate::right needs(command const&)`, or by such an overload for each
-/// alternative; the default is `write`, and no client has `program` (doc/serve.md).
+/// What a client of a service may do: `read`, `write` or `admin`; no client has `program`. A state
+/// machine can reserve commands by `static quorate::right needs(command const&)`, or by such an
+/// overload for each alternative; the default is `write` (doc/serve.md).
 using right = service::right;
 
 }  // namespace quorate::inline v1

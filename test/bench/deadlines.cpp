@@ -376,7 +376,7 @@ private:
     /// A closed loop at the first leader. It keeps `width` writes of `make(i)` in flight, until it
     /// has sent `count` or `finish` is called.
     template <class Make>
-    void start_load(std::uint64_t width, std::uint64_t count, Make make) {
+    void start_load(std::uint64_t width, std::uint64_t count, Make const& make) {
         loaded_ = leaders().front();
         sent_ = 0;
         limit_ = count;

@@ -62,7 +62,7 @@ BOOST_AUTO_TEST_CASE(urgent_commands_get_twice_the_budget_of_a_leader_or_followe
     for (bool const limits_bytes : {false, true}) {
         timed_cluster c{3, [&](test_options& o, lease_table&) {
                             if (o.id.value != 1) return;
-                            if (limits_bytes) o.entry_bytes_max = o.proposal_bytes_max = 4 * 14;
+                            if (limits_bytes) o.entry_bytes_max = o.proposal_bytes_max = 4UL * 14;
                             else o.proposals_max = 4;
                         }};
         c.make_leader(1);
@@ -120,6 +120,25 @@ BOOST_AUTO_TEST_CASE(full_disks_take_urgent_commands_and_one_stamp_per_heartbeat
     c.run_for(5s);
     BOOST_TEST(c.state().ended.size() == 20U);
     BOOST_TEST(c.state().deadline_calls == 3U);
+}
+
+BOOST_AUTO_TEST_CASE(full_disks_take_a_thousand_urgent_commands_a_second) {
+    timed_cluster c;
+    leave_free(c, full_disk);
+    auto const flood = [&] {
+        int accepted = 0;
+        for (int i = 0; i != 1100; ++i) {
+            c[c.leader()].async_propose(renew{1, 1h}, [&](error_code ec, bool) {
+                if (!ec) ++accepted;
+                else BOOST_TEST(ec == error_code{errc::store_full});
+            });
+            if (i % 100 == 99) c.settle();
+        }
+        return accepted;
+    };
+    BOOST_TEST(flood() == 1000);
+    c.pass(200ms);
+    BOOST_TEST(flood() == 200);
 }
 
 // (rule: outages-stop-the-time)

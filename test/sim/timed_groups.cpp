@@ -86,7 +86,7 @@ struct lock_fleet : sim::basic_fleet<quorate_test::locks_subject> {
     }
 
     template <class Told>
-    void propose(group_type& g, std::size_t n, locks::command command, Told told) {
+    void propose(group_type& g, std::size_t n, locks::command command, Told const& told) {
         g.clients().write(g.node(n), g.run_of(n), std::move(command),
                           [told](error_code ec, auto const&) { told(ec); });
     }

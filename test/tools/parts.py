@@ -44,7 +44,8 @@ PARTS = {
                    "service/port/tls_functions.hpp service/stream/frames.hpp "
                    "service/stream/messages.hpp service/stream/read_mode.hpp", "node"),
     "service": Part("`serve`, `server`, `admin_server`, JSON",
-                    "service/ serve*.hpp admin_server.hpp json.hpp right.hpp with_tls.hpp",
+                    "service/ serve*.hpp admin_server.hpp json.hpp right.hpp with_tls.hpp "
+                    "while_leading.hpp",
                     "analysis backups client host_status"),
     "hosted": Part("the compiled form of `host`", "host_src.hpp", "host service"),
     "kits": Part("conformance kits for policies and state machines", "testing/", "node"),

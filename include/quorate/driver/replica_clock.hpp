@@ -63,6 +63,7 @@ public:
     cluster_time estimate() const { return call_->estimate(keeper_); }
     bytes_view stamp(std::uint32_t level) { return call_->stamp(keeper_, level); }
     bool take_due(bool is_limited) { return call_->take_due(keeper_, is_limited); }
+    bool take_reserve() { return call_->take_reserve(keeper_); }
     /// Returns a warning for the observer, which is mostly empty.
     std::string_view end_batch(timing::replica_view const& r) {
         auto const plan = call_->end_batch(keeper_, r);

@@ -17,7 +17,7 @@ namespace quorate::inline v1::timing {
 struct machine_time {
     cluster_time now{};                           ///< of the last stamp
     cluster_time deadline = cluster_time::max();  ///< max() if there is none
-    log_index fired{};  ///< the last stamp that called `on_deadline`, since the last `load`
+    log_index fired{};                            ///< the last stamp that called `on_deadline`
 };
 
 struct functions;

@@ -63,6 +63,7 @@ struct functions {
     void (*on_cut)(void*, log_index last, bool is_reset);
     void (*on_applied)(void*, log_index, machine_time const&);
     bool (*take_due)(void*, bool is_limited);
+    bool (*take_reserve)(void*);
     plan (*end_batch)(void*, replica_view const&);
     cluster_time (*estimate)(void*);
     /// The entry that must precede commands now, in a cluster of this level; empty if there is

@@ -115,6 +115,7 @@ public:
         .on_applied = [](void* k, log_index upto,
                          machine_time const& m) { keeper(k).on_applied(upto, m); },
         .take_due = [](void* k, bool is_limited) { return keeper(k).take_due(is_limited); },
+        .take_reserve = [](void* k) { return keeper(k).take_reserve(); },
         .end_batch =
             [](void* k, replica_view const& r) {
                 return keeper(k).end_batch(r, levels::covers(r.level, of_machine::level));

@@ -4,6 +4,7 @@
 #define QUORATE_TIMING_TIMEKEEPER_HPP
 
 #include <algorithm>
+#include <chrono>
 #include <optional>
 #include <quorate/cluster_time.hpp>
 #include <quorate/options.hpp>
@@ -65,6 +66,14 @@ public:
         return true;
     }
 
+    /// Whether one more urgent command may use a full disk's reserve. A flood of them would soon
+    /// exhaust it, which stops the time (rule: renewals-pass-limits).
+    bool take_reserve() {
+        if (now_ + reserve_burst <= reserve_until_) return false;
+        reserve_until_ = std::max(reserve_until_, now_) + reserve_interval;
+        return true;
+    }
+
     /// `admits_stamps`: the cluster's level does.
     plan end_batch(replica_view const& r, bool admits_stamps = true) {
         estimate_.end_batch(r);
@@ -87,10 +96,14 @@ public:
     }
 
 private:
+    static constexpr duration reserve_interval = std::chrono::milliseconds{1};
+    static constexpr duration reserve_burst = std::chrono::seconds{1};
+
     time_estimate estimate_;
     stamp_schedule schedule_;
     instant now_{};
     cluster_time due_ = cluster_time::max();  ///< as planned at the end of the last batch
+    instant reserve_until_ = instant::min();
     bool must_warn_ = false;
 };
 

@@ -4,6 +4,8 @@
 #define QUORATE_TRANSPORTS_SHARED_HPP
 
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <quorate/space.hpp>
+#include <quorate/time.hpp>
 #include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <string>

@@ -42,7 +42,7 @@ enum class mistake : std::uint8_t {
 struct database {
     machine_position at;
     cluster_time now;
-    deadlines<std::uint32_t> alarms;
+    quorate::deadlines<std::uint32_t> alarms;
     std::uint32_t rung = 0;
 };
 

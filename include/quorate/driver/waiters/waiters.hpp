@@ -380,8 +380,9 @@ private:
             }
         if (level < disk_level::full) return false;
         writes->reject_if(g, why, self, network_, [&](bytes_view command) {
-            return level == disk_level::exhausted ||
-                   !(machine_.traits().frees_space(command) || writes->is_urgent(command));
+            if (level == disk_level::exhausted) return true;
+            return !machine_.traits().frees_space(command) &&
+                   !(writes->is_urgent(command) && time().take_reserve());
         });
         return true;
     }
