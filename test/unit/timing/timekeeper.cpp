@@ -91,7 +91,8 @@ BOOST_FIXTURE_TEST_CASE(a_clock_that_stops_just_before_a_deadline_is_not_polled,
 
 BOOST_FIXTURE_TEST_CASE(a_deadline_centuries_away_does_not_overflow_the_plan, keeping) {
     lead();
-    BOOST_CHECK(stamp(10s, duration::max() - 1ns).stamp_at == view.now + clocks::timeout_max);
+    BOOST_CHECK(stamp(10s, duration::max() - 1ns).stamp_at ==
+                view.now + quorate::clocks::timeout_max);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_stuck_deadline_is_reported_once_by_whoever_leads, keeping) {

@@ -64,6 +64,8 @@ struct fixture {
         bool reaches(member_id) const { return false; }
         bool may_wake() const { return has_room; }
         bool may_write() const { return takes_writes; }
+        static bool take_urgent_turn(bool) { return true; }
+        static instant take_retry_time() { return {}; }
     };
 
     boost::asio::io_context context;
