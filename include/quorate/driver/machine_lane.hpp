@@ -113,13 +113,11 @@ public:
     hosted_machine& hosted() { return hosted_; }
     replica_clock& time() { return time_; }
     replica_clock const& time() const { return time_; }
-    /// No applied stamp after this index has called `on_deadline`.
-    log_index last_fired() const { return last_fired_; }
 
     /// The log was applied up to `base`, and said `past` up to there.
     void start_at(log_index base, log_past const& past) {
         cursor_.start_at(base);
-        last_fired_ = base;
+        time_.on_loaded(base);
         turn_.past = past;
         hosted_.use_level(past.era.level);
     }
@@ -162,7 +160,7 @@ public:
         assert(!busy_);
         hosted_.replace();
         cursor_.restart_at(at);
-        last_fired_ = at;
+        time_.on_loaded(at);
         turn_.past = past;
         turn_.is_reset_next = false;
         point_ = never;
@@ -194,7 +192,7 @@ public:
         turn_.save_at = point_;
         turn_.has_callers = has_callers;
         turn_.cluster = cluster;
-        if (time_) turn_.estimated_time = time_.estimate();
+        turn_.time = time_.begin_turn();
         return busy_ = true;
     }
     /// Blocks for as long as the machine takes.
@@ -218,8 +216,7 @@ public:
         reached_point_ = is_at_point();
         applied_bytes_ += turn_.bytes;
         cursor_.advance(turn_.applied, std::exchange(turn_.bytes, 0));
-        if (time_ && !turn_.bad) time_.on_applied(turn_.applied, turn_.time);
-        last_fired_ = std::max(last_fired_, turn_.time.fired);
+        if (!turn_.bad) time_.end_turn(turn_.applied);
         if (turn_.applied == turn_.last) runs_->clear();
         was_cut_ = false;
         if (!turn_.reads.empty()) end_reads(reads);
@@ -310,7 +307,6 @@ private:
 
     hosted_machine hosted_;
     replica_clock time_;
-    log_index last_fired_;
     clock_type clock_;  ///< a copy, because the machine may run in another thread
     store_lane<store_type>& disk_;
     apply_cursor cursor_;

@@ -3,12 +3,14 @@
 #ifndef QUORATE_DRIVER_REPLICA_CLOCK_HPP
 #define QUORATE_DRIVER_REPLICA_CLOCK_HPP
 
+#include <algorithm>
 #include <cstdint>
-#include <quorate/cluster_time.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/options.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
+#include <quorate/timing/access.hpp>
 #include <quorate/timing/functions.hpp>
 #include <quorate/types.hpp>
 #include <string_view>
@@ -19,62 +21,92 @@
 namespace quorate::inline v1::driver {
 
 /// A replica's timing::timekeeper, which has the functions' descriptions. It is empty unless the
-/// machine is timed and the log is open. Used on the node's strand, except for `is_urgent`.
+/// machine is timed and the log is open. Without time it is only a null pointer, because a host has
+/// thousands of replicas. Used on the node's strand, except for `is_urgent`.
 class replica_clock {
 public:
-    explicit replica_clock(timing::functions const* table) : call_{table} {}
+    explicit replica_clock(timing::functions const* table) {
+        if (table) timed_.get_or_make(table);
+    }
     replica_clock(replica_clock const&) = delete;
     replica_clock& operator=(replica_clock const&) = delete;
     ~replica_clock() {
-        if (keeper_) call_->destroy(keeper_);
+        if (*this) call().destroy(keeper());
     }
 
     void start(core_options const& o, log_index last, instant now) {
-        if (!call_) return;
-        keeper_ = call_->make(o, last);
+        if (!timed_) return;
+        timed_->keeper = call().make(o, last);
         begin_batch({.now = now});
     }
-    explicit operator bool() const { return keeper_ != nullptr; }
-    bool is_urgent(bytes_view command) const { return call_ && call_->is_urgent(command); }
+    explicit operator bool() const { return timed_ && keeper() != nullptr; }
+    bool is_urgent(bytes_view command) const { return timed_ && call().is_urgent(command); }
     /// When a leader should call `take_due`.
-    instant stamp_at() const { return stamp_at_; }
+    instant stamp_at() const {
+        return timed_ ? std::max(timed_->stamp_at, timed_->retry_at) : instant::max();
+    }
+    /// No applied stamp after this index has called `on_deadline`.
+    log_index last_fired() const { return timed_ ? timed_->last_fired : log_index{}; }
+    /// The machine was loaded with the state at this entry, which may be a stamp that has fired.
+    void on_loaded(log_index at) {
+        if (timed_) timed_->last_fired = at;
+    }
 
     // These do nothing if it is empty.
 
     void on_peer() {
-        if (keeper_) call_->on_peer(keeper_);
+        if (*this) call().on_peer(keeper());
     }
     void on_append(entry_run const& run) {
-        if (keeper_) call_->on_append(keeper_, run);
+        if (*this) call().on_append(keeper(), run);
     }
     void on_cut(log_index last, bool is_reset) {
-        if (keeper_) call_->on_cut(keeper_, last, is_reset);
+        if (*this) call().on_cut(keeper(), last, is_reset);
+    }
+    /// The result belongs to the machine's turn until `end_turn`.
+    timing::turn_time* begin_turn() {
+        if (!*this) return nullptr;
+        timed_->turn.estimate = call().estimate(keeper());
+        return &timed_->turn;
+    }
+    void end_turn(log_index applied) {
+        if (!*this) return;
+        timed_->last_fired = std::max(timed_->last_fired, timed_->turn.machine.fired);
+        call().on_applied(keeper(), applied, timed_->turn.machine);
     }
 
     // These need a timekeeper.
 
-    void begin_batch(timing::replica_view const& r) { call_->begin_batch(keeper_, r); }
+    void begin_batch(timing::replica_view const& r) { call().begin_batch(keeper(), r); }
     void on_message(node_id from, term current, bool is_from_leader) {
-        call_->on_message(keeper_, from, current, is_from_leader);
+        call().on_message(keeper(), from, current, is_from_leader);
     }
-    void on_applied(log_index upto, timing::machine_time const& machine) {
-        call_->on_applied(keeper_, upto, machine);
-    }
-    cluster_time estimate() const { return call_->estimate(keeper_); }
-    bytes_view stamp(std::uint32_t level) { return call_->stamp(keeper_, level); }
-    bool take_due(bool is_limited) { return call_->take_due(keeper_, is_limited); }
-    bool take_reserve() { return call_->take_reserve(keeper_); }
+    bytes_view stamp(std::uint32_t level) { return call().stamp(keeper(), level); }
+    bool take_due(bool is_limited) { return call().take_due(keeper(), is_limited); }
+    /// The host has no turn for a due stamp before this time.
+    void retry_at(instant at) { timed_->retry_at = at; }
+    bool take_reserve() { return call().take_reserve(keeper()); }
     /// Returns a warning for the observer, which is mostly empty.
     std::string_view end_batch(timing::replica_view const& r) {
-        auto const plan = call_->end_batch(keeper_, r);
-        stamp_at_ = plan.stamp_at;
+        auto const plan = call().end_batch(keeper(), r);
+        timed_->stamp_at = plan.stamp_at;
         return plan.warning;
     }
 
 private:
-    timing::functions const* call_;
-    void* keeper_ = nullptr;
-    instant stamp_at_ = instant::max();
+    struct timed {
+        timing::functions const* table = nullptr;
+        void* keeper = nullptr;
+        instant stamp_at = instant::max();
+        instant retry_at = instant::min();
+        log_index last_fired{};
+        timing::turn_time turn{};
+    };
+
+    timing::functions const& call() const { return *timed_->table; }
+    void* keeper() const { return timed_->keeper; }
+
+    core::on_demand<timed> timed_;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -20,6 +20,12 @@ struct machine_time {
     log_index fired{};                            ///< the last stamp that called `on_deadline`
 };
 
+/// What a turn of a timed machine gets and gives.
+struct turn_time {
+    cluster_time estimate{};  ///< of the time at its beginning, for its reads
+    machine_time machine{};   ///< after it
+};
+
 struct functions;
 
 /// How the driver reaches the clock of a machine in its plain form. timed_access.hpp has the

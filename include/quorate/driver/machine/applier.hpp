@@ -70,9 +70,8 @@ struct machine_turn {
     /// An entry that resets fields of the state takes as long as a save. If this is true, that
     /// entry gets a turn without other entries and reads (rule: resets-leave-the-strand).
     bool isolates_resets = false;
-    bool is_reset_next = false;   ///< the next turn is such a turn
-    timing::machine_time time;    ///< of a timed machine, after the turn
-    cluster_time estimated_time;  ///< for the reads
+    bool is_reset_next = false;         ///< the next turn is such a turn
+    timing::turn_time* time = nullptr;  ///< only a node with a timed machine sets it
     /// They may run when `last` is applied.
     std::vector<pending_read> reads;
     std::size_t answered = 0;  ///< so many of the reads, from the first one on, have run
@@ -209,9 +208,9 @@ public:
         auto thrown =
             call_machine([&] { return last_words(t, taken_); }, [&] { apply_all(t, clock); });
         if constexpr (time::is_timed)
-            if (!thrown)
+            if (!thrown && t.time)
                 thrown = call_machine([] { return "was asked for its next deadline"; },
-                                      [&] { t.time = time::status(machine_); });
+                                      [&] { t.time->machine = time::status(machine_); });
         if constexpr (durable_machine<Machine>)
             if (!thrown && !t.bad && before < taken_)
                 thrown =
@@ -225,8 +224,9 @@ public:
         // Reads have as much time again. Otherwise slow commands would keep them waiting for ever.
         auto const now = clock.now();
         due_handlers answered;
-        asked_machine const asked{
-            &machine_, {t.cluster, t.applied}, std::max(t.estimated_time, t.time.now)};
+        asked_machine asked{&machine_, {t.cluster, t.applied}};
+        if constexpr (time::is_timed)
+            if (t.time) asked.now = std::max(t.time->estimate, t.time->machine.now);
         for (paced_steps steps{now, now + (t.until - t.since), steps_max};
              t.answered < t.reads.size() && steps.next(clock);) {
             if (auto op = t.next_read())

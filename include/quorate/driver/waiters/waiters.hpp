@@ -68,7 +68,8 @@ public:
         watchers.begin_batch(now);
     }
     instant deadline() const {
-        return std::min({writes->deadline(), reads->deadline(), watchers.deadline(), stamp_at()});
+        return std::min({writes->deadline(), reads->deadline(), watchers.deadline(),
+                         machine_.time().stamp_at()});
     }
 
     // ---- from callers
@@ -96,7 +97,7 @@ public:
         seek_leader(g, raft);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
-        if (stamp_at() <= now_) stamp_if_due(pump);
+        if (time().stamp_at() <= now_) stamp_if_due(pump);
         if (auto const token = take(g.reads)) pump.ask_index(*token);
     }
     /// Precondition: this node leads.
@@ -182,15 +183,16 @@ public:
     /// What the disk has read for a watcher.
     template <class Raft>
     void on_read(std::uint64_t watcher, entry_runs runs, Raft const& raft) {
-        watchers.note_fired(machine_.last_fired());
-        watchers.on_read(watcher, raft, network_.cluster(), machine_.applied(), std::move(runs));
+        watchers.on_read(watcher, raft, network_.cluster(), machine_.applied(), std::move(runs),
+                         time().last_fired());
         tell_watchers(raft);
     }
     /// The machine has applied more, or was replaced by a snapshot.
     template <class Raft>
     void tell_watchers(Raft const& raft) {
-        watchers.note_fired(machine_.last_fired());
-        if (!watchers.empty()) watchers.settle(raft, network_.cluster(), machine_.applied(), disk_);
+        if (!watchers.empty())
+            watchers.settle(raft, network_.cluster(), machine_.applied(), disk_,
+                            time().last_fired());
     }
 
     // ---- from the pump
@@ -339,7 +341,6 @@ private:
     bytes_view stamp_for(Raft const& raft) {
         return time().stamp(machine_.traits().usable(raft.configuration()->era.level));
     }
-    instant stamp_at() const { return std::max(machine_.time().stamp_at(), stamp_retry_at_); }
     /// Appends a stamp for the sake of a deadline (rule: leaders-stamp-for-deadlines).
     template <class Pump>
     void stamp_if_due(Pump& pump) {
@@ -350,7 +351,7 @@ private:
         if (stamp[0].empty()) return;
         if constexpr (requires { pump.wake(); })
             if (!pump.raft()->is_awake() && !network_.take_urgent_turn(true)) {
-                stamp_retry_at_ = network_.take_retry_time();  // (rule: stamps-are-paced)
+                time().retry_at(network_.take_retry_time());  // (rule: stamps-are-paced)
                 return;
             }
         static_cast<void>(pump.append(stamp, [](log_index) {}));
@@ -481,10 +482,9 @@ private:
     store_lane<typename Policies::log_store>& disk_;
     machine_lane<Policies>& machine_;
     node_options<Policies>& options_;
-    instant now_{};                            ///< of this batch
-    office office_;                            ///< in which the operations were taken
-    instant office_since_{};                   ///< when it began
-    instant stamp_retry_at_ = instant::min();  ///< the host has put off a stamp until then
+    instant now_{};           ///< of this batch
+    office office_;           ///< in which the operations were taken
+    instant office_since_{};  ///< when it began
     full_members full_members_;
 };
 

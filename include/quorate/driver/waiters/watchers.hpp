@@ -56,8 +56,6 @@ struct watch_times {
 class watchers : public waiting_calls<watcher, applied_entries, 256> {
 public:
     void begin_batch(instant now) { now_ = now; }
-    /// See applied_entries::last_fired.
-    void note_fired(log_index last) { last_fired_ = last; }
     /// Whether any watcher has called since the node started. It may call again at any time.
     bool were_used() const { return last_number_ != 0; }
 
@@ -104,10 +102,10 @@ public:
     }
 
     /// Completes those for whom there is something, or who lack too much of the log. What is not in
-    /// memory is asked for from the disk.
+    /// memory is asked for from the disk. `last_fired` is that of `applied_entries`.
     template <class Raft, class Store>
-    void settle(Raft const& raft, cluster_id const& own, log_index applied,
-                store_lane<Store>& disk) {
+    void settle(Raft const& raft, cluster_id const& own, log_index applied, store_lane<Store>& disk,
+                log_index last_fired = {}) {
         remove_if([&](watcher& w) {
             bool const begins = w.after == log_position{};
             if ((!begins && w.after.cluster != own) || w.after.at < raft.base().index)
@@ -116,7 +114,7 @@ public:
                 auto const first = next(w.after.at);
                 entry_runs runs;
                 if (disk.store().load(first, entries_max, bytes_max, runs) != 0) {
-                    if (give(w, raft, own, applied, runs)) return true;
+                    if (give(w, raft, own, applied, runs, last_fired)) return true;
                     if (w.after.at < first) break;  // it has not skipped anything
                     continue;
                 }
@@ -131,10 +129,10 @@ public:
     /// What the disk gave for this one.
     template <class Raft>
     void on_read(std::uint64_t number, Raft const& raft, cluster_id const& own, log_index applied,
-                 entry_runs runs) {
+                 entry_runs runs, log_index last_fired = {}) {
         reading_ = 0;
         remove_if([&](watcher& w) {
-            return w.number == number && give(w, raft, own, applied, std::move(runs));
+            return w.number == number && give(w, raft, own, applied, std::move(runs), last_fired);
         });
     }
 
@@ -174,8 +172,8 @@ private:
     /// Gives the watcher what is applied of these entries. False if nothing is, or if the watcher
     /// only skips entries that are no commands, and goes on waiting.
     template <class Raft>
-    bool give(watcher& w, Raft const& raft, cluster_id const& own, log_index applied,
-              entry_runs const& runs) const {
+    static bool give(watcher& w, Raft const& raft, cluster_id const& own, log_index applied,
+                     entry_runs const& runs, log_index last_fired) {
         applied_entries given;
         for (auto& run : still_in_log(runs, raft, applied)) given.runs.push_back(std::move(run));
         if (given.runs.empty() || given.runs.front().first != next(w.after.at)) return false;
@@ -196,13 +194,12 @@ private:
         for (auto const& c : raft.base_at(w.after.at).configurations)
             given.era = membership::era_of(c.payload.view());
         given.upto = {own, at};
-        given.last_fired = last_fired_;
+        given.last_fired = last_fired;
         complete(w.op, error_code{}, std::move(given));
         return true;
     }
 
     instant now_{};
-    log_index last_fired_;
     watch_times times_;
     std::uint64_t last_number_ = 0;
     std::uint64_t reading_ = 0;  ///< for this one the disk was asked
