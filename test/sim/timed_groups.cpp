@@ -279,32 +279,48 @@ BOOST_AUTO_TEST_CASE(stamps_and_renewals_wake_a_group_beyond_awake_groups_max) {
     f.expect_expiry(g, end, end + 2 * commit_time);
 }
 
-// (rule: renewals-pass-limits)
-BOOST_AUTO_TEST_CASE(groups_wake_beyond_awake_groups_max_at_a_bounded_rate) {
+namespace {
+
+/// Makes 50 resting groups due together. At first `burst` of them fire, and the others follow after
+/// `interval` at most.
+void expire_together(lock_fleet& f, std::size_t burst, duration interval) {
     constexpr std::size_t count = 50;
-    auto o = hosts(1);
-    o.awake_groups_max = 1;
-    lock_fleet f{o};
     for (std::size_t i = 0; i < count; ++i) f.group();
     auto const end = f.now() + 50s;
     for (auto& g : f.groups()) {
         f.acquire(g, end - f.now());
         f.await_rest(g);
     }
-    auto& all = f.groups();
     auto const expired = [&] {
         return static_cast<std::size_t>(
-            std::ranges::count_if(all, [&](auto& g) { return !f.is_held(g); }));
+            std::ranges::count_if(f.groups(), [&](auto& g) { return !f.is_held(g); }));
     };
     f.run_until(end + commit_time);
-    BOOST_TEST(expired() >= stamp_burst);
-    BOOST_TEST(expired() <= stamp_burst + 2);
-    f.await([&] { return expired() == count; }, count * turn);
+    BOOST_TEST(expired() >= burst);
+    BOOST_TEST(expired() <= burst + 2);
+    f.await([&] { return expired() == count; }, count * interval);
+}
 
+}  // namespace
+
+// (rule: stamps-are-paced)
+BOOST_AUTO_TEST_CASE(stamps_wake_groups_at_the_rate_of_wakes) {
+    lock_fleet f{hosts(1)};
+    expire_together(f, stamp_burst, turn);
+}
+
+// (rule: renewals-pass-limits)
+BOOST_AUTO_TEST_CASE(groups_wake_beyond_awake_groups_max_at_a_bounded_rate) {
+    auto o = hosts(1);
+    o.awake_groups_max = 1;
+    lock_fleet f{o};
+    expire_together(f, 1 + stamp_burst / 20, 20 * turn);  // one awake group strains this host
+
+    auto& all = f.groups();
     f.run_for(2 * timeout);
     outcomes renewals;
     for (auto& g : all) f.propose(g, urgent, renewals);
-    f.await([&] { return renewals.applied + renewals.refused == count; });
+    f.await([&] { return renewals.applied + renewals.refused == all.size(); });
     BOOST_TEST(renewals.applied == 1 + urgent_burst);
 }
 
