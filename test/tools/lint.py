@@ -36,8 +36,11 @@ PRELOADED = "test/devices/faulty_system.cpp", "test/tools/huge_pages.cpp"
 # tests, and only the simulated engine instantiates some templates of the simulator.
 WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
 # So are these, each in a namespace of its own. Add a source here if its global names conflict.
-IN_NAMESPACE = ("example/shards/", "example/stock/stock.cpp", "example/stock/stock2.cpp",
-                "example/threads/", "test/embedding/node.cpp", "test/fuzz/", "test/net/")
+IN_NAMESPACE = ("example/outbox/", "example/shards/", "example/stock/stock.cpp",
+                "example/stock/stock2.cpp", "example/threads/", "test/embedding/node.cpp",
+                "test/fuzz/", "test/net/")
+# These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
+WITH_SOURCES = "test/node/"
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
@@ -84,7 +87,8 @@ def units_of(files: list[str]) -> dict[str, str]:
         text = f'#include "{ROOT / name}"\n'
         for entry in ("main", "LLVMFuzzerTestOneInput"):
             text = f"#define {entry} {entry}_{number}\n{text}#undef {entry}\n"
-        if name.endswith(".hpp") or name.startswith(WITH_HEADERS):
+        is_header = name.endswith(".hpp") and not name.startswith(WITH_SOURCES)
+        if is_header or name.startswith(WITH_HEADERS):
             unit = "headers"
         elif name.startswith(IN_NAMESPACE):
             unit, text = "headers", f"{includes_of(name)}namespace file_{number} {{\n{text}}}\n"
