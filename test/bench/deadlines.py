@@ -18,6 +18,7 @@ from collections.abc import Iterator, Sequence
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "groups"))
 import lock_services  # noqa: E402
+from groups import REST_PERIOD, Parts, cpu_seconds  # noqa: E402
 from hosts import (  # noqa: E402
     Failure, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest, wait_until)
 
@@ -28,7 +29,6 @@ DELAY_MS_MAX = 10  # at p99, beyond one commit
 RATIO_MIN = 0.9
 ROUND_SECONDS = 0.4
 HOUR = 3600
-REST_PERIOD = 60  # seconds between two heartbeats of a resting leader
 STAMP_PERIOD = HOUR / 10  # seconds between two idle stamps, when the deadline is an hour away
 IDLE_SHARE_MAX = 0.03  # of a core, for each host
 FIRED_PER_SECOND_MIN = 20_000  # a leader that takes the deadline for stuck fires 1,024 a second
@@ -56,10 +56,6 @@ def fired(hosts: Sequence[Host]) -> int:
     return int(min(answer["count"] for answer in ask_all(hosts, "fired")))
 
 
-def cpu_seconds(hosts: Sequence[Host]) -> float:
-    return sum(host.cpu_seconds() for host in hosts)
-
-
 def leader_of(nodes: Sequence[Host]) -> Host:
     wait_until(lambda: total(nodes, "leading") == 1, "a leader", pause=0.05)
     return nodes[each(nodes, "leading").index(1)]
@@ -79,15 +75,10 @@ def load(nodes: Sequence[Host], width: int, seconds: float) -> tuple[float, floa
     return rate(answer), (cpu_seconds(nodes) - before) * 1e6 / answer["writes"]
 
 
-class Bench:
+class Bench(Parts):
     def __init__(self, given: argparse.Namespace) -> None:
+        super().__init__()
         self.given = given
-        self.shortfalls: list[str] = []
-
-    def report(self, line: str, is_on_target: bool = True, target: str = "") -> None:
-        print(f"  {line}", flush=True)
-        if not is_on_target:
-            self.shortfalls.append(f"{line} (target: {target})")
 
     @contextlib.contextmanager
     def cluster(self, kind: str) -> Iterator[list[Host]]:
@@ -272,13 +263,7 @@ def main() -> None:
     parser.add_argument("--pending", type=at_least_1000, default=1_000_000,
                         help="the deadlines of the part million")
     bench = Bench(parser.parse_args())
-    for part in bench.given.only:
-        print(f"{part.replace('_', ' ')}:", flush=True)
-        try:
-            getattr(bench, part)()
-        except Failure as failure:
-            bench.report(f"{part}: {failure}", False, "it ends")
-    print("Short of its target:", *(bench.shortfalls or ["nothing"]), sep="\n  ")
+    bench.run(bench.given.only)
     sys.exit(3 if bench.shortfalls else 0)
 
 

@@ -144,20 +144,36 @@ def described(outcomes: collections.Counter[str]) -> str:
     return ", ".join(f"{count:,} {name}" for name, count in outcomes.most_common())
 
 
-class Bench:
-    def __init__(self, given: argparse.Namespace) -> None:
-        self.quorate = Library("quorate", given.server, 1, wait_for_rest)
-        self.dragonboat = given.dragonboat and Library(
-            "dragonboat", given.dragonboat, 3, lambda *_: time.sleep(QUIESCE_SECONDS))
-        self.directory = given.dir
-        self.turns = given.turns
-        self.huge_groups = given.huge
+class Parts:
+    """A benchmark whose parts are methods. It collects the figures that miss their targets."""
+
+    def __init__(self) -> None:
         self.shortfalls: list[str] = []
 
     def report(self, line: str, is_on_target: bool = True, target: str = "") -> None:
         print(f"  {line}", flush=True)
         if not is_on_target:
             self.shortfalls.append(f"{line} (target: {target})")
+
+    def run(self, parts: Sequence[str]) -> None:
+        for part in parts:
+            print(f"{part.replace('_', ' ')}:", flush=True)
+            try:
+                getattr(self, part)()
+            except Failure as failure:
+                self.report(f"{part}: {failure}", False, "it ends")
+        print("Short of its target:", *(self.shortfalls or ["nothing"]), sep="\n  ")
+
+
+class Bench(Parts):
+    def __init__(self, given: argparse.Namespace) -> None:
+        super().__init__()
+        self.quorate = Library("quorate", given.server, 1, wait_for_rest)
+        self.dragonboat = given.dragonboat and Library(
+            "dragonboat", given.dragonboat, 3, lambda *_: time.sleep(QUIESCE_SECONDS))
+        self.directory = given.dir
+        self.turns = given.turns
+        self.huge_groups = given.huge
 
     @contextlib.contextmanager
     def empty_hosts(self, library: Library, **options: int) -> Iterator[list[Host]]:
@@ -374,13 +390,7 @@ def main() -> None:
                         help="of the part huge")
     given = parser.parse_args()
     bench = Bench(given)
-    for part in given.only:
-        print(f"{part.replace('_', ' ')}:", flush=True)
-        try:
-            getattr(bench, part)()
-        except Failure as failure:
-            bench.report(f"{part}: {failure}", False, "it ends")
-    print("Short of its target:", *(bench.shortfalls or ["nothing"]), sep="\n  ")
+    bench.run(given.only)
 
 
 if __name__ == "__main__":
