@@ -136,10 +136,13 @@ struct timed_service : served_node<quorate::sessions<leases>> {
     quorate::client<leases> client{context.get_executor(), {.servers = {address}}};
 };
 
+/// The shared future keeps the exception alive until it has been read. Otherwise the promise's
+/// thread could free it, ordered only by a count inside libstdc++ that TSan does not see.
 template <class T>
 error_code error_of(std::future<T> call) {
+    auto const shared = call.share();
     try {
-        call.get();
+        static_cast<void>(shared.get());
     } catch (boost::system::system_error const& e) {
         return e.code();
     }
