@@ -111,6 +111,11 @@ struct direct_write_ended {
 struct work_stalled {
     stalled_work now;
 };
+/// This leader has begun to rely on a witness, so that its cluster is exposed (doc/witnesses.md).
+/// With `exposed` false, the cluster is protected again, or this node no longer leads.
+struct exposure_changed {
+    bool exposed = false;
+};
 /// This node has made a snapshot of its state. Why one was not made is a notice.
 struct snapshot_made {
     snapshot_report const& report;
@@ -169,7 +174,7 @@ inline constexpr bool hears_any =
     hears_one_of<O, state_changed, opening, waiting, office_changed, configuration_changed,
                  change_ended, peer_met, peer_lost, peer_refused, disk_used, direct_write_ended,
                  work_stalled, snapshot_made, snapshot_installed, states_differ, applied, notice,
-                 machine_warning, overloaded, failed>;
+                 machine_warning, overloaded, failed, exposure_changed>;
 
 /// Tells the observer, if it wants to hear of this.
 template <class O, class Event>

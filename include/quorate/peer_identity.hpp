@@ -35,6 +35,7 @@ struct peer_identity {
     /// The highest level that it knows (membership_report::level); 0: it is of protocol version 2.
     std::uint32_t level_most = 0;
     announced_addresses announced{};  ///< empty before protocol version 4
+    bool knows_witnesses = true;      ///< false before protocol version 5
 };
 
 }  // namespace quorate::inline v1

@@ -68,6 +68,13 @@ struct strong_uuid {
 /// forgotten its promises, so it is another node, and this shows it (Z39, Z56).
 using incarnation = strong_uuid<struct incarnation_tag>;
 
+/// The high half of the UUID of every witness's store (rule: role-is-for-life).
+inline constexpr std::uint64_t witness_mark = 0x7769'746e'6573'7321;
+
+/// Whether this is the store of a witness: a member that votes and acknowledges, but stores no
+/// command and never leads (doc/witnesses.md).
+constexpr bool is_witness(incarnation store) { return store.high == witness_mark; }
+
 /// The UUID of a cluster, drawn by the node that bootstraps it.
 using cluster_id = strong_uuid<struct cluster_id_tag>;
 

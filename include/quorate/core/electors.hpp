@@ -47,6 +47,7 @@ public:
         c.for_each_member([&](membership::member const& m) { members_.push_back(m.who); });
         for (std::size_t at = 0; at < members_.size(); ++at)
             hints_[members_[at].id.value % hints_.size()] = static_cast<std::uint8_t>(at);
+        has_witness_ = c.has_witness();
         add(c.current);
         if (c.joint) add(*c.target);
     }
@@ -76,6 +77,16 @@ public:
     bool is_voter(member_id who) const {
         auto const at = position(who);
         return at && is_voter(*at);
+    }
+
+    /// Whether any member is a witness, with or without a vote.
+    bool has_witness() const { return has_witness_; }
+    bool is_witness(std::size_t position) const {
+        return has_witness_ && quorate::is_witness(members_[position].store);
+    }
+    /// Whether it votes and stores commands, so that it could lead (rule: witness-never-leads).
+    bool is_data_voter(std::size_t position) const {
+        return is_voter(position) && !is_witness(position);
     }
 
     /// Do the members whose position satisfies `pred` form a commit quorum, in a product of both
@@ -184,6 +195,7 @@ private:
     // By node id modulo this prime: the position that is tried before the members are searched.
     std::array<std::uint8_t, 67> hints_{};
     bool is_gated_ = false;
+    bool has_witness_ = false;
 };
 
 }  // namespace quorate::inline v1::core

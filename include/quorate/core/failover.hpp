@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <quorate/core/office.hpp>
 #include <quorate/core/state.hpp>
+#include <quorate/core/witness.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
@@ -37,7 +38,7 @@ template <class Rules>
 bool campaigns_before(state<Rules> const& s, member_id a, member_id b) {
     auto const priority = [&](member_id who) {
         auto const at = s.voters.position(who);
-        return at ? int{s.priority(*at)} : -1;
+        return at && !s.voters.is_witness(*at) ? int{s.priority(*at)} : -1;
     };
     return std::pair{priority(b), a.id} < std::pair{priority(a), b.id};
 }
@@ -104,6 +105,8 @@ void on_peer_hung_up(state<Rules>& s, node_id id) {
 /// unreachable.
 template <class Rules>
 void on_peer_down(state<Rules>& s, node_id id, effects& out) {
+    if (auto* const l = std::get_if<leader>(&s.office))
+        if (auto const at = s.voters.position_of(id)) note_down(s, *l, *at);
     if (!trusts_leader(s, id) || !s.leader_link.has_ended) return;
     // A process dies only once, so suspecting the same run again means that the network is at
     // fault. A leader that has restarted has a new start number, and is not affected.

@@ -23,6 +23,7 @@ void assert_leader_invariants([[maybe_unused]] state<Rules> const& s,
     assert(s.ballot.voted_for == s.self);
     assert(l.blank <= last && s.log.last_id().term == s.ballot.term);
     assert(l.peers.size() == s.voters.members().size());
+    assert(!is_witness(s.self.store) && static_cast<bool>(l.leaning) == s.voters.has_witness());
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
         auto const& p = l.peers[at];
         assert(p.match <= last);

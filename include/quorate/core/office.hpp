@@ -4,10 +4,12 @@
 #define QUORATE_CORE_OFFICE_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <quorate/core/commit.hpp>
 #include <quorate/core/lease.hpp>
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/state.hpp>
+#include <quorate/core/witness.hpp>
 #include <utility>
 
 /// Changes of role and term, and what must never survive one.
@@ -92,6 +94,12 @@ void become_leader(state<Rules>& s, effects& out) {
     l.machine = {s.now, s.commit};
     l.newest_session = {1};
     l.peers.assign(s.voters.members().size(), peer::fresh(l.newest_session, l.blank));
+    if (s.voters.has_witness()) {
+        l.leaning.get_or_make(s.now);
+        auto const& c = std::get<candidate>(s.office);
+        for (std::size_t at = 0; at < l.peers.size() && !c.transfer; ++at)
+            if (c.answers[at] == candidate::answer::none) note_down(s, l, at);
+    }
     s.office = std::move(l);
     s.unsynced.clear();
     append_blank(s, out);

@@ -315,7 +315,7 @@ public:
         }
     }
 
-    // Evidence that the leader is dead (failover.hpp).
+    // Evidence that the leader is dead (failover.hpp), or a follower (witness.hpp).
 
     /// The connection on which `node` sends to this node has ended.
     void peer_hung_up(node_id node) { on_peer_hung_up(s_, node); }
@@ -497,6 +497,18 @@ public:
     /// Does this leader commit nothing yet since the one before it may still read?
     bool waits_for_lease() const {
         return office_began() && s_.commit < office_began() && !may_commit(s_);
+    }
+    /// Since when this leader's cluster is exposed, as of the last `replicate` (witness.hpp).
+    /// Nothing if it is protected, or if this node does not lead.
+    std::optional<instant> exposed_since() const {
+        auto const* l = std::get_if<core::leader>(&s_.office);
+        return l && l->leaning ? l->leaning->exposed_since : std::nullopt;
+    }
+    /// Whether this leader has relied on a witness in its term. Until then it is exposed only
+    /// because it does not know yet what the others hold.
+    bool has_leaned() const {
+        auto const* l = std::get_if<core::leader>(&s_.office);
+        return l && l->leaning && (l->leaning->is_on || l->leaning->sent);
     }
     stalled_work stalled() const { return what_stalls(s_); }
     log_index commit() const { return s_.commit; }

@@ -13,6 +13,7 @@
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/transfer.hpp>
+#include <quorate/core/witness.hpp>
 #include <type_traits>
 #include <utility>
 
@@ -93,7 +94,7 @@ void ask_peer(state<Rules>& s, leader& l, std::size_t at, effects& out) {
 template <class Rules>
 void replicate_to(state<Rules>& s, leader& l, std::size_t at, bool commit_may_wait, effects& out) {
     auto& p = l.peers[at];
-    auto const last = s.log.last_index();
+    auto const last = s.voters.is_witness(at) ? witness_limit(s, l, p) : s.log.last_index();
     if (p.mode != peer_mode::replicate) {
         if (p.may_send(s.options) && !p.is_spared) ask_peer(s, l, at, out);
     } else if (p.next <= last && p.may_send(s.options) && !p.is_spared) {
@@ -123,6 +124,7 @@ void replicate(state<Rules>& s, leader& l, bool commit_may_wait, effects& out) {
     }
     for (std::size_t at = 0; at < l.peers.size(); ++at)
         if (!s.is_self(at)) replicate_to(s, l, at, commit_may_wait, out);
+    note_exposure(s, l);
 }
 
 /// See raft::loaded().
@@ -166,6 +168,7 @@ void on_heartbeat_timer(state<Rules>& s, leader& l, effects& out) {
         if (waits && !p.answered) ask_peer(s, l, at, out);
         p.answered = false;
     }
+    review_leaning(s, l);
     maybe_hand_over(s, l, out);
     maybe_offer(s, l, out);
     maybe_prefer(s, l, out);
@@ -243,6 +246,7 @@ peer* peer_of(state<Rules>& s, leader* l, message const& m, Reply const& answer)
     auto const at = s.voters.position(m.from);
     if (!at || l->peers[*at].session != answer.session) return nullptr;
     l->peers[*at].active = l->peers[*at].heard = true;
+    l->peers[*at].is_down = false;
     return &l->peers[*at];
 }
 

@@ -120,6 +120,16 @@ struct work {
     friend bool operator==(work const&, work const&) = default;
 };
 
+/// Whether a leader needs its witnesses to commit (witness.hpp).
+struct leaning {
+    instant began;     ///< of the round
+    log_index goal{};  ///< the round ends when the data voters alone could commit this
+    log_index sent{};  ///< the last entry that a witness could get before it was committed
+    bool is_on = false;
+    std::optional<instant> exposed_since{};  ///< as of the last batch
+    friend bool operator==(leaning const&, leaning const&) = default;
+};
+
 /// Leads the current term.
 struct leader {
     /// The highest session number in use. All members at the election share the first one; each
@@ -143,8 +153,9 @@ struct leader {
     log_index applied_before;   ///< the same of what the machine here had applied
     work machine;               ///< since it was last seen to get on, or to have nothing to do
     std::optional<core::catch_up> catching_up;  ///< set while new voters learn
-    bool change_asked = false;  ///< a change was asked for here, and its end is not told yet
-    change_end change_result;   ///< what will be told then
+    bool change_asked = false;         ///< a change was asked for here, and its end is not told yet
+    change_end change_result;          ///< what will be told then
+    on_demand<core::leaning> leaning;  ///< exists while a member is a witness
     friend bool operator==(leader const&, leader const&) = default;
 };
 
@@ -302,9 +313,11 @@ struct state {
     /// not know that it was removed, and there must be a next term. Who may not campaign asks all
     /// the same: it hears if it was removed (rule: removed-node-is-told).
     bool may_ask() const { return number && !is_removed() && next_term() <= term_max; }
-    /// It must also have arrived, and not know that it neither has a vote nor is getting one.
+    /// It must also have arrived, not know that it neither has a vote nor is getting one, and be no
+    /// witness (rule: witness-never-leads).
     bool may_campaign() const {
-        return may_ask() && has_arrived() && (!is_retired() || votes_in_target());
+        return may_ask() && has_arrived() && (!is_retired() || votes_in_target()) &&
+               !is_witness(self.store);
     }
     /// The term in which this node campaigns next. Precondition: it has a number.
     term next_term() const {
@@ -343,6 +356,8 @@ void reseat(state<Rules>& s, electors<typename Rules::quorum> const& before) {
     if (auto* l = std::get_if<leader>(&s.office)) {
         move_all(l->peers, [&] { return new_peer(s, *l); });
         l->match_gate = l->round_gate = {};
+        if (s.voters.has_witness()) l->leaning.get_or_make(s.now);
+        else l->leaning.reset();
     }
     if (auto* c = std::get_if<candidate>(&s.office))
         move_all(c->answers, [] { return candidate::answer::none; });

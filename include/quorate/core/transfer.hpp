@@ -61,7 +61,7 @@ void hand_over_to(state<Rules>& s, leader& l, std::size_t position, bool ask_fir
 /// The best voter to hand over to: one that answers and holds what is committed, if there is such a
 /// voter; of these one that does not decline (rule: stalled-leader-offers-office); of these one
 /// without a slow disk; of these the one that holds most of the log; of these the one with the
-/// highest priority. None if there is no other voter.
+/// highest priority. None if there is no other data voter.
 template <class Rules>
 std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l) {
     std::optional<std::size_t> best;
@@ -71,7 +71,8 @@ std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l
                           !p.has_slow_disk && !p.is_spared, p.match, s.priority(at)};
     };
     for (std::size_t at = 0; at < l.peers.size(); ++at)
-        if (s.voters.is_voter(at) && !s.is_self(at) && (!best || rank(*best) < rank(at))) best = at;
+        if (s.voters.is_data_voter(at) && !s.is_self(at) && (!best || rank(*best) < rank(at)))
+            best = at;
     return best;
 }
 
@@ -92,7 +93,7 @@ errc start_transfer(state<Rules>& s, node_id to, effects& out) {
     if (!l) return errc::not_leader;
     if (s.transfer && !s.transfer->ask_first) return errc::transfer_in_progress;
     auto const at = to ? s.voters.position_of(to) : best_successor(s, *l);
-    if (!at || !s.voters.is_voter(*at)) return errc::unknown_node;
+    if (!at || !s.voters.is_data_voter(*at)) return errc::unknown_node;
     if (s.transfer && s.is_self(*at)) return errc::transfer_in_progress;  // too late to keep it
     if (!s.is_self(*at) && is_far_behind(s, l->peers[*at])) return errc::transfer_failed;
     hand_over_to(s, *l, *at, false, out);
@@ -106,8 +107,8 @@ errc start_transfer(state<Rules>& s, node_id to, effects& out) {
 template <class Rules>
 bool is_fit_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
     auto const& p = l.peers[at];
-    bool const fit = s.voters.is_voter(at) && p.reachable() == reachability::yes && p.arrived &&
-                     !p.declines && !p.is_spared && p.mode != peer_mode::snapshot;
+    bool const fit = s.voters.is_data_voter(at) && p.reachable() == reachability::yes &&
+                     p.arrived && !p.declines && !p.is_spared && p.mode != peer_mode::snapshot;
     return fit && std::max(l.commit_before, l.blank) <= p.match;
 }
 

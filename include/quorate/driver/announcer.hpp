@@ -95,6 +95,7 @@ public:
         status_.repairs = raft.is_repairing();
         status_.behind = figures.behind;
         status_.resting = figures.resting;
+        status_.exposed = raft.exposed_since().has_value();
         auto const began = raft.office_began();
         status_.office_began = began <= figures.applied ? began : log_index{};
     }
@@ -128,6 +129,7 @@ public:
         status_.leader_client_address.clear();
         status_.office_began = {};
         status_.resting = false;
+        status_.exposed = false;
     }
     /// `why` is a failure if the node was not told to stop.
     void end(failure const& why) {
@@ -228,6 +230,9 @@ public:
                              "it has fetched them from the leader; check the disk"
                            : "this node has recovered the log entries that its disk had lost, and "
                              "can vote again");
+        if (bool const exposed = raft.exposed_since() && raft.has_leaned();
+            exposed != told_exposed_)
+            tell_exposure(exposed, raft.current_role() == role::leader);
         board_.show(raft, figures);
     }
 
@@ -255,8 +260,22 @@ private:
         notice(text);
     }
 
+    void tell_exposure(bool exposed, bool leads) {
+        told_exposed_ = exposed;
+        tell(events::exposure_changed{exposed});
+        if (!leads) return;
+        std::string text = exposed ? "the cluster is exposed: it needs a witness to commit, so new "
+                                     "writes are on fewer disks; bring the other servers back, and "
+                                     "do not restart the running ones"
+                                   : "the cluster is protected again: the servers hold all writes "
+                                     "without a witness";
+        tell(events::notice{text, exposed ? events::severity::warning : events::severity::info});
+        board_.set(&node_status::text, std::move(text));
+    }
+
     Observer& observer_;
     status_board board_;
+    bool told_exposed_ = false;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -62,7 +62,7 @@ struct bootstrap_plan {
     /// quorum system is lawful with such terms, and that this node is one of them. The failure
     /// names what is wrong.
     template <term_policy Terms>
-    [[gnu::cold]] failure check(node_id self) const {
+    [[gnu::cold]] failure check(node_id self, bool is_witness = false) const {
         if (std::ranges::empty(quorum.members()) && quorum_members_max < members.size())
             return {errc::configuration_invalid,
                     codecs::concat({"bootstrap: ", members.size(),
@@ -73,7 +73,18 @@ struct bootstrap_plan {
             return {errc::configuration_invalid,
                     codecs::concat(
                         {"bootstrap: this node, ", self.value, ", is not in the list of members"})};
-        return {};
+        return check_role(self, is_witness);
+    }
+    /// Fails if the list gives this node another role than it was started in.
+    [[gnu::cold]] failure check_role(node_id id, bool is_witness) const {
+        auto const* const listed = find(id);
+        if (!listed || listed->witness == is_witness) return {};
+        return {errc::configuration_invalid,
+                codecs::concat({"bootstrap: node ", id.value,
+                                is_witness ? " was started as a witness, but is listed as a server"
+                                           : " is listed as a witness, but was started as a server",
+                                "; correct the list (ID=ADDRESS/witness), or start that node in "
+                                "the other role (--witness) with an empty directory"})};
     }
 
     /// Says which members have no vote; empty if all have one. A quorum system counts ids, and not
@@ -95,7 +106,8 @@ struct bootstrap_plan {
     /// stands for the rest.
     [[gnu::cold]] std::string text() const {
         std::string out;
-        for (auto const& m : members) out += codecs::concat({m.id.value, "=", m.address, ", "});
+        for (auto const& m : members)
+            out += codecs::concat({m.id.value, "=", m.address, m.witness ? "/witness, " : ", "});
         out += membership::rule_text(quorum);
         // As the others show it.
         std::ranges::replace_if(
@@ -244,8 +256,10 @@ public:
                                         peer.first_members, "], but this node with [", text_,
                                         "]; bootstrap only one node, and let the others join"})};
         }
-        if (!peer.answered_at.empty() && plan_.find(peer.who.id))
+        if (!peer.answered_at.empty() && plan_.find(peer.who.id)) {
+            if (auto why = check_peer(peer, name)) return {encounter::must_end, std::move(why)};
             met_[peer.who.id] = {peer.who.store, peer.level_most};
+        }
         if (auto why = check_levels()) return {encounter::must_end, std::move(why)};
         return {encounter::goes_on, {}};
     }
@@ -272,7 +286,7 @@ public:
             bool const own = m.id == self.id;
             auto const met = met_.find(m.id);
             if (!own && met == met_.end()) return std::nullopt;
-            if (!own) level = levels::common(level, met->second.level_most);
+            if (!own && !m.witness) level = levels::common(level, met->second.level_most);
             e.members.push_back({{m.id, own ? self.store : met->second.store},
                                  own ? own_address : m.address,
                                  {},
@@ -285,12 +299,22 @@ public:
     }
 
 private:
+    failure check_peer(peer_identity const& peer, std::string const& name) const {
+        for (auto const& m : plan_.members)
+            if (m.witness && !peer.knows_witnesses)
+                return {errc::wrong_version,
+                        codecs::concat({"bootstrap: ", name,
+                                        " runs a version of quorate that is too old for "
+                                        "witnesses; start a newer program there"})};
+        return plan_.check_role(peer.who.id, is_witness(peer.who.store));
+    }
     /// With a node of protocol version 2 there is no level, and then all types must be the same. A
     /// cluster that began otherwise would fall apart at once.
     failure check_levels() const {
         bool is_old = false;
         bool differs = false;
         for (auto const& [id, peer] : met_) {
+            if (is_witness(peer.store)) continue;
             is_old = is_old || peer.level_most == 0;
             differs = differs || (peer.level_most != 0 && peer.level_most != level_most_);
         }

@@ -77,6 +77,7 @@ public:
           waiters_{all.waiters},
           admin_{all.admin},
           snapshots_{all.snapshots} {
+        says_.board().set(&node_status::witness, options.witness);
         if (!options.client_address.empty())
             announce(&announced_addresses::client, options.client_address);
     }
@@ -122,8 +123,11 @@ public:
         if (auto bad = validate(options_)) return advance(event::must_end, std::move(bad));
         bootstrap_plan<quorum> plan{std::move(r.members), std::move(r.quorum)};
         if (r.call == start_call::bootstrap)
-            if (auto bad = plan.template check<typename Policies::terms>(options_.id))
+            if (auto bad =
+                    plan.template check<typename Policies::terms>(options_.id, options_.witness))
                 return calls_.end_start(bad.code, {start_kind::opened, std::move(bad.text)});
+        // A witness cannot lead the first term (rule: witness-never-leads).
+        if (options_.witness && r.call == start_call::bootstrap) r.call = start_call::join;
         identity_.begin(r.call, std::move(plan), machine_.traits().commands.level);
         says_.board().show_program(identity_.program_version(), machine_.traits().commands.level);
         advance(event::start);
@@ -197,6 +201,8 @@ public:
     /// snapshot that the log reaches, and checks that this program can decode the log's commands.
     template <class Record>
     void check_store(disk_answer& a, Record& types) {
+        a.unusable = identity_.check_role(a.log.identity, options_.witness);
+        if (a.unusable) return;
         a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
         if (a.unusable) return;
         a.unusable = snapshots_.restore(a.log);

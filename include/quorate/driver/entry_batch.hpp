@@ -57,6 +57,46 @@ inline std::uint64_t count_bytes(entry_runs const& runs) {
     return size;
 }
 
+/// The same entries as one run, with a blank in place of each command
+/// (rule: witness-keeps-positions). Precondition: there is an entry.
+inline entry_run without_commands(entry_runs const& runs) {
+    assert(!runs.empty());
+    auto const kept = [](entry_view const& e) {
+        return e.header.kind == entry_kind::command ? bytes_view{} : e.payload;
+    };
+    std::size_t size = 0;
+    for (auto const& run : runs)
+        for_each_entry(run,
+                       [&](entry_view const& e) { size += entry_header_size + kept(e).size(); });
+    auto bytes = shared_bytes::allocate(size);
+    auto* out = bytes.mutable_data();
+    for (auto const& run : runs)
+        for_each_entry(run, [&](entry_view const& e) {
+            auto const payload = kept(e);
+            auto const kind = payload.empty() ? entry_kind::blank : e.header.kind;
+            codecs::write_entry_fields(out, e.header.id(), kind, payload.size());
+            if (!payload.empty())
+                std::memcpy(out + entry_header_size, payload.data(), payload.size());
+            codecs::write_entry_checksum(out, payload.size());
+            out += entry_header_size + payload.size();
+        });
+    return {runs.front().first, count_entries(runs), std::move(bytes)};
+}
+
+/// Why a witness must not store these entries from `leader`; success if none is a command.
+inline failure check_no_commands(entry_runs const& runs, node_id leader) {
+    bool has_command = false;
+    for (auto const& run : runs)
+        for_each_entry(run, [&](entry_view const& e) {
+            has_command = has_command || e.header.kind == entry_kind::command;
+        });
+    if (!has_command) return {};
+    return {errc::wrong_version,
+            codecs::concat({"node ", leader.value,
+                            " sent a command to this witness; start a program there that "
+                            "supports witnesses"})};
+}
+
 /// Calls `f(entry_run)` for the last `count` entries of these runs, sharing their bytes.
 template <class F>
 void for_last_entries(entry_runs const& runs, std::uint32_t count, F f) {

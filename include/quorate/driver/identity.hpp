@@ -69,10 +69,22 @@ public:
             call_ == start_call::open ? open_mode::must_exist : open_mode::create_if_missing;
         request.fresh.high = options.entropy();
         request.fresh.low = options.entropy();
+        if (options.witness) request.fresh.high = witness_mark;
         request.refuse_repair = refuse_lone_repair<Rules>;
         return request;
     }
 
+    /// Fails if the store was created in the other role (rule: role-is-for-life).
+    static failure check_role(store_identity const& found, bool wants_witness) {
+        if (is_witness(found.store) == wants_witness) return {};
+        return {
+            errc::store_foreign,
+            codecs::concat({"the data of node ", found.node.value,
+                            wants_witness ? " belongs to a server, not a witness; start it without"
+                                          : " belongs to a witness; start it with",
+                            " --witness (node_options::witness), or change its role with an "
+                            "empty directory and `quoratectl replace`"})};
+    }
     /// Learns from the log who this node is, and decides how it goes on.
     event read(recovered_log const& log) {
         auto decision = decide_start(call_, log);
@@ -107,7 +119,7 @@ public:
             .joined = log.joined};
         auto const level =
             from.configurations.empty() ? 0 : from.configurations.back().value.era.level;
-        if (!levels::covers(level_most_, level) && !bad)
+        if (!levels::covers(level_most_, level) && !is_witness(self_.store) && !bad)
             bad = {errc::wrong_policies,
                    codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
                                    ", but this program supports only ", levels::text(level_most_),

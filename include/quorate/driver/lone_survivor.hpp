@@ -133,6 +133,11 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     newest->value.for_each_member([&](membership::member const& other) {
         if (other.who != self) s.report.missing.push_back(other);
     });
+    // The report still shows how far the log went (rule: witness-serves-nothing).
+    if (is_witness(self.store))
+        return refuse(
+            codecs::concat({name, " is a witness, which has no data; its log ends at entry ",
+                            log.last.value, ": recover from the server with the newest log"}));
     return {std::move(s), failure{}};
 }
 

@@ -97,7 +97,7 @@ class machine_lane {
 public:
     machine_lane(hosted_machine machine, store_lane<store_type>& disk,
                  node_options<Policies> const& options)
-        : hosted_{std::move(machine)},
+        : hosted_{in_role(std::move(machine), options.witness)},
           time_{hosted_.traits().time},
           clock_{options.clock},
           disk_{disk},
@@ -260,6 +260,11 @@ private:
     static constexpr std::uint32_t entries_max =
         store_type::blocking ? turn_size::entries_max : turn_size::entries_min;
     static constexpr std::uint64_t bytes_max = 1U << 20U;
+
+    static hosted_machine in_role(hosted_machine machine, bool is_witness) {
+        if (is_witness) machine.make_witness();
+        return machine;
+    }
 
     static constexpr std::uint64_t never = ~std::uint64_t{0};
     std::uint64_t next_point() const {

@@ -159,6 +159,7 @@ public:
             if (!describe_entries<rules_of<Policies>>(*a, p.message.term, p.entries, received_,
                                                       fatal))
                 return;
+            if (options_.witness && !fatal) fatal = check_no_commands(p.entries, p.message.from.id);
             if (fatal) return fail(std::move(fatal));
         }
         auto&& effects = no_effects();
@@ -238,6 +239,7 @@ public:
     }
     /// Sends the entries that were loaded for a follower.
     void on_loaded(core::load_request const& l, entry_runs runs) {
+        if (is_witness(l.to.store) && !runs.empty()) runs = {without_commands(runs)};
         auto m = raft_->loaded(l, count_entries(runs), count_bytes(runs));
         if (m) network_.send(parcel{std::move(*m), std::move(runs), {}});
     }

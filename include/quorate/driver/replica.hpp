@@ -267,6 +267,7 @@ private:
     // ---- inputs
 
     void on_calls(gathered& calls) {
+        if (options_.witness && !calls.empty()) waiters_.refuse(calls, refused_by_witness());
         if (is_open() && pump_.raft()) waiters_.on_requests(calls, pump_);
         else if (!calls.empty()) waiters_.refuse(calls, conductor_.why_not());
         calls.clear();
@@ -274,6 +275,7 @@ private:
             if (auto const n = budget().take_rejected()) says_.tell(events::overloaded{n});
     }
     void on_request(requests::changes& r) {
+        if (options_.witness) return complete(r.op, refused_by_witness(), applied_entries{});
         if (!conductor_.runs()) return complete(r.op, conductor_.why_not(), applied_entries{});
         waiters_.watch(std::move(r), *pump_.raft());
     }

@@ -64,6 +64,11 @@ struct electorate {
     }
     /// Do the voters that are members commit and elect?
     bool decides() const { return commits(quorum, held()) && elects(quorum, held()); }
+    bool has_witness() const {
+        for (member const& m : members)
+            if (is_witness(m.who.store)) return true;
+        return false;
+    }
     /// Is it a member that votes?
     bool is_voter(member_id who) const {
         return find(who) &&
@@ -99,6 +104,8 @@ struct configuration {
         return m || !target ? m : target->find(who);
     }
     bool is_member(member_id who) const { return find(who) != nullptr; }
+    /// Whether a member of either half is a witness.
+    bool has_witness() const { return current.has_witness() || (target && target->has_witness()); }
     /// Calls `f(member const&)` once for each (id, incarnation) of either half.
     template <class F>
     void for_each_member(F&& f) const {
@@ -127,7 +134,7 @@ void encode(writer& out, electorate<Quorum> const& e) {
 /// have two winners (rule: one-winner-per-term).
 template <class Quorum>
 void encode(writer& out, configuration<Quorum> const& c, std::string_view terms) {
-    encode(out, c.era);
+    encode(out, c.era, c.has_witness());
     out.text(terms);
     out.number(c.next_number);
     encode(out, c.current);
@@ -204,6 +211,7 @@ std::optional<configuration<Quorum>> decode_configuration(bytes_view bytes,
     c.joint = kind == 1;
     if (kind == 1 || kind == 2) c.target = decode_electorate<Quorum>(in);
     if (kind > 2 || (kind != 0 && !c.target) || !in.done()) return std::nullopt;
+    if (c.has_witness() != (bytes.front() == std::byte{witness_format})) return std::nullopt;
     return are_members_lawful(c) ? std::optional{std::move(c)} : std::nullopt;
 }
 

@@ -50,16 +50,20 @@ std::string rule_text(Quorum const& q) {
     }
 }
 
-/// "majority of {1, 2, 3}, learners {4}"
+/// "majority of {1, 2, 3}, witnesses {3}, learners {4}"
 template <class Quorum>
 [[gnu::cold]] std::string to_text(electorate<Quorum> const& e) {
     std::vector<node_id> learners;
     std::vector<node_id> vacant;
-    for (member const& m : e.members)
+    std::vector<node_id> witnesses;
+    for (member const& m : e.members) {
         if (!e.is_voter(m.who)) learners.push_back(m.who.id);
+        if (is_witness(m.who.store)) witnesses.push_back(m.who.id);
+    }
     for (node_id id : e.quorum.members())
         if (!e.find(id)) vacant.push_back(id);
     auto out = rule_text(e.quorum);
+    if (!witnesses.empty()) out += codecs::concat({", witnesses ", ids_text(witnesses)});
     if (!vacant.empty()) out += codecs::concat({", vacant ", ids_text(vacant)});
     if (!learners.empty()) out += codecs::concat({", learners ", ids_text(learners)});
     return out;

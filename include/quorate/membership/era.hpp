@@ -27,22 +27,26 @@ struct era {
 /// the first one only, so the other one is written once there is an era to tell.
 inline constexpr std::uint8_t plain_format = 2;
 inline constexpr std::uint8_t era_format = 3;
+/// Like `era_format`, but the era may be empty. It is written while a member is a witness, so that
+/// an older program refuses the log (rule: role-is-for-life).
+inline constexpr std::uint8_t witness_format = 4;
 
-inline void encode(writer& out, era const& e) {
-    out.u8(e.level == 0 ? plain_format : era_format);
-    if (e.level == 0) return;
-    out.uuid(e.cluster);
+inline void encode(writer& out, era const& e, bool has_witness = false) {
+    out.u8(has_witness ? witness_format : e.level == 0 ? plain_format : era_format);
+    if (e.level == 0 && !has_witness) return;
+    out.uuid(e.level == 0 ? cluster_id{} : e.cluster);
     out.u32(e.level);
 }
 /// The reader fails at another format.
 inline era decode_era(reader& in) {
     era e;
     auto const format = in.u8();
-    if (format == era_format) {
-        e.cluster = in.uuid<cluster_id>();
-        e.level = in.u32();
-    }
-    if (format != plain_format && (format != era_format || !e.cluster || e.level == 0)) in.fail();
+    if (format == plain_format) return e;
+    e.cluster = in.uuid<cluster_id>();
+    e.level = in.u32();
+    bool const is_set = e.cluster && e.level != 0;
+    if (format == witness_format ? !is_set && e != era{} : format != era_format || !is_set)
+        in.fail();
     return e;
 }
 /// That of a configuration entry; none if the bytes begin like no such entry.

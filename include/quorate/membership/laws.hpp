@@ -28,10 +28,10 @@
 /// The laws that a list of members and a quorum system must keep, or they may not stand in a log.
 namespace quorate::inline v1::membership {
 
-/// Checks a list of members, things with an `id` and an `address` that ascend by id, and the quorum
-/// system that they are for. A failure says what is wrong; its text begins with `call`, "bootstrap"
-/// or "change". Without this check a system could be bootstrapped in which an election misses a
-/// commit (rule: commits-meet-elections).
+/// Checks a list of members, things with an `id`, an `address`, a `priority` and a `witness` flag
+/// that ascend by id, and the quorum system that they are for. A failure says what is wrong; its
+/// text begins with `call`, "bootstrap" or "change". Without this check a system could be
+/// bootstrapped in which an election misses a commit (rule: commits-meet-elections).
 template <term_policy Terms, std::ranges::random_access_range Members, quorum_rule Quorum>
 [[gnu::cold]] failure check_members(std::string_view call, Members const& members,
                                     Quorum const& quorum) {
@@ -52,6 +52,9 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
         if (members[i].address.size() > address_size_max)
             return bad(codecs::concat(
                 {"the address of member ", name, " is longer than ", address_size_max, " bytes"}));
+        if (members[i].witness && members[i].priority != 0)
+            return bad(codecs::concat(
+                {"member ", name, " is a witness, which never leads; give it priority 0"}));
     }
     if (std::ranges::empty(quorum.members())) return bad("the quorum system has no members");
     if (!id_list::make(quorum.members()))
@@ -63,6 +66,16 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
     if (!laws.empty())
         return bad(codecs::concat({"this quorum system is unsafe with the term policy ",
                                    Terms::name, ": ", to_text(laws)}));
+    auto const data_voters = slots_where(quorum, [&](node_id voter) {
+        for (auto const& m : members)
+            if (m.id == voter) return !m.witness;
+        return false;
+    });
+    // (rule: data-decides-alone)
+    if (!commits(quorum, data_voters) || !elects(quorum, data_voters))
+        return bad(
+            "the voters that are not witnesses must be able to commit and elect alone; add a "
+            "server, or remove a witness");
     return {};
 }
 

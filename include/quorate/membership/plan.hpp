@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <cstdint>
 #include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -113,9 +114,12 @@ template <term_policy Terms, class Quorum>
     struct place {
         node_id id;
         std::string const& address;
+        std::uint8_t priority;
+        bool witness;
     };
     std::vector<place> places;
-    for (member const& m : next.members) places.push_back({m.who.id, m.address});
+    for (member const& m : next.members)
+        places.push_back({m.who.id, m.address, m.priority, is_witness(m.who.store)});
     if (auto bad = check_members<Terms>("membership change", places, next.quorum)) return bad;
 
     auto to = arrive(now, next);

@@ -24,6 +24,9 @@ struct wanted_member {
     /// whichever store answers under this id at this address.
     incarnation store{};
     std::uint8_t priority = 0;  ///< a leader hands over to a voter of a higher one
+    /// Whether it is a witness (doc/witnesses.md). The role belongs to the store, so the change
+    /// fails with configuration_invalid if the store has the other role.
+    bool witness = false;
 };
 
 /// The membership that is wanted, as a whole: a member that is not listed leaves. A member that
@@ -92,8 +95,10 @@ struct member_report {
     std::string admin_address{};
     /// Its `node_status::program_version`, from the same handshake. Empty if unknown.
     std::string program_version{};
-    /// The highest level that its program supports. Empty without a connection to it.
+    /// The highest level that its program supports. Empty without a connection to it, and for a
+    /// witness, which works at every level.
     std::optional<std::uint32_t> level_known{};
+    bool witness = false;  ///< it stores no command and never leads (doc/witnesses.md)
 };
 
 /// The membership, as this node knows it.
@@ -111,18 +116,23 @@ struct membership_report {
     /// How many alternatives of the machine's command type may be used. 0: all members must have
     /// the same type, as with protocol version 2.
     std::uint32_t level = 0;
-    /// How many of them all members know, learners too. One that is not connected counts as
-    /// `level`.
+    /// How many of them all members know, learners too, but no witness. One that is not connected
+    /// counts as `level`.
     std::uint32_t level_possible = 0;
     /// What the program of this node knows: the level that it would have once all are upgraded.
     std::uint32_t level_known = 0;
+    /// For how long the cluster has been exposed under this leader: it needs a witness to commit,
+    /// so writes may be on fewer disks than a quorum has members. Empty if it is protected, if it
+    /// has no witness, and if this node does not lead: only the leader knows.
+    std::optional<duration> exposed_for{};
 
     /// The membership as it is, to be altered and asked for. It is based on this report, so the
     /// change is refused if another one comes first.
     wanted_membership<Quorum> wanted() const {
         wanted_membership<Quorum> w{{}, configuration.current.quorum, at};
         for (auto const& m : configuration.current.members)
-            w.members.push_back({m.who.id, m.address, m.who.store, m.priority});
+            w.members.push_back(
+                {m.who.id, m.address, m.who.store, m.priority, is_witness(m.who.store)});
         return w;
     }
 };

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/plan.hpp>
@@ -16,6 +17,9 @@
 #include <utility>
 #include <variant>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::membership {
 
@@ -40,6 +44,24 @@ electorate<Quorum> name_stores(wanted_membership<Quorum> const& w, configuration
     return e;
 }
 
+/// Fails if a store in `named`, the result of `name_stores`, has another role than is wanted
+/// (rule: role-is-for-life).
+template <class Quorum>
+[[gnu::cold]] failure check_roles(wanted_membership<Quorum> const& w,
+                                  electorate<Quorum> const& named) {
+    for (wanted_member const& m : w.members) {
+        auto const store = named.find(m.id)->who.store;
+        if (!store || is_witness(store) == m.witness) continue;
+        return {errc::configuration_invalid,
+                codecs::concat({"membership change: node ", m.id.value,
+                                m.witness ? " is not a witness; list it as a server"
+                                          : " is a witness; list it as one",
+                                ", or start it in the other role with an empty directory, and "
+                                "add or replace it then"})};
+    }
+    return {};
+}
+
 /// The steps that the wanted change would take, or why it would be refused: to look before asking
 /// for it. Appends and sends nothing. A new node has not told its store yet, so a made-up one
 /// stands for it. Errors: change_in_progress, configuration_invalid.
@@ -49,14 +71,16 @@ std::variant<plan<Quorum>, failure> make_plan(membership_report<Quorum> const& n
     if (now.configuration.target)
         return failure{errc::change_in_progress,
                        "another membership change is in progress; wait for it to finish"};
-    return make_plan<Terms>(now.configuration,
-                            name_stores(wanted, now.configuration,
-                                        [](node_id id) {
-                                            return std::optional{incarnation{1, id.value}};
-                                        }),
-                            era{{1, 1}, wanted.level});
+    auto const next = name_stores(wanted, now.configuration, [&](node_id id) {
+        bool const witness = std::ranges::find(wanted.members, id, &wanted_member::id)->witness;
+        return std::optional{incarnation{witness ? witness_mark : 1, id.value}};
+    });
+    if (auto bad = check_roles(wanted, next)) return bad;
+    return make_plan<Terms>(now.configuration, next, era{{1, 1}, wanted.level});
 }
 
 }  // namespace quorate::inline v1::membership
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -15,6 +15,8 @@ struct first_member {
     node_id id;
     std::string address;        ///< "host:port", where the other members reach it
     std::uint8_t priority = 0;  ///< a leader hands over to a voter with a higher one
+    /// It is started with `node_options::witness`. The bootstrap fails if that differs.
+    bool witness = false;
 };
 
 /// What a start turned out to be, whichever call it was.

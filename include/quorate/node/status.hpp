@@ -117,6 +117,9 @@ struct node_status {
     /// This leader or follower is at rest: its group is idle, and sends next to no heartbeats. Only
     /// with a transport that watches its peers. Reading the status wakes nobody.
     bool resting = false;
+    bool witness = false;  ///< see `node_options::witness`
+    /// This node leads, and its cluster is exposed: see `membership_report::exposed_for`.
+    bool exposed = false;
     /// The free space for this node's log. A host reports it once, in its own status.
     disk_status disk{};
     std::uint32_t level = 0;        ///< see `membership_report`

@@ -60,6 +60,7 @@ std::vector<std::string> observer_suite(O o) {
     tell("machine_warning", events::machine_warning{{"the state machine has no fresh()"}, {1}});
     tell("failed", events::failed{{1}, full.text});
     tell("work_stalled", events::work_stalled{{true, false}});
+    tell("exposure_changed", events::exposure_changed{true});
     tell("overloaded", events::overloaded{1});
     if (heard == 0)
         findings.push_back(

@@ -49,7 +49,8 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
             printable(who.first_members),
             who.commands.level,
             {printable(who.announced.client), printable(who.announced.admin),
-             printable(who.announced.version)}};
+             printable(who.announced.version)},
+            who.knows_witnesses};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.
@@ -100,9 +101,17 @@ inline failure check_decodes(local_identity const& reader, local_identity const&
 
 /// Do these two read each other's commands and results? Without a level in the newest configuration
 /// that either knows, their types must be the same. With one, the alternatives must that both know,
-/// and both must know all that the log may have (rule: types-agree).
+/// and both must know all that the log may have (rule: types-agree). A witness reads
+/// neither, but an older program would send it commands, or lead from its log.
 inline failure check_types(local_identity const& self, local_identity const& other) {
     auto const both = codecs::concat({name_of(other), " and ", name_of(self)});
+    if (is_witness(self.self.store) || is_witness(other.self.store)) {
+        if (other.knows_witnesses) return {};
+        return {errc::wrong_version,
+                codecs::concat({name_of(other),
+                                " runs a version of quorate that is too old for "
+                                "witnesses; start a newer program there"})};
+    }
     auto const& newest = self.configuration < other.configuration ? other : self;
     bool const say_all = self.commands.level != 0 && other.commands.level != 0;
     bool const by_level = say_all && (newest.level != 0 || newest.configuration == log_id{});

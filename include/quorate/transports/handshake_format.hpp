@@ -153,6 +153,7 @@ inline hello read_hello(reader& in) {
         h.sender.announced.client = read_text(in, announced_addresses::size_max);
         h.sender.announced.admin = read_text(in, announced_addresses::size_max);
     }
+    h.sender.knows_witnesses = 5 <= h.versions.most;
     if (5 <= h.versions.most)
         h.sender.announced.version = read_text(in, announced_addresses::version_size_max);
     // A later version may say more behind this. An older one can accept or refuse without knowing

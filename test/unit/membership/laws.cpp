@@ -22,6 +22,8 @@ namespace {
 struct named {
     node_id id;
     std::string address;
+    std::uint8_t priority = 0;
+    bool witness = false;
 };
 std::vector<named> const two{{{1}, "a:1"}, {{2}, "b:1"}};
 

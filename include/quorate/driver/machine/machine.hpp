@@ -11,6 +11,7 @@
 #include <quorate/driver/machine/applier.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
@@ -143,6 +144,31 @@ public:
             Machine first = factory();
             return host_with(std::move(first), std::move(factory));
         }
+    }
+
+    /// From now on the machine is never called, and its state is empty. Call it before all else.
+    void make_witness() {
+        static constexpr auto nothing = [](void*) {};
+        static constexpr functions table{
+            .traits = witness_traits(),
+            .destroy = nullptr,  // `room_` has the machine's
+            .run = [](void*, machine_turn& t, hosts_clock) { skip_entries(t); },
+            .results = [](void*) { return turn_results{}; },
+            .forget_results = nothing,
+            .release_memory = nothing,
+            .open = [](void*, incarnation) { return machine_position{}; },
+            .payload_bytes = [](void*) { return std::uint64_t{0}; },
+            .freeze = nothing,
+            .save = [](void*, writer&) { return failure{}; },
+            .load = [](void*, reader&, std::uint32_t) { return failure{}; },
+            .keep_loaded = [](void*, log_id, std::uint64_t) { return failure{}; },
+            .renew = nothing,
+            .drop_frozen = nothing,
+            .replace = nothing,
+            .discard = nothing,
+            .use_level = [](void*, std::uint32_t) {}};
+        call_ = &table;
+        loses_settings_ = false;
     }
 
     /// Might a snapshot be loaded into a machine with other settings than the initial one?

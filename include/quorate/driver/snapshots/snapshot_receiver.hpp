@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_RECEIVER_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <iterator>
 #include <optional>
@@ -41,7 +42,10 @@ class snapshot_receiver {
     using store_type = typename Policies::snapshot_store;
 
 public:
-    explicit snapshot_receiver(snapshot_shelf<Policies>& shelf) : shelf_{shelf} {}
+    /// A witness fetches only the head, and stores it with an empty state
+    /// (rule: witness-keeps-positions).
+    explicit snapshot_receiver(snapshot_shelf<Policies>& shelf, bool is_witness = false)
+        : shelf_{shelf}, is_witness_{is_witness} {}
 
     /// What the core asks for. The same again: it has not moved for a while.
     void fetch(core::fetch_request const& r) {
@@ -50,7 +54,7 @@ public:
     }
     bool is_busy() const { return job_ != job::none; }
     /// Whether the job loads a state of several chunks.
-    bool loads_large_state() const { return job_ == job::load && 1 < now_->of.what.digest.chunks; }
+    bool loads_large_state() const { return job_ == job::load && 1 < now_->stored.digest.chunks; }
     /// Counts a job that waits for other groups' jobs as one more byte per `interval`, so that the
     /// leader does not time out (rule: waiting-is-not-a-timeout). Call it in each batch.
     void note_queued(bool is_queued, instant now, duration interval) {
@@ -120,7 +124,9 @@ public:
         if (!is_wanted()) {
             now_.reset();  // the part that was received stays on the disk
             loading_.bytes = 0;
-            if (wanted_) now_.get_or_make(*wanted_);
+            if (wanted_)
+                now_.get_or_make(*wanted_,
+                                 is_witness_ ? snapshot_id{wanted_->what.at, {}} : wanted_->what);
         }
         job_ = next_job();
         if (job_ == job::write) now_->take_ready();
@@ -170,6 +176,11 @@ public:
     snapshot_head const* loaded() const {
         return is_wanted() && now_->is_loaded ? &*now_->head : nullptr;
     }
+    /// That snapshot, as this node's store has it. Precondition: `loaded()`.
+    snapshot_id stored() const {
+        assert(loaded());
+        return now_->stored;
+    }
     /// The core has decided about that machine.
     void settled() { wanted_.reset(); }
 
@@ -184,6 +195,7 @@ private:
     /// the rest is the strand's.
     struct transfer {
         core::fetch_request of;
+        snapshot_id stored;
         std::optional<snapshot_head> head{};
         chunk_window window{};
         std::vector<chunk> arrived{};
@@ -200,7 +212,7 @@ private:
 
         void begin_pulling() {
             is_open = true;
-            auto const count = of.what.digest.chunks;
+            auto const count = stored.digest.chunks;
             window = {is_whole ? count : draft.chunks(), count};
             count_bytes();
         }
@@ -216,7 +228,7 @@ private:
             count_bytes();
         }
         void count_bytes() {
-            auto const chunks = is_whole ? of.what.digest.chunks : draft.chunks();
+            auto const chunks = is_whole ? stored.digest.chunks : draft.chunks();
             received = std::min(of.what.digest.bytes, std::uint64_t{head->chunk_bytes} * chunks);
         }
     };
@@ -246,8 +258,8 @@ private:
     /// last byte and its installation.
     failure open(transfer& t) {
         auto const whole = shelf_.use([](store_type& s) { return s.list(); });
-        t.is_whole = std::ranges::find(whole, t.of.what) != whole.end();
-        return t.is_whole ? failure{} : shelf_.receive(*t.head, t.of.what, t.draft);
+        t.is_whole = std::ranges::find(whole, t.stored) != whole.end();
+        return t.is_whole ? failure{} : shelf_.receive(*t.head, t.stored, t.draft);
     }
     failure write(transfer& t) {
         auto const chunks = std::exchange(t.writing, {});
@@ -259,10 +271,10 @@ private:
         if (!t.is_whole)
             if (auto f = shelf_.use([&](store_type& s) { return s.finish(t.draft).second; }))
                 return f;
-        auto bad = shelf_.load(t.of.what, machine, loading_);
+        auto bad = shelf_.load(t.stored, machine, loading_);
         // One that was here before and is damaged would be found again. It must come anew.
         if (bad.code == errc::store_corrupt)
-            static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(t.of.what); }));
+            static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(t.stored); }));
         return bad;
     }
 
@@ -274,6 +286,7 @@ private:
     work_progress loading_;
     bool has_leftovers_ = false;  ///< a machine stands beside the one at work
     bool lacks_room_ = false;
+    bool is_witness_;
     kept_snapshots kept_;
     bool is_tidy_ = true;  ///< none was left that is older than these
 };

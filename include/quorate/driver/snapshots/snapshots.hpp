@@ -28,6 +28,7 @@
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/state_comparison.hpp>
 #include <quorate/driver/waiters/snapshot_waiters.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
@@ -65,8 +66,9 @@ public:
           options_{options},
           machine_{machine},
           shelf_{std::move(options.snapshots)},
-          schedule_{options.snapshot_log_bytes},
-          receiver_{shelf_} {}
+          // The entries of a witness are small, and its snapshots are empty.
+          schedule_{options.snapshot_log_bytes / (options.witness ? 32 : 1)},
+          receiver_{shelf_, options.witness} {}
 
     /// Loads the machine, behind the opening of the log and where that runs.
     failure restore(recovered_log& log) {
@@ -101,6 +103,7 @@ public:
         schedule_.ask();
     }
     void on(requests::lend& r, error_code const& why_not) {
+        if (options_.witness) return complete(r.op, refused_by_witness(), nullptr);
         if (why_not) return complete(r.op, why_not, nullptr);
         lender_.get_or_make(shelf_).add({std::move(r.op), r.id, r.from});
     }
@@ -399,7 +402,7 @@ private:
         // In chunks of another size a state has another digest, as in another form.
         saved_ = {made.at.index, maker_->version() * 31 + chunk_bytes(),
                   (std::uint64_t{made.digest.checksum} << 32U) ^ made.digest.bytes};
-        pump_.step([&](auto& core, auto&) { core.saved(saved_); });
+        if (!options_.witness) pump_.step([&](auto& core, auto&) { core.saved(saved_); });
         if (pump_.raft()->current_role() == role::leader) compare(pump_.raft()->self().id, saved_);
         auto const report = newest_report(now - maker_->since());
         early_.on_saved(now, report.took);
@@ -480,7 +483,8 @@ private:
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad)), false;
-        auto const [from, what] = *receiver_.wanted();
+        auto const from = receiver_.wanted()->from;
+        auto const what = receiver_.stored();
         auto const era = there.back().value.era;
         auto const how = pump_.step([&](auto& core, auto& effects) {
             return core.installed(what, std::move(there), pump_.now(), effects);

@@ -38,6 +38,11 @@ public:
     void on(requests::transfer& r, error_code const& why_not) {
         if (why_not) return complete(r.op, why_not);
         if (transfer_) return complete(r.op, as_error_code(errc::transfer_in_progress));
+        auto const& voters = pump_.raft()->state().voters;
+        if (auto const at = voters.position_of(r.to); at && voters.is_witness(*at))
+            return complete(r.op, as_error_code(errc::unknown_node,
+                                                "that node is a witness, which never leads; "
+                                                "transfer the leadership to a server"));
         transfer_ = std::move(r.op);
         transfer_id_ = r.id;
         auto const why = pump_.step(

@@ -125,6 +125,8 @@ public:
                                     .level = raft.configuration()->era.level,
                                     .level_possible = machine_.commands.level,
                                     .level_known = machine_.commands.level};
+        if (auto const since = raft.exposed_since()) r.exposed_for = pump_.now() - *since;
+        if (is_witness(raft.self().store)) r.level_possible = r.level;
         r.configuration.for_each_member([&](membership::member const& m) {
             auto const seen = raft.progress_of(m.who);
             auto const met = m.who == raft.self() ? std::nullopt : network_.store_of(m.who.id);
@@ -132,11 +134,12 @@ public:
             auto const reachable = seen ? seen->reachable : reachability{};
             bool const repairs = seen ? seen->repairs : m.who == raft.self() && raft.is_repairing();
             auto announced = network_.addresses().of(m.who);
-            r.members.push_back({m, r.configuration.is_voter(m.who), reachable,
-                                 seen ? seen->match : log_index{}, other, repairs, reachable, other,
-                                 network_.round_trip(m.who), seen && seen->refuses,
-                                 std::move(announced.client), std::move(announced.admin),
-                                 std::move(announced.version), level_of(m.who)});
+            r.members.push_back(
+                {m, r.configuration.is_voter(m.who), reachable, seen ? seen->match : log_index{},
+                 other, repairs, reachable, other, network_.round_trip(m.who),
+                 seen && seen->refuses, std::move(announced.client), std::move(announced.admin),
+                 std::move(announced.version), level_of(m.who), is_witness(m.who.store)});
+            if (is_witness(m.who.store) || is_witness(raft.self().store)) return;
             r.level_possible = levels::common(r.level_possible, level_of(m.who).value_or(r.level));
         });
         return r;
@@ -173,6 +176,7 @@ private:
     }
     /// The highest level that this member knows; nothing if it has not said so.
     std::optional<std::uint32_t> level_of(member_id who) const {
+        if (is_witness(who.store)) return std::nullopt;
         if (who == pump_.raft()->self()) return machine_.commands.level;
         auto const answered = questions_.level_of(who.id);
         return answered ? answered : network_.level_of(who);
@@ -199,7 +203,8 @@ private:
         if (wanted_->force || levels::covers(now.era.level, wanted_->level)) return {};
         auto const check = [&](membership::member const& m) {
             auto const known = level_of(m.who);
-            if (bad || (known && levels::covers(*known, wanted_->level))) return;
+            if (bad || is_witness(m.who.store) || (known && levels::covers(*known, wanted_->level)))
+                return;
             auto const name = codecs::concat({"membership change: node ", m.who.id.value});
             bad = {errc::configuration_invalid,
                    !known ? name + " is not connected, so its level is unknown; start it"
@@ -210,6 +215,27 @@ private:
         now.for_each_member(check);
         std::ranges::for_each(next.members, check);
         return bad;
+    }
+    /// Says which member might stop at a configuration with a witness (rule: role-is-for-life).
+    /// The members of a configuration that already has one are not asked again.
+    failure check_programs(membership::configuration<quorum> const& now,
+                           membership::electorate<quorum> const& next) const {
+        if (!next.has_witness()) return {};
+        for (auto const* const side : {&now.current, &next})
+            for (auto const& m : side->members) {
+                if (m.who == pump_.raft()->self() || is_witness(m.who.store)) continue;
+                auto const answer = questions_.knows_witnesses(m.who.id);
+                if (answer.value_or(network_.knows_witnesses(m.who))) continue;
+                bool const is_old = answer || network_.level_of(m.who);
+                if (!is_old && (wanted_->force || now.has_witness())) continue;
+                return {errc::configuration_invalid,
+                        codecs::concat({"membership change: node ", m.who.id.value,
+                                        is_old ? " runs a version of quorate that is too old for "
+                                                 "witnesses; upgrade the program there first"
+                                               : " is not connected, so it might not support "
+                                                 "witnesses; start it, or remove it first"})};
+            }
+        return {};
     }
     /// Who must answer before the change is asked for (rule: asked-before-admitted).
     open_questions questions_about(membership::configuration<quorum> const& now) const {
@@ -238,13 +264,15 @@ private:
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
         auto next = membership::name_stores(*wanted_, *raft.configuration(),
                                             [&](node_id id) { return questions_.store_of(id); });
-        if (auto bad = check_level(*raft.configuration(), next))
-            return end(bad.code, std::move(bad.text));
+        auto bad = membership::check_roles(*wanted_, next);
+        if (!bad) bad = check_level(*raft.configuration(), next);
+        if (!bad && raft.leader() == raft.self()) bad = check_programs(*raft.configuration(), next);
+        if (bad) return end(bad.code, std::move(bad.text));
         asks_ = false;
         questions_ = {};  // what was answered then may not be true tomorrow
         membership::era const era{network_.cluster(), wanted_->level};
         // If the core refuses, nothing was appended. Otherwise `take_change_ended` tells the end.
-        auto bad = pump_.step([&](auto& core, auto& effects) {
+        bad = pump_.step([&](auto& core, auto& effects) {
             return core.change(next, pump_.now(), effects, era);
         });
         if (bad) end(bad.code, std::move(bad.text));

@@ -47,9 +47,11 @@ public:
         if (q == all_.end()) return;
         q->refusal = why.code == errc::node_not_found ? errc::ok : why.code;
         if (why) q->why = why.code == errc::node_not_found ? "" : why.text;
-        else if (!q->store || q->store == peer.who.store)
-            q->answer = peer.who.store, q->level_most = peer.level_most;
-        else
+        else if (!q->store || q->store == peer.who.store) {
+            q->answer = peer.who.store;
+            q->level_most = peer.level_most;
+            q->knows_witnesses = peer.knows_witnesses;
+        } else
             q->why = codecs::concat({"store ", to_text(peer.who.store),
                                      " answers there instead of store ", to_text(q->store)});
     }
@@ -62,6 +64,11 @@ public:
     std::optional<std::uint32_t> level_of(node_id id) const {
         auto const q = std::ranges::find(all_, id, &question::id);
         return q == all_.end() || !q->answer ? std::nullopt : std::optional{q->level_most};
+    }
+    /// Whether its program supports witnesses; none likewise.
+    std::optional<bool> knows_witnesses(node_id id) const {
+        auto const q = std::ranges::find(all_, id, &question::id);
+        return q == all_.end() || !q->answer ? std::nullopt : std::optional{q->knows_witnesses};
     }
     /// Says of the first node without an answer what is wrong; empty if all have answered.
     std::string missing() const {
@@ -95,6 +102,7 @@ private:
         std::string why;  ///< the last answer did not do, because of that
         instant again{};  ///< asked again then
         errc refusal = errc::ok;
+        bool knows_witnesses = false;
     };
     std::vector<question> all_;
 };

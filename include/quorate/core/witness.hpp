@@ -1,0 +1,106 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CORE_WITNESS_HPP
+#define QUORATE_CORE_WITNESS_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/core/state.hpp>
+#include <quorate/types.hpp>
+#include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// To Raft, a witness is a slow follower that never campaigns, so safety needs no new rule. These
+/// functions only decide how far a leader sends its log to one. The leader *leans* on its witnesses
+/// while the other voters, the *data voters*, cannot commit alone.
+namespace quorate::inline v1::core {
+
+/// A witness gets committed entries with each heartbeat, or as soon as it lacks this many. So it
+/// syncs far less often than the data voters.
+inline constexpr std::uint64_t witness_batch = 256;
+
+/// What would be committed if every witness held the log up to `held`.
+template <class Rules>
+log_index commit_with(state<Rules> const& s, leader const& l, log_index held) {
+    return {s.voters.commit_value([&](std::size_t at) {
+        return (s.voters.is_witness(at) ? held : l.peers[at].match).value;
+    })};
+}
+
+/// Whether the data voters that can still store entries hold `upto`, and form a commit quorum.
+template <class Rules>
+bool data_commits(state<Rules> const& s, leader const& l, log_index upto) {
+    return s.voters.commits([&](std::size_t at) {
+        auto const& p = l.peers[at];
+        bool const stores =
+            s.is_self(at) || (!p.is_down && !p.is_spared && p.reachable() != reachability::no);
+        return !s.voters.is_witness(at) && stores && upto <= p.match;
+    });
+}
+
+/// The last entry that this witness gets now (rule: witness-trails; rule: lean-only-to-commit).
+template <class Rules>
+log_index witness_limit(state<Rules> const& s, leader& l, peer const& p) {
+    auto& k = *l.leaning;
+    if (k.is_on) k.sent = std::max(k.sent, commit_with(s, l, s.log.last_index()));
+    bool const is_due = p.next <= std::max(l.commit_before, k.sent) || k.is_on ||
+                        p.next + witness_batch <= s.commit;
+    return is_due ? std::max(s.commit, k.sent) : log_index{};
+}
+
+/// Call with each heartbeat. Measures in rounds how long the data voters take to store what a
+/// witness would help to commit (rule: lean-after-proof-or-timeout).
+template <class Rules>
+void review_leaning(state<Rules> const& s, leader& l) {
+    if (!l.leaning) return;
+    auto& k = *l.leaning;
+    auto const took = s.now - k.began;
+    if (data_commits(s, l, k.goal)) {
+        k.is_on = k.is_on && s.options.election_timeout / 2 < took;
+        k.goal = commit_with(s, l, s.log.last_index());
+        k.began = s.now;
+    } else if (s.options.election_timeout <= took || !data_commits(s, l, {})) {
+        k.is_on = true;
+    }
+}
+
+/// This member is dead, or has not answered the campaign (rule: lean-after-proof-or-timeout).
+template <class Rules>
+void note_down(state<Rules> const& s, leader& l, std::size_t at) {
+    if (!l.leaning) return;
+    l.peers[at].is_down = true;
+    if (!data_commits(s, l, {})) l.leaning->is_on = true;
+}
+
+/// Whether the cluster survives all that it would survive with data on every voter
+/// (rule: protected-is-proven).
+template <class Rules>
+bool is_protected(state<Rules> const& s, leader const& l) {
+    if (!l.leaning) return true;
+    auto const needed = std::max({l.blank, s.commit, l.leaning->sent});
+    return !l.leaning->is_on && needed <= commit_with(s, l, {});
+}
+
+/// Whether the next heartbeats will end the leaning, because the data voters have caught up.
+template <class Rules>
+bool is_about_to_be_protected(state<Rules> const& s, leader const& l) {
+    return l.leaning && l.leaning->is_on && data_commits(s, l, s.log.last_index());
+}
+
+/// Call at the end of each batch.
+template <class Rules>
+void note_exposure(state<Rules> const& s, leader& l) {
+    if (!l.leaning) return;
+    auto& since = l.leaning->exposed_since;
+    if (is_protected(s, l)) since.reset();
+    else if (!since) since = s.now;
+}
+
+}  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
+
+#endif
