@@ -88,6 +88,28 @@ inline std::string refuse_rehearsal_flags(process_options const& o) {
            "--restore, --salvage and --recover-lost-quorum";
 }
 
+/// Checks the flags that depend on the role, and fills in a witness's defaults. `self` is this node
+/// in the list of first members, or null.
+inline std::string complete_role(process_options& o, first_member const* self) {
+    if (self && self->witness && !o.witness)
+        return "the list of members has this node as a witness: give --witness, or remove /witness";
+    if (!o.witness) return "";
+    if (self && !self->witness)
+        return "--witness: the list of members has this node as a server: append /witness to " +
+               self->address + ", or omit --witness";
+    for (auto const& [option, is_given] : {std::pair{"--restore", o.mode == start_mode::restore},
+                                           {"--recover-lost-quorum", o.mode == start_mode::recover},
+                                           {"--salvage", !o.salvage.empty()},
+                                           {"--rehearse", o.rehearse}})
+        if (is_given)
+            return std::string{option} + " is not for a witness, which has no data: use a server";
+    if (o.mode == start_mode::bootstrap && !o.may_have_data)
+        return "--bootstrap: a witness cannot create a cluster: bootstrap a server, and start the "
+               "witness with --join";
+    if (!o.has_disk_reserve) o.disk_reserve = process_options::witness_disk_reserve;
+    return "";
+}
+
 /// Checks the options against each other, and fills in the defaults that depend on others.
 inline std::string complete_options(process_options& o) {
     if (!o.id) return "--id is needed: this node's ID, a number of 1 or more";
@@ -95,6 +117,7 @@ inline std::string complete_options(process_options& o) {
     first_member const* self = nullptr;
     for (auto const& m : o.members)
         if (m.id == o.id) self = &m;
+    if (auto error = complete_role(o, self); !error.empty()) return error;
     if (o.yes_lose_data && o.mode != start_mode::recover)
         return "--yes-lose-data needs --recover-lost-quorum";
     if (o.skip_ahead != 0 && o.mode != start_mode::restore) return "--skip-ahead needs --restore";

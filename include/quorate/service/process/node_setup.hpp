@@ -41,6 +41,10 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     n.disk_reserve_bytes = std::uint64_t{o.disk_reserve} << 20U;
     n.store.directory = o.directory;
     n.store.direct_writes = o.direct_writes;
+    n.witness = o.witness;
+    // A segment takes its whole space at once, and 1 MiB holds about 30,000 entries of a witness.
+    if constexpr (requires { n.store.segment_bytes; })
+        if (o.witness) n.store.segment_bytes = 1U << 20U;
     n.transport.listen = place.listen;
     n.transport.advertise = place.advertise;
     if constexpr (requires { n.transport.mode; }) {

@@ -43,6 +43,8 @@ struct stop_options {
 struct process_options {
     /// Marks a time whose default `complete_options` derives from the election timeout.
     static constexpr std::uint32_t not_given = 0xFFFF'FFFF;
+    /// The default of `disk_reserve` for a witness, in MiB.
+    static constexpr std::uint32_t witness_disk_reserve = 16;
 
     node_id id;
     std::string directory;
@@ -96,6 +98,9 @@ struct process_options {
     bool rehearse = false;
     std::string save_results{};     ///< the file that a rehearsal writes
     std::string compare_results{};  ///< the file that a rehearsal reads
+
+    bool witness = false;
+    bool has_disk_reserve = false;  ///< `--disk-reserve` was given
 };
 
 }  // namespace quorate::inline v1::service

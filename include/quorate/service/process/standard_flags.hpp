@@ -58,7 +58,8 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
     t.add({"--bootstrap", "LIST",
            "creates a cluster with these members and peer addresses: "
            "1=127.0.0.1:7479,2=127.0.0.1:7480,... Use it on one node, at its first start. That "
-           "node must be in the list, and may be the only member. Fails if --dir has data",
+           "node must be in the list, and may be the only member. Fails if --dir has data. Append "
+           "/witness to the address of a witness",
            read_members(false), once});
     t.add({"--found", "LIST",
            "like --bootstrap, but opens --dir if it has data, so that every start can use the same "
@@ -73,6 +74,10 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
                " add or replace. At later starts, omit --bootstrap and --join: the node then opens "
                "the data in --dir",
            assign_to(o.mode, start_mode::join), once});
+    t.add({"--witness", "",
+           "runs this node as a witness, which votes, but stores no data, never leads and serves "
+           "no clients (doc/witnesses.md). Give it at every start: --dir keeps its role",
+           assign_to(o.witness, true)});
     t.add({"--restore", "FILE",
            "restores a file from " + names.tool +
                " backup (- for standard input) into --dir, and exits. That directory must be new "
@@ -247,8 +252,12 @@ inline void add_tuning_flags(flag_table& t, process_options& o) {
     t.add({"--disk-reserve", "MIB",
            "this node stores no new writes while its disk has less free space than MIB "
            "mebibytes plus a snapshot. With 0, the node stops when its disk is full; default " +
-               std::to_string(o.disk_reserve),
-           number_into(o.disk_reserve)});
+               std::to_string(o.disk_reserve) + ", and for a witness " +
+               std::to_string(process_options::witness_disk_reserve),
+           [&o](auto const& name, auto const& value) {
+               o.has_disk_reserve = true;
+               return number_into(o.disk_reserve)(name, value);
+           }});
     t.add({"--no-direct-writes", "",
            "writes the log through the page cache, and syncs it on a separate thread",
            assign_to(o.direct_writes, false)});

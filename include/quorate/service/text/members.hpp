@@ -13,8 +13,8 @@
 
 namespace quorate::inline v1::service {
 
-/// Parses "1=host:port,2=host:port" and appends it to `members`. Returns one line that begins with
-/// `name` and says what is wrong, or an empty string.
+/// Parses "1=host:port,2=host:port,3=host:port/witness" and appends it to `members`. Returns one
+/// line that begins with `name` and says what is wrong, or an empty string.
 inline std::string parse_members(std::string const& name, std::string_view list,
                                  std::vector<first_member>& members) {
     if (list.empty()) return name + ": needs at least one member";
@@ -23,20 +23,27 @@ inline std::string parse_members(std::string const& name, std::string_view list,
         auto const id = parse_id(item.substr(0, equals));
         if (equals == std::string_view::npos || !id)
             return name + ": " + in_quotes(item) + " is not id=host:port";
-        if (auto error = refuse_address(name, item.substr(equals + 1)); !error.empty())
-            return error;
+        auto const place = item.substr(equals + 1);
+        auto const address = place.substr(0, place.find('/'));
+        auto const suffix = place.substr(address.size());
+        // A URL is reported as a whole, and not as a misspelled suffix.
+        if (!parse_strict_address(address))
+            return refuse_address(name, suffix == "/witness" ? address : place);
+        if (!suffix.empty() && suffix != "/witness")
+            return name + ": " + in_quotes(item) + " has an unknown suffix: give id=host:port " +
+                   "for a server, or id=host:port/witness";
         for (auto const& m : members)
             if (m.id == *id)
                 return name + ": member " + std::to_string(id->value) + " is listed twice";
         for (auto const& m : members)
-            if (m.address == item.substr(equals + 1))
+            if (m.address == address)
                 return name + ": members " + std::to_string(m.id.value) + " and " +
                        std::to_string(id->value) + " have the same address, " + m.address;
         if (members.size() == quorum_members_max)
             return name +
                    ": the list has more members than a quorum system supports: give at most " +
                    std::to_string(quorum_members_max);
-        members.push_back({*id, std::string{item.substr(equals + 1)}});
+        members.push_back({.id = *id, .address = std::string{address}, .witness = !suffix.empty()});
     }
     return "";
 }
