@@ -125,6 +125,7 @@ struct membership_report {
     /// so writes may be on fewer disks than a quorum has members. Empty if it is protected, if it
     /// has no witness, and if this node does not lead: only the leader knows.
     std::optional<duration> exposed_for{};
+    term last_term{};  ///< of the entry at `last_index`; the two tell whose log is newer
 
     /// The membership as it is, to be altered and asked for. It is based on this report, so the
     /// change is refused if another one comes first.

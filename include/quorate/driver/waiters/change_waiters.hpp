@@ -125,6 +125,7 @@ public:
                                     .level = raft.configuration()->era.level,
                                     .level_possible = machine_.commands.level,
                                     .level_known = machine_.commands.level};
+        r.last_term = raft.state().log.last_id().term;
         if (auto const since = raft.exposed_since()) r.exposed_for = pump_.now() - *since;
         if (is_witness(raft.self().store)) r.level_possible = r.level;
         r.configuration.for_each_member([&](membership::member const& m) {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_ANSWER_JSON_HPP
 #define QUORATE_SERVICE_ADMIN_ANSWER_JSON_HPP
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -19,6 +20,7 @@
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/json/error_names.hpp>
 #include <quorate/service/json/writer.hpp>
+#include <quorate/service/page/verdict.hpp>
 #include <quorate/version.hpp>
 #include <string>
 #include <string_view>
@@ -52,6 +54,8 @@ http_response result_response(payloads::text text, Result const& result) {
 inline http_response status_response(node_status const& s, bool of_group = false) {
     auto const why_not = why_not_ready(s);
     auto const& saved = s.snapshots;
+    bool const has_witness =
+        std::ranges::any_of(s.members, [](auto const& m) { return is_witness(m.who.store); });
     payloads::status const m{
         .id = s.id.value,
         .version = QUORATE_VERSION_STRING,
@@ -88,8 +92,12 @@ inline http_response status_response(node_status const& s, bool of_group = false
         .note = text_or_null(s.text),
         .program_version = text_or_null(s.program_version),
         .level_in_use = announcements::level_text(s.level),
-        .level_supported = announcements::level_text(s.level_known)};
-    auto const omits = [](std::string_view name) { return name == "resting" || name == "disk"; };
+        .level_supported = text_or_null(s.witness ? "" : announcements::level_text(s.level_known)),
+        .witness = s.witness ? payloads::flag{true} : std::nullopt,
+        .exposed = s.is_leader() && has_witness ? payloads::flag{s.exposed} : std::nullopt};
+    auto const omits = [](std::string_view name) {
+        return name == "resting" || name == "disk" || name == "witness" || name == "exposed";
+    };
     json_writer out;
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());
 }
@@ -110,7 +118,8 @@ inline payloads::member to_message(member_view const& m, bool is_old) {
                          .admin_address = text_or_null(m.admin_address),
                          .program_version = text_or_null(m.program_version),
                          .level_known = m.level_known,
-                         .old_program = is_old};
+                         .old_program = is_old,
+                         .witness = m.witness};
     if (m.answers != reachability::unknown) out.answers = m.answers == reachability::yes;
     if (m.round_trip)
         out.round_trip_us = static_cast<std::uint64_t>(
@@ -132,9 +141,17 @@ inline payloads::member_list to_message(cluster_view const& v) {
         .change = text_or_null(v.change),
         .level = v.level,
         .level_possible = v.level_possible,
-        .level_known = v.level_known};
+        .level_known = v.level_known,
+        .last_index = v.last.index.value,
+        .last_term = v.last.term.value,
+        .protection = text_or_null(protection_text(v))};
     for (auto const& m : v.members)
         out.members.push_back(to_message(m, runs_old_program(m, v.members)));
+    if (out.protection) out.exposed = v.exposed_for.has_value();
+    if (!v.exposed_for) return out;
+    out.exposed_ms = static_cast<std::uint64_t>(*v.exposed_for / std::chrono::milliseconds{1});
+    auto& newest_on = out.newest_on.emplace();
+    for (auto const id : ids_of(v.quorum, newest_holders(v))) newest_on.push_back(id.value);
     return out;
 }
 

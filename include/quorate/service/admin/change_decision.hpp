@@ -82,6 +82,22 @@ missed_members missed_by(membership_report<Quorum> const& now,
     return {};
 }
 
+/// Whether the cluster is exposed, and the plan takes the vote from every server that has the
+/// newest committed entry. The change itself would wait for a copy, but an operator who has asked
+/// for it is about to stop these servers.
+template <class Quorum>
+bool drops_newest_copies(membership_report<Quorum> const& now,
+                         membership::plan<Quorum> const& plan) {
+    if (!now.exposed_for || plan.steps.empty()) return false;
+    for (auto const& m : now.members)
+        if (!is_witness(m.what.who.store) && now.commit <= m.match &&
+            m.reachable == reachability::yes && plan.steps.back().is_voter(m.what.who))
+            return false;
+    return true;
+}
+inline constexpr char const* dropped_copies_text =
+    "the cluster is exposed, and no server that would still vote has the newest writes";
+
 /// A change that the node is to be asked for.
 template <class Quorum>
 struct approved_change {
@@ -101,6 +117,10 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
     if (!note.empty()) text += note + "\n";
     if (auto const risk = missed_by(now, plan).text; !risk.empty())
         text += "WARNING: " + risk + "\n";
+    if (drops_newest_copies(now, plan))
+        text.append("WARNING: ").append(dropped_copies_text) += "\n";
+    else if (now.exposed_for)
+        text += "WARNING: the cluster is exposed, so it now survives fewer failures than shown\n";
     for (auto const& m : now.members) {
         auto const warning = "WARNING: node " + std::to_string(m.what.who.id.value);
         if (m.reachable == reachability::no || m.other_store)
@@ -150,6 +170,10 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
                               risk.text +
                                   ", so nothing was done; start the missing nodes, or repeat the "
                                   "change with 'force'"};
+    if (steps && !r.force && drops_newest_copies(now, *steps))
+        return cluster_answer{answer_kind::try_again, errc::configuration_invalid,
+                              std::string{dropped_copies_text} +
+                                  ", so nothing was done; try again when it is protected"};
     return approved_change<Quorum>{edit.wanted(), edit.note(), edit.newcomer()};
 }
 

@@ -114,6 +114,10 @@ inline cluster_answer change_error(error_code const& ec, change_report const& re
 inline cluster_answer transfer_error(error_code const& ec, node_id to, bool was_running,
                                      node_status const& status, admin_hints const& hints) {
     auto const who = to ? "node " + std::to_string(to.value) : "another node";
+    for (auto const& m : status.members)
+        if (ec == errc::unknown_node && m.who.id == to && is_witness(m.who.store))
+            return {answer_kind::refused, errc::unknown_node,
+                    who + " is a witness, which never leads: name a server"};
     if (ec == errc::unknown_node)
         return {answer_kind::refused, errc::unknown_node,
                 to ? who + " is not a voter, so it cannot be the leader: name a voter"

@@ -75,6 +75,9 @@ struct cluster_request {
     node_id to{};  ///< for `move`: the node at `address` that takes the place of `id`
     /// Set by the table of a host's replica, so that `move` can apply `spread_leader`.
     group_id hosted_group{};
+    /// Whether the new member of `add`, `replace` or `move` is a witness. If this is empty, `add`
+    /// adds a server, and the others keep the role of the old member.
+    std::optional<bool> witness{};
     friend bool operator==(cluster_request const&, cluster_request const&) = default;
 };
 
@@ -99,6 +102,7 @@ inline std::string to_text(cluster_request const& r) {
     if (!r.address.empty()) out += " " + r.address;
     if (!r.system.empty()) out += " " + r.system;
     if (r.store) out += " store " + quorate::to_text(r.store);
+    if (r.witness) out += *r.witness ? " witness" : r.verb == cluster_verb::add ? "" : " server";
     if (r.learner) out += " learner";
     if (r.priority)
         out += (r.verb == cluster_verb::add ? " priority " : " ") + std::to_string(*r.priority);

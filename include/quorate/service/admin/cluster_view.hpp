@@ -32,6 +32,9 @@ inline std::string version_of(announced_addresses const& a) {
     return a.version.empty() && !a.client.empty() ? unreported_version : a.version;
 }
 
+/// A witness gets entries late and in batches, so only a larger lag than this is shown.
+inline constexpr std::uint64_t witness_lag_allowed = 512;
+
 struct member_view {
     node_id id;
     std::string address{};  ///< where the other nodes reach it
@@ -52,6 +55,8 @@ struct member_view {
     std::string admin_address{};
     std::string program_version{};
     std::optional<std::uint32_t> level_known{};
+    bool witness = false;
+    log_index match{};
     friend bool operator==(member_view const&, member_view const&) = default;
 };
 
@@ -97,6 +102,11 @@ struct cluster_view {
     std::uint32_t level_known = 0;
     std::vector<member_view> members{};
     quorum_view quorum{};
+    log_id last{};                          ///< the end of the reporting node's log
+    std::optional<duration> exposed_for{};  ///< see `membership_report`
+    // Only a tool sets these, from the answer of a server: it has no `quorum` to compute them.
+    std::string protection{};          ///< see `protection_text`
+    std::vector<node_id> newest_on{};  ///< see `newest_holders`
 
     /// Null if there is no such member.
     member_view const* find(node_id id) const {

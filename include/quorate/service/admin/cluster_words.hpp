@@ -34,10 +34,10 @@ struct cluster_syntax {
 
 inline constexpr cluster_syntax cluster_words[] = {
     {"MEMBERS", cluster_verb::members, "", "list the members, their roles and their lag"},
-    {"ADD", cluster_verb::add, "id host:port [LEARNER] [PRIORITY n]",
-     "add a server that was started with --join"},
+    {"ADD", cluster_verb::add, "id host:port [LEARNER] [PRIORITY n] [WITNESS]",
+     "add a server or a witness that was started with --join"},
     {"REMOVE", cluster_verb::remove, "id", "remove a member"},
-    {"REPLACE", cluster_verb::replace, "id host:port [STORE uuid]",
+    {"REPLACE", cluster_verb::replace, "id host:port [STORE uuid] [WITNESS | SERVER]",
      "give a member's place to a server with an empty directory"},
     {"PROMOTE", cluster_verb::promote, "id", "make a learner a voter"},
     {"DEMOTE", cluster_verb::demote, "id", "make a voter a learner"},
@@ -100,10 +100,16 @@ private:
         r.id = id();
         if (r.verb == add || r.verb == replace || r.verb == address) r.address = place();
         if (r.verb == priority) r.priority = level();
-        if (r.verb == replace && take("STORE")) r.store = store();
+        while (r.verb == replace && ok()) {
+            if (!r.store && take("STORE")) r.store = store();
+            else if (!r.witness && take("WITNESS")) r.witness = true;
+            else if (!r.witness && take("SERVER")) r.witness = false;
+            else break;
+        }
         while (r.verb == add && ok()) {
             if (!r.learner && take("LEARNER")) r.learner = true;
             else if (!r.priority && take("PRIORITY")) r.priority = level();
+            else if (!r.witness && take("WITNESS")) r.witness = true;
             else break;
         }
     }

@@ -14,6 +14,9 @@
 #include <quorate/service/admin/system_text.hpp>
 #include <ranges>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::service {
 
 inline member_view view_of(member_report const& m, bool leads, log_index last_index,
@@ -37,6 +40,13 @@ inline member_view view_of(member_report const& m, bool leads, log_index last_in
     v.admin_address = m.admin_address;
     v.program_version = version_of({m.client_address, m.admin_address, m.program_version});
     v.level_known = m.level_known;
+    v.witness = is_witness(v.store);
+    v.match = m.match;
+    if (v.witness && v.lag) {
+        // A witness is not owed uncommitted entries (rule: witness-trails).
+        auto const lag = std::max(status.commit, m.match) - m.match;
+        v.lag = m.reachable == reachability::no || witness_lag_allowed < lag ? lag : 0;
+    }
     return v;
 }
 
@@ -76,10 +86,14 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     v.level = r.level;
     v.level_possible = r.level_possible;
     v.level_known = r.level_known;
+    v.last = {r.last_term, r.last_index};
+    v.exposed_for = r.exposed_for;
     for (auto const& m : r.members) v.members.push_back(view_of(m, r.leads, r.last_index, status));
     return v;
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

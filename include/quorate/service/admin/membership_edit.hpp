@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_ADMIN_MEMBERSHIP_EDIT_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
@@ -91,7 +92,9 @@ private:
             return name(r.id) +
                    " is still listed in the quorum system, so it would vote; add it without "
                    "'learner', or remove it first";
-        wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0)});
+        bool const witness = r.witness.value_or(false);
+        if (witness && r.priority.value_or(0) != 0) return has_no_priority(r.id);
+        wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0), witness});
         if (r.learner || votes(r.id)) return "";
         if (majority_) return with_voter(r.id);
         note_ = name(r.id) +
@@ -110,29 +113,41 @@ private:
         if (!find(r.id) && !votes(r.id)) return unknown(r.id);
         if (auto bad = taken(r); !bad.empty()) return bad;
         auto store = r.store;
-        if (auto const* old = reported(r.id)) {
+        auto const* const old = reported(r.id);
+        bool const witness = r.witness.value_or(is_witness(old ? old->what.who.store : store));
+        if (old) {
             auto const met = old->what.address == r.address ? old->other_store : std::nullopt;
             if (!store) store = met.value_or(store);
             if (store && store == old->what.who.store) {
-                if (!r.plan) return is_there(r, *old);
+                if (!r.plan)
+                    return is_witness(store) == witness ? is_there(r, *old)
+                                                        : has_other_role(r, witness);
                 store = {};  // of a plan before the disk is lost
             }
             if (auto bad = taken(store); !bad.empty()) return bad;
-            if (auto bad = stays(r, *old, store, met); !bad.empty() && !(r.force && store)) {
+            if (auto bad = stays(r, *old, store, met, witness);
+                !bad.empty() && !(r.force && store)) {
                 if (!r.plan) return bad;
                 if (!store) note_ = bad;
             }
         }
         if (auto bad = taken(store); !bad.empty()) return bad;
         missed_ = false;
-        if (!store && r.plan) store = {1, 1};  // whichever it is, the steps are the same
+        if (store && is_witness(store) != witness) return has_other_role(r, witness);
+        // Whichever store it is, the steps are the same.
+        if (!store && r.plan) store = {witness ? witness_mark : 1, 1};
         newcomer_ = name(r.id) + (store ? " with " + text_of(store) : "");
         auto* m = find(r.id);
         if (!m) m = &wanted_.members.emplace_back(wanted_member{r.id, {}, {}, 0});
         m->address = r.address;
         m->store = store;
+        set_role(*m, witness);
         wanted_.force = r.force && store;
         return "";
+    }
+    static void set_role(wanted_member& m, bool witness) {
+        m.witness = witness;
+        if (witness) m.priority = 0;
     }
     std::string is_there(cluster_request const& r, member_report const& old) {
         auto const text = name(r.id) + " is a member already, with " + text_of(old.what.who.store);
@@ -151,7 +166,7 @@ private:
     /// Why the member's present store keeps its seat for now; empty if it does not. If the new
     /// store has answered at the member's own address, it has taken the old one's place.
     std::string stays(cluster_request const& r, member_report const& old, incarnation store,
-                      std::optional<incarnation> met) {
+                      std::optional<incarnation> met, bool witness) {
         if (store && store == met) return "";
         if (store && met)
             return "the server at " + r.address + " has " + text_of(*met) +
@@ -169,7 +184,8 @@ private:
                 ? hints_.join
                 : hints_.program + " --id " + std::to_string(r.id.value) + " " + hints_.join;
         return "the leader has found no new server for " + name(r.id) + " at " + r.address +
-               "; start one there: " + start + ", with an empty directory; " + hints_.status +
+               "; start one there: " + start + (witness ? ", as a witness" : "") +
+               ", with an empty directory; " + hints_.status +
                " of that server shows its store ID: pass it as 'store'";
     }
     std::string promote(cluster_request const& r) {
@@ -225,7 +241,8 @@ private:
         }
         auto* m = find(r.id);
         if (!m) m = &wanted_.members.emplace_back();
-        *m = {r.to, r.address, {}, m->priority};
+        *m = {r.to, r.address, {}, m->priority, m->witness};
+        set_role(*m, r.witness.value_or(m->witness));
         if (is_spread) spread_leader(r.hosted_group, wanted_.members, wanted_.quorum);
         newcomer_ = name(r.to);
         return taken(cluster_request{.id = r.to, .address = r.address});
@@ -248,6 +265,7 @@ private:
         auto* m = find(r.id);
         if (!m) return unknown(r.id);
         m->priority = r.priority.value_or(0);
+        if (m->witness && m->priority != 0) return has_no_priority(r.id);
         note_ = name(r.id) + (r.plan ? " would have" : " now has") + " priority " +
                 std::to_string(m->priority);
         return "";
@@ -296,6 +314,12 @@ private:
     std::string decide_by_majority_of(std::vector<node_id> const& all, char const* otherwise) {
         auto q = majority_of(all, wanted_.quorum);
         if (!q) return otherwise;
+        std::size_t witnesses = 0;
+        for (auto id : all)
+            if (auto const* m = find(id); m && m->witness) ++witnesses;
+        if (all.size() <= 2 * witnesses)  // (rule: data-decides-alone)
+            return "the servers would not be a majority of the voters without the witnesses: first "
+                   "add a server, or use the command 'system' to take the vote from a witness";
         wanted_.quorum = std::move(*q);
         return "";
     }
@@ -307,6 +331,16 @@ private:
     std::string unknown(node_id id) {
         is_unknown_ = true;
         return name(id) + " is not a member; the command 'members' lists them";
+    }
+    static std::string has_no_priority(node_id id) {
+        return name(id) + " is a witness, which never leads: its priority must be 0";
+    }
+    /// (rule: role-is-for-life)
+    static std::string has_other_role(cluster_request const& r, bool wants_witness) {
+        std::string const found = wants_witness ? "server" : "witness";
+        return name(r.id) + " at " + r.address + " is a " + found +
+               ", and its directory keeps that role: append '" + found + "', or start it as a " +
+               (wants_witness ? "witness" : "server") + " with an empty directory";
     }
     std::string needs_system(node_id id) const {
         return "the quorum system " + system_text(now_.configuration.current.quorum) +

@@ -32,6 +32,7 @@ struct request {
     std::optional<std::map<std::string, std::vector<std::uint64_t>>> zones{};
     text based_on{}, resume{};
     std::optional<std::vector<first_member>> members{};
+    flag witness{};
 };
 
 /// The response to every POST, and every rejection. The field "result" may follow.
@@ -83,6 +84,8 @@ struct status {
     snapshot_state snapshot{};
     text certificate_warning{}, failure{}, note{};
     text program_version{}, level_in_use{}, level_supported{};
+    flag witness{};  ///< absent for a server
+    flag exposed{};  ///< absent unless it leads a cluster with a witness
 };
 
 struct member {
@@ -98,7 +101,7 @@ struct member {
     number round_trip_us{};
     text client_address{}, admin_address{}, program_version{};
     std::optional<std::uint32_t> level_known{};
-    bool old_program = false;
+    bool old_program = false, witness = false;
 };
 
 /// GET /v1/members
@@ -114,6 +117,12 @@ struct member_list {
     text change{};
     std::uint32_t level = 0, level_possible = 0, level_known = 0;
     std::vector<member> members{};
+    std::uint64_t last_index = 0, last_term = 0;
+    /// These are null unless the node that was asked leads a cluster with a witness.
+    flag exposed{};
+    number exposed_ms{};
+    std::optional<std::vector<std::uint64_t>> newest_on{};
+    text protection{};
 };
 
 struct shared_log {

@@ -29,9 +29,11 @@ inline std::vector<std::uint64_t> version_order(std::string_view version) {
     return key;
 }
 
-/// Whether another member is known to run a newer program. Levels count before versions.
+/// Whether another member is known to run a newer program. Levels count before versions. A
+/// witness is never compared: it works at every level, and may run a different program.
 inline bool runs_old_program(member_view const& m, std::span<member_view const> all) {
     return std::ranges::any_of(all, [&](member_view const& other) {
+        if (m.witness || other.witness) return false;
         if (m.level_known && other.level_known && *m.level_known != *other.level_known)
             return !levels::covers(*m.level_known, *other.level_known);
         return !m.program_version.empty() && !other.program_version.empty() &&
@@ -53,6 +55,7 @@ inline std::vector<program_users> programs_of(std::span<member_view const> membe
         auto text = "version " + (m.program_version.empty() ? "unknown" : m.program_version);
         if (m.level_known.value_or(0) != 0)
             text += ", supports " + announcements::level_text(m.level_known.value_or(0));
+        if (m.witness) text += ", as a witness";
         auto const id = " " + std::to_string(m.id.value);
         auto const same = std::ranges::find(all, text, &program_users::program);
         if (same == all.end()) all.push_back({noun + id, text, runs_old_program(m, members)});

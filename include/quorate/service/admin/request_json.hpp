@@ -31,10 +31,10 @@ struct request_fields {
 
 inline request_fields own_fields_of(cluster_verb verb) {
     switch (verb) {
-        case cluster_verb::add: return {{"id", "address", "learner", "priority"}, 2};
-        case cluster_verb::replace: return {{"id", "address", "store"}, 2};
+        case cluster_verb::add: return {{"id", "address", "learner", "priority", "witness"}, 2};
+        case cluster_verb::replace: return {{"id", "address", "store", "witness"}, 2};
         case cluster_verb::address: return {{"id", "address"}, 2};
-        case cluster_verb::move: return {{"id", "to", "address"}, 3};
+        case cluster_verb::move: return {{"id", "to", "address", "witness"}, 3};
         case cluster_verb::priority: return {{"id", "priority"}, 2};
         case cluster_verb::remove:
         case cluster_verb::promote:
@@ -126,7 +126,8 @@ inline failure read_cluster_request(cluster_verb verb, std::string_view body, cl
          .system = with_plain_blanks(m.system.value_or("")),
          .force = m.force.value_or(false),
          .based_on = parse_configuration_id(m.based_on.value_or("")).value_or(log_id{}),
-         .to = m.to ? check.id("to", *m.to) : node_id{}};
+         .to = m.to ? check.id("to", *m.to) : node_id{},
+         .witness = m.witness};
     if (m.address) check.refuse("address", refuse_member_address(r.address));
     if (m.system) check.refuse("system", refuse_system_syntax(r.system));
     if (m.store && !r.store)

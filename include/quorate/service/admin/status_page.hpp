@@ -77,8 +77,12 @@ inline http_response page_response(std::string const& title, html const& header,
 inline html verdict_notes(node_status const& status, std::optional<cluster_view> const& view,
                           page_place const& place) {
     html more;
+    if (status.witness)
+        more = html{
+            "<p>This node is a witness. It votes, but stores no data, serves no client and never "
+            "leads. It cannot be backed up, and cannot recover a lost quorum.</p>"};
     if (view && !is_removed(status))
-        more = html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
+        more += html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
     if (auto const* const leader = view ? view->find(followed_leader(status, *view)) : nullptr) {
         auto const link = page_link(leader->admin_address, place, "Open the leader's page");
         more += link.empty() ? html{"<p>The leader has announced no admin address that you can "
@@ -179,7 +183,8 @@ inline http_response status_page(node_status const& status, std::optional<cluste
     sections += node_section(status, view);
     auto const id = std::to_string(status.id.value);
     auto const group = "Group " + std::to_string(place.group.value) + " on ";
-    auto const title = place.group ? group + "host " + id : "Node " + id;
+    auto const title =
+        place.group ? group + "host " + id : (status.witness ? "Witness " : "Node ") + id;
     auto const name =
         place.group ? html{"{}<a href='/'>host {}</a>", group, id} : html{"{}", title};
     auto const why = status.state == run_state::waiting ? "this node belongs to no cluster"

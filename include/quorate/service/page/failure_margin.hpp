@@ -24,6 +24,9 @@ struct working_voters {
     slot_set electing;    ///< they answer and have their vote
     slot_set down{};      ///< they do not answer
     slot_set unknown{};   ///< nobody can tell yet whether they answer
+    /// One of these must remain to be elected. It matters only while the cluster is exposed: a
+    /// witness then refuses its vote to the others (rule: witness-keeps-positions).
+    slot_set newest{~std::uint64_t{0}};
 
     slot_set of(question which) const { return which == question::commits ? committing : electing; }
     slot_set any() const { return committing | electing; }
@@ -34,12 +37,47 @@ inline working_voters all_working(quorum_view const& quorum) {
     return {all, all};
 }
 
+inline slot_set witnesses_of(quorum_view const& quorum) {
+    slot_set witnesses;
+    for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot)
+        if (is_witness(quorum.voters[slot].store)) witnesses.insert(slot);
+    return witnesses;
+}
+
+/// The data voters that answer and hold the newest committed entry, according to a leader's view.
+/// Empty if they could commit alone, because exposure then has a cause that the view does not show:
+/// the leader is new, or one of them has only just failed or caught up.
+inline slot_set newest_holders(cluster_view const& view) {
+    slot_set holders;
+    for (std::size_t slot = 0; slot < view.quorum.voters.size(); ++slot) {
+        auto const* const m = view.find(view.quorum.voters[slot].id);
+        if (m && !m->witness && m->answers == reachability::yes && view.commit <= m->match)
+            holders.insert(slot);
+    }
+    return holders.empty() || view.quorum.commits(holders) ? slot_set{} : holders;
+}
+
+/// The fewest data voters that commit together with `helpers`. Empty if they cannot, or if there
+/// are more than 12 data voters.
+inline std::optional<int> fewest_copies(quorum_view const& quorum, slot_set helpers) {
+    auto const data = all_working(quorum).any() - witnesses_of(quorum);
+    std::optional<int> fewest;
+    if (data.size() > 12) return fewest;
+    for (auto some = data; !some.empty(); some = slot_set{some.bits() - 1} & data)
+        if ((!fewest || some.size() < *fewest) && quorum.commits(some | helpers))
+            fewest = some.size();
+    return fewest;
+}
+
 /// The voters that work according to a leader's view.
 inline working_voters working_now(cluster_view const& view) {
     working_voters working;
+    if (view.exposed_for) working.newest = newest_holders(view);
+    bool const counts_on_leader = working.newest.empty();
     for (std::size_t slot = 0; slot < view.quorum.voters.size(); ++slot) {
         auto const* const m = view.find(view.quorum.voters[slot].id);
         if (!m) continue;
+        if (counts_on_leader && m->id == view.asked) working.newest.insert(slot);
         auto const answers = m->id == view.asked ? reachability::yes : m->answers;
         if (answers == reachability::unknown) working.unknown.insert(slot);
         if (answers == reachability::no) working.down.insert(slot);
@@ -125,8 +163,11 @@ public:
         : quorum_{quorum}, working_{working} {}
 
     bool survives(slot_set down) const {
-        return quorum_.commits(working_.committing - down) &&
-               quorum_.elects(working_.electing - down);
+        return quorum_.commits(working_.committing - down) && elects(down);
+    }
+    bool elects(slot_set down) const {
+        auto const up = working_.electing - down;
+        return quorum_.elects(up) && !(up & working_.newest).empty();
     }
     /// Sets `survived` and `fatal`.
     void run(failure_margin& margin) {
@@ -161,14 +202,15 @@ private:
 /// groups, and for any rule of up to 12 voters. Each rule is evaluated at most
 /// `failure_search::tries_max` times, plus once for each voter and once for the present state.
 inline failure_margin margin_of(quorum_view const& quorum, working_voters const& working) {
-    failure_margin margin{quorum.commits(working.committing), quorum.elects(working.electing)};
-    if (!margin.commits || !margin.elects) return margin;
     failure_search search{quorum, working};
+    failure_margin margin{quorum.commits(working.committing), search.elects({})};
+    if (!margin.commits || !margin.elects) return margin;
     for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot)
         if (!search.survives(slot_set{std::uint64_t{1} << slot})) margin.indispensable.insert(slot);
     if (auto const fatal = fatal_set_by_gates(quorum, working)) {
-        margin.fatal = *fatal;
-        margin.survived = static_cast<std::size_t>(fatal->size()) - 1;
+        auto const newest = working.newest & working.electing;
+        margin.fatal = newest.size() < fatal->size() ? newest : *fatal;
+        margin.survived = static_cast<std::size_t>(margin.fatal.size()) - 1;
     } else {
         search.run(margin);
     }

@@ -35,7 +35,11 @@ public:
     /// `working` is empty if the node does not know who answers. The views must outlive the object.
     gate_drawing(cluster_view const& view, system_view const& system, question which,
                  std::optional<working_voters> const& working)
-        : view_{view}, system_{system}, which_{which}, working_{working} {
+        : view_{view},
+          system_{system},
+          which_{which},
+          working_{working},
+          witnesses_{seats_of(view.quorum, system, witnesses_of(view.quorum))} {
         if (!working) return;
         counting_ = seats_of(view.quorum, system, working->of(which));
         down_ = seats_of(view.quorum, system, working->down);
@@ -76,6 +80,12 @@ private:
     };
 
     seat_state state_of(std::size_t slot) const {
+        auto state = health_of(slot);
+        if (witnesses_.contains(slot))
+            state.word = state.word.empty() ? "witness" : "witness, " + state.word;
+        return state;
+    }
+    seat_state health_of(std::size_t slot) const {
         if (system_.vacant.contains(slot)) return {"vacant", "vacant"};
         if (!working_) return {"neutral"};
         if (unknown_.contains(slot)) return {"neutral", "unknown"};
@@ -178,6 +188,7 @@ private:
     question which_;
     std::optional<working_voters> working_;
     // Seats of `system_`.
+    slot_set witnesses_;
     slot_set counting_;
     slot_set down_;
     slot_set unknown_;

@@ -83,6 +83,8 @@ inline html member_row(member_view const& m, node_status const& status, cluster_
     bool const is_known = knows_health(status, view);
     bool const is_self = m.id == status.id;
     bool const leads = m.id == (is_known ? status.id : followed_leader(status, view));
+    auto const* const role =
+        m.witness ? (m.votes ? "Witness" : "Witness (learner)") : (m.votes ? "Voter" : "Learner");
     auto const name = "Node " + std::to_string(m.id.value);
     auto const link = is_self ? html{} : page_link(m.admin_address, place, name);
     auto const lag = is_known && m.lag ? html{"{}", counted(*m.lag, "entry", "entries")}
@@ -95,7 +97,7 @@ inline html member_row(member_view const& m, node_status const& status, cluster_
         link.empty() ? html{"{}", name} : link,
         is_self ? html{" <span class='tag'>this node</span>"} : html{},
         member_state(m, status, is_known),
-        leads ? html{"<b>Leader</b>"} : html{"{}", m.votes ? "Voter" : "Learner"},
+        leads ? html{"<b>Leader</b>"} : html{"{}", role},
         lag,
         m.priority,
         address_code(m.address)};

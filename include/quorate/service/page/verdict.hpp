@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_PAGE_VERDICT_HPP
 #define QUORATE_SERVICE_PAGE_VERDICT_HPP
 
+#include <algorithm>
+#include <cassert>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -12,6 +15,7 @@
 #include <quorate/service/page/failure_margin.hpp>
 #include <string>
 #include <string_view>
+#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -38,13 +42,19 @@ inline std::string counted(std::uint64_t count, std::string_view one, std::strin
     return std::to_string(count).append(" ").append(count == 1 ? one : many);
 }
 
+inline std::vector<node_id> ids_of(quorum_view const& quorum, slot_set slots) {
+    std::vector<node_id> ids;
+    for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot)
+        if (slots.contains(slot)) ids.push_back(quorum.voters[slot].id);
+    return ids;
+}
+
 /// "1", "1 or 2", "1, 2 or 3": the ids of these voters.
 inline std::string voter_list(quorum_view const& quorum, slot_set slots, std::string_view last) {
     std::string out;
     auto left = slots.size();
-    for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot) {
-        if (!slots.contains(slot)) continue;
-        out += std::to_string(quorum.voters[slot].id.value);
+    for (auto const id : ids_of(quorum, slots)) {
+        out += std::to_string(id.value);
         if (--left != 0) out += left == 1 ? last : ", ";
     }
     return out;
@@ -69,13 +79,51 @@ inline std::string survived_text(quorum_view const& quorum, failure_margin const
     return "the loss of " + any_voter_of(quorum, spare) + ", but not of " + needed;
 }
 
+/// What follows the survived failures of a configuration; empty if no witness votes.
+inline std::string copies_text(quorum_view const& quorum) {
+    auto const witnesses = witnesses_of(quorum);
+    if (witnesses.empty()) return "";
+    auto const alone = fewest_copies(quorum, {});
+    auto const helped = fewest_copies(quorum, witnesses);
+    if (!alone || !helped) return " while protected";
+    return " while protected; a write is on " +
+           counted(static_cast<std::uint64_t>(*alone), "disk", "disks") +
+           (alone == helped ? "" : ", or on " + std::to_string(*helped) + " while exposed");
+}
+
 /// What the configuration survives when all its members work. Every member knows this.
 inline std::string full_strength_text(quorum_view const& quorum) {
     auto const all = all_working(quorum);
     auto const margin = margin_of(quorum, all);
     return "With all members up, the cluster survives " +
            survived_text(quorum, margin, all.any(), "failure") +
-           (margin.fatal.empty() && margin.survived != 0 ? ", and perhaps more." : ".");
+           (margin.fatal.empty() && margin.survived != 0 ? ", and perhaps more" : "") +
+           copies_text(quorum) + ".";
+}
+
+/// Precondition: the cluster is exposed.
+inline page_verdict exposure_verdict(cluster_view const& view) {
+    assert(view.exposed_for);
+    auto const holders = newest_holders(view);
+    auto const start =
+        "Exposed for " + std::to_string(*view.exposed_for / std::chrono::seconds{1}) + " s: ";
+    if (holders.empty())
+        return {severity::warning, start + "new writes may be on fewer disks than usual",
+                "Do not restart a server."};
+    return {severity::warning,
+            start + "new writes are only on " + all_voters_of(view.quorum, holders),
+            holders.size() == 1 ? "Do not restart it." : "Do not restart them."};
+}
+
+/// Whether the cluster is protected or exposed, in one line. Empty if it has no witness, or if this
+/// is not the leader's view (rule: protected-is-proven).
+inline std::string protection_text(cluster_view const& view) {
+    if (view.exposed_for) {
+        auto const verdict = exposure_verdict(view);
+        return verdict.headline + ". " + verdict.detail;
+    }
+    if (!view.leads || std::ranges::none_of(view.members, &member_view::witness)) return "";
+    return "Protected: the servers hold all writes. " + full_strength_text(view.quorum);
 }
 
 /// One sentence for each reason why voters do not count, each followed by a blank.
@@ -94,7 +142,7 @@ inline std::string missing_voters_text(quorum_view const& quorum, working_voters
     return out;
 }
 
-inline page_verdict leader_verdict(cluster_view const& view) {
+inline page_verdict margin_verdict(cluster_view const& view) {
     auto const& quorum = view.quorum;
     auto const working = working_now(view);
     if (!working.unknown.empty())
@@ -120,6 +168,37 @@ inline page_verdict leader_verdict(cluster_view const& view) {
             "Survives " + survived_text(quorum, margin, working.any(), "further failure"), detail};
 }
 
+inline page_verdict leader_verdict(cluster_view const& view) {
+    auto verdict = margin_verdict(view);
+    if (view.exposed_for && verdict.severity != severity::bad) {
+        auto exposure = exposure_verdict(view);
+        exposure.detail += " " + verdict.detail;
+        return exposure;
+    }
+    if (view.exposed_for) verdict.detail += " " + protection_text(view);
+    else if (!witnesses_of(view.quorum).empty())
+        verdict.detail += " The cluster is protected: the servers hold all writes.";
+    return verdict;
+}
+
+/// What a node without a leader can tell about witnesses; empty if none votes. A node does not
+/// learn why a vote is refused, so only a comparison of the logs can tell more.
+inline std::string waiting_text(node_status const& status, cluster_view const& view) {
+    auto const& quorum = view.quorum;
+    auto const witnesses = witnesses_of(quorum);
+    slot_set others;
+    for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot)
+        if (!witnesses.contains(slot) && quorum.voters[slot].id != status.id) others.insert(slot);
+    if (witnesses.empty() || others.empty()) return "";
+    return (status.witness
+                ? " This witness votes only for a server whose log is as new as its own"
+                : " If a witness has seen newer entries than this node, the cluster waits for " +
+                      any_voter_of(quorum, others)) +
+           ". This node's log ends at index " + std::to_string(view.last.index.value) +
+           " of term " + std::to_string(view.last.term.value) +
+           "; 'quoratectl members' compares the logs.";
+}
+
 /// Whether the view tells who answers, and how far each member lags.
 inline bool knows_health(node_status const& status, cluster_view const& view) {
     return view.leads && status.state == run_state::running;
@@ -141,8 +220,10 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
                         "% of its data."};
         case run_state::waiting:
             return {severity::neutral, "This node is waiting to be added",
-                    "It belongs to no cluster yet. If it is new, add it with 'quoratectl add'. If "
-                    "it has lost its disk, use 'quoratectl replace'."};
+                    std::string{"It belongs to no cluster yet. If it is new, add it with "
+                                "'quoratectl add"} +
+                        (status.witness ? " ID ADDRESS witness" : "") +
+                        "'. If it has lost its disk, use 'quoratectl replace'."};
         case run_state::stopping:
         case run_state::stopped:
             if (status.failure)
@@ -161,12 +242,16 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
         return {severity::warning, "The membership is not available",
                 "This node could not report its members just now."};
     if (auto const leader = followed_leader(status, *view))
-        return {severity::neutral, "This node follows node " + std::to_string(leader.value),
-                "Only the leader knows which members respond, and which further failures the "
-                "cluster can survive."};
+        return {severity::neutral,
+                (status.witness ? "This witness follows node " : "This node follows node ") +
+                    std::to_string(leader.value),
+                std::string{"Only the leader knows which members respond, "} +
+                    (witnesses_of(view->quorum).empty() ? "" : "whether the cluster is exposed, ") +
+                    "and which further failures the cluster can survive."};
     return {severity::bad, "No leader is known",
             "An election is in progress, or this node cannot reach a quorum. It cannot tell which "
-            "members respond."};
+            "members respond." +
+                waiting_text(status, *view)};
 }
 
 }  // namespace quorate::inline v1::service

@@ -89,7 +89,8 @@ BOOST_AUTO_TEST_CASE(a_plan_takes_zones_and_the_words_of_the_change) {
 BOOST_AUTO_TEST_CASE(what_is_wrong_is_named_with_the_usage) {
     BOOST_TEST(bad({}) == "a command is missing");
     BOOST_TEST(bad({"JOIN"}) == "unknown command 'JOIN'");
-    BOOST_TEST(bad({"ADD"}) == "an id is missing; usage: ADD id host:port [LEARNER] [PRIORITY n]");
+    BOOST_TEST(bad({"ADD"}) ==
+               "an id is missing; usage: ADD id host:port [LEARNER] [PRIORITY n] [WITNESS]");
     BOOST_TEST(bad({"ADD", "0", "h:1"})
                    .starts_with("'0' is not an ID, which is a number from 1; usage: ADD"));
     BOOST_TEST(bad({"ADD", "4", "h"}).starts_with("'h' is not a valid address: use host:port"));
