@@ -4,6 +4,7 @@
 #define QUORATE_EXAMPLE_KV_CTL_REPLIES_HPP
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <kv_client/redis_connection.hpp>
 #include <optional>
@@ -85,7 +86,8 @@ inline service::member_view read_member(std::string_view line) {
             .repairs = part(line, "repairs") == "yes",
             .refuses = part(line, "refuses") == "yes",
             .program_version = std::string{part(line, "program_version")},
-            .level_known = level_in(part(line, "level_known"))};
+            .level_known = level_in(part(line, "level_known")),
+            .witness = part(line, "witness") == "yes"};
 }
 
 inline service::cluster_view read_members(std::string_view text) {
@@ -98,7 +100,11 @@ inline service::cluster_view read_members(std::string_view text) {
                             .commit = {number("commit")},
                             .system = field("system"),
                             .change = field("change") == "none" ? "" : field("change"),
-                            .level = level_in(field("level")).value_or(0)};
+                            .level = level_in(field("level")).value_or(0),
+                            .last = {{number("last_term")}, {number("last_index")}},
+                            .protection = field("protection")};
+    if (auto const time = number_in(field("exposed_ms")))
+        v.exposed_for = std::chrono::milliseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
     constexpr std::string_view head = "\r\nmember:";
     for (auto at = text.find(head); at != std::string_view::npos; at = text.find(head, at + 1)) {
         auto const rest = text.substr(at + head.size());
@@ -121,9 +127,12 @@ inline void write_members(service::json_writer& out, service::cluster_view const
         else out.value(m.answers == reachability::yes);
         out.field("lag", m.lag).field("snapshot_percent", m.snapshot_percent);
         out.text_or_null("other_store", m.other_store ? quorate::to_text(*m.other_store) : "");
-        out.field("repairs", m.repairs).field("refuses", m.refuses).end_object();
+        out.field("repairs", m.repairs).field("refuses", m.refuses);
+        out.field("witness", m.witness).end_object();
     }
     out.end_array();
+    if (!v.protection.empty())
+        out.field("exposed", v.exposed_for.has_value()).field("protection", v.protection);
 }
 
 }  // namespace kv_ctl

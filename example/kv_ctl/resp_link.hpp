@@ -69,8 +69,15 @@ inline quoratectl::sighting look(service::server_address const& at,
     kv_client::redis_connection c;
     auto const info = c.connect(at.text, patience) ? c.call({"INFO"}) : std::nullopt;
     if (!info) return absence{at.text + trouble_text(c.why())};
-    if (kv_client::info_field(info->text, "server_name") == "quorate-kv")
-        return closely ? look_closely(c, at.text, read_info(info->text)) : read_info(info->text);
+    if (kv_client::info_field(info->text, "server_name") == "quorate-kv") {
+        auto server = read_info(info->text);
+        if (closely) return look_closely(c, at.text, std::move(server));
+        // Without a leader, the members' logs may tell which server the cluster waits for.
+        auto const members =
+            server.runs() && !server.leader ? c.call({"CLUSTER.MEMBERS"}) : std::nullopt;
+        if (members && members->type == '$') server.members = read_members(members->text);
+        return server;
+    }
     if (info->is_error("NOAUTH"))
         return absence{at.text + " needs a password: set REDISCLI_AUTH, and --user if necessary"};
     if (info->type == '-') return absence{at.text + " reports: " + info->text};  // it may be full

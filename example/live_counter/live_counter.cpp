@@ -48,7 +48,7 @@ using second_release = counter<add, clear, increment>;
 
 constexpr char const* usage = R"(live_counter: a replicated counter that quoratectl operates
 
-  live_counter [--first-release] ID DIRECTORY PEER_ADDRESS ADMIN_ADDRESS START
+  live_counter [--first-release] [--witness] ID DIRECTORY PEER_ADDRESS ADMIN_ADDRESS START
 
 START is one of:
   bootstrap     starts a new cluster with this node as its only member
@@ -57,12 +57,14 @@ START is one of:
   restore FILE  restores a backup into DIRECTORY, and starts a new cluster from it
 
 --first-release runs the previous version of this program, to try an upgrade.
+--witness runs a member that votes, but stores no data.
 The environment variable COUNTER_ACCESS may name an access file. SIGINT or SIGTERM stops the node.
 )";
 
 struct arguments {
     quorate::node_id id;
     std::string directory, peer, admin, start, backup, access;
+    bool witness = false;
 };
 
 namespace asio = boost::asio;
@@ -106,6 +108,7 @@ void run(arguments const& a) {
     options.store.directory = a.directory;
     options.transport.listen = a.peer;
     options.disk = disk.get_executor();
+    options.witness = a.witness;
     options.nobody_else = a.start == "bootstrap";
     if (a.start == "restore") {
         quorate::work_progress progress;
@@ -131,6 +134,7 @@ int main(int argc, char** argv) try {
     using namespace live_counter;
     std::vector<std::string> words{argv + 1, argv + argc};
     bool const is_first_release = std::erase(words, "--first-release") != 0;
+    bool const witness = std::erase(words, "--witness") != 0;
     auto const id = words.empty() ? std::nullopt : quorate::service::parse_id(words[0]);
     auto const how = words.size() < 5 ? "" : words[4];
     bool const is_known = how == "restore" || how == "bootstrap" || how == "join" || how == "open";
@@ -140,7 +144,8 @@ int main(int argc, char** argv) try {
         return asks ? 0 : 2;
     }
     auto const* const access = std::getenv("COUNTER_ACCESS");
-    arguments const a{*id, words[1], words[2], words[3], how, words.back(), access ? access : ""};
+    arguments const a{*id,    words[1], words[2], words[3], how, words.back(), access ? access : "",
+                      witness};
     if (is_first_release) run<first_release>(a);
     else run<second_release>(a);
 } catch (std::exception const& e) {

@@ -134,7 +134,8 @@ inline service::member_view read_member(payloads::member const& m) {
                            .refuses = m.refuses,
                            .admin_address = m.admin_address.value_or(""),
                            .program_version = m.program_version.value_or(""),
-                           .level_known = m.level_known};
+                           .level_known = m.level_known,
+                           .witness = m.witness};
     if (m.answers) v.answers = *m.answers ? reachability::yes : reachability::no;
     if (auto const time = m.round_trip_us)
         v.round_trip = std::chrono::microseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
@@ -154,7 +155,14 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
                                .system = m->system,
                                .change = m->change.value_or(""),
                                .level = m->level,
-                               .level_known = m->level_known};
+                               .level_known = m->level_known,
+                               .last = {{m->last_term}, {m->last_index}},
+                               .protection = m->protection.value_or("")};
+    if (m->exposed_ms)
+        view.exposed_for =
+            std::chrono::milliseconds{std::min<std::uint64_t>(*m->exposed_ms, INT32_MAX)};
+    if (m->newest_on)
+        for (auto const id : *m->newest_on) view.newest_on.push_back({id});
     for (auto const& each : m->members) view.members.push_back(read_member(each));
     return view;
 }
@@ -176,7 +184,8 @@ inline std::string body_of(service::cluster_request const& r) {
                         .to = service::number_or_null(r.to.value),
                         .address = service::text_or_null(r.address),
                         .system = service::text_or_null(r.system),
-                        .priority = r.priority};
+                        .priority = r.priority,
+                        .witness = r.witness};
     if (r.store) m.store = quorate::to_text(r.store);
     if (r.learner) m.learner = true;
     if (r.force) m.force = true;

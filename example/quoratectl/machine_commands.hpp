@@ -122,7 +122,11 @@ private:
     /// Sets `at_`: first to one of --at, later to the leader, or else to each member in turn.
     std::optional<try_result> choose_server() {
         auto seen = all_.look(tries_ == 0 ? reach::given : reach::all);
+        if (tries_ == 0 && !seen.servers.empty() &&
+            std::ranges::all_of(seen.servers, &seen_server::is_witness))
+            seen = all_.look(reach::all);
         if (!seen.conflict.empty()) return try_result{{.error = seen.conflict}};
+        drop_witnesses(seen);
         for (auto const& s : seen.servers)
             if (!s.runs())
                 seen.missing.push_back(s.at.text + " is not a running member: its state is " +

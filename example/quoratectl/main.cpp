@@ -34,20 +34,22 @@ Commands that change nothing:
   status                      show the status of each server in --at, even if it is not a member
   top [--once]                show the members' activity every second; q quits
   safe-to-stop ID             wait until every group keeps a caught-up quorum without this node or
-                              host; exits with 1 if that is not so after --wait seconds
+                              host, and is protected if it has a witness; exits with 1 if that is
+                              not so after --wait seconds
   plan [zone NAME ID,...]... CHANGE
                               list the steps of a change, and the failures that each step tolerates
   advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]...
                               suggest a quorum system and a leader from measured round-trip times
 
 Changes to the running cluster (HOST:PORT is a peer address, not an admin port):
-  add ID HOST:PORT [learner] [priority N]
-                              add a server that was started with --join or async_join
+  add ID HOST:PORT [learner] [priority N] [witness]
+                              add a server that was started with --join or async_join, or a
+                              witness that was started with --join --witness
   remove ID                   remove a member
-  replace ID HOST:PORT [store UUID]
+  replace ID HOST:PORT [store UUID] [witness | server]
                               replace a member that lost its disk with an empty server. If the
                               address is new, add that server to --at, or give the store UUID
-                              that its status shows
+                              that its status shows. The role stays, unless you name another
   promote ID, demote ID       make a learner a voter, or a voter a learner
   system TEXT                 set the quorum system, such as 'majority of (1,2,3)'
   address ID HOST:PORT        change a member's peer address

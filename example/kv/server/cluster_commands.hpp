@@ -3,11 +3,14 @@
 #ifndef QUORATE_EXAMPLE_KV_CLUSTER_COMMANDS_HPP
 #define QUORATE_EXAMPLE_KV_CLUSTER_COMMANDS_HPP
 
+#include <algorithm>
+#include <chrono>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/hints.hpp>
+#include <quorate/service/page/verdict.hpp>
 #include <string>
 #include <string_view>
 #include "../protocol/resp.hpp"
@@ -41,7 +44,8 @@ inline std::string member_line(member_view const& m) {
            ",other_store=" + quorate::to_text(m.other_store.value_or(quorate::incarnation{})) +
            (m.repairs ? ",repairs=yes" : "") + (m.refuses ? ",refuses=yes" : "") +
            (m.program_version.empty() ? "" : ",program_version=" + m.program_version) +
-           (m.level_known ? ",level_known=" + std::to_string(*m.level_known) : "");
+           (m.level_known ? ",level_known=" + std::to_string(*m.level_known) : "") +
+           (m.witness ? ",witness=yes" : "");
 }
 
 /// One line for each fact, in the form of INFO; kv_ctl makes a table of it.
@@ -58,6 +62,14 @@ inline std::string members_text(cluster_view const& v) {
     line("system", v.system);
     line("change", v.change.empty() ? "none" : v.change);
     if (v.level != 0) line("level", std::to_string(v.level));
+    if (std::ranges::any_of(v.members, &member_view::witness)) {
+        line("last_index", std::to_string(v.last.index.value));
+        line("last_term", std::to_string(v.last.term.value));
+    }
+    if (v.exposed_for)
+        line("exposed_ms", std::to_string(*v.exposed_for / std::chrono::milliseconds{1}));
+    if (auto const text = quorate::service::protection_text(v); !text.empty())
+        line("protection", text);
     for (auto const& m : v.members) line("member", member_line(m));
     return out;
 }

@@ -167,13 +167,15 @@ private:
     refused_backup last_;
 };
 
-/// Asks one server after the other, and the leader last. During an election it tries again.
+/// Asks one server after the other, and the leader last, but no witness. During an election it
+/// tries again.
 inline ending take_backup(servers& all, std::string const& path, std::uint64_t bytes_per_second) {
     if (auto why = refuse_file(path); !why.empty()) return fail(exit_code::refused, why);
     backup_taker taker{all.link(), path, bytes_per_second};
     for (;;) {
-        auto const seen = all.look(reach::all);
+        auto seen = all.look(reach::all);
         if (!seen.conflict.empty()) return fail(exit_code::refused, seen.conflict);
+        drop_witnesses(seen);
         for (bool const leads : {false, true})
             for (auto const& server : seen.servers)
                 if (server.leads() == leads && taker.take_from(server)) return taker.result();

@@ -121,6 +121,15 @@ std::string check_programs_for_old_leader(servers& all) {
     return service::why_not_upgradable(view.members);
 }
 
+/// Every release refuses a field or a word that it does not know, with one of these texts. So
+/// an old server never adds a witness as a server.
+bool is_unknown_argument(std::string const& error) {
+    for (auto const* const text : {"unknown field 'witness'", "is unknown; this route takes",
+                                   "is an unexpected argument", "is one word too many"})
+        if (error.find(text) != std::string::npos) return true;
+    return false;
+}
+
 ending run_file_command(options const& o, servers& all) {
     if (o.words.size() != 2)
         return fail(wrong_arguments, o.words[0] + " takes one argument: the backup's file");
@@ -151,7 +160,10 @@ ending run_command(options const& o, server_link const& link) {
             return fail(refused, std::move(why));
     auto const make = [&](auto const& seen) { return with_store(request, seen); };
     std::string why_no_leader;
-    return ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
+    auto e = ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
+    if (request.witness && is_unknown_argument(e.error))
+        e.error += "; this server is too old for witnesses: upgrade all servers first";
+    return e;
 }
 
 }  // namespace quoratectl

@@ -21,6 +21,16 @@ inline std::string lag_text(service::member_view const& m) {
     return m.lag ? std::to_string(*m.lag) : "?";
 }
 
+inline char const* role_text(service::member_view const& m) {
+    if (m.witness) return m.votes ? "witness" : "witness (learner)";
+    return m.votes ? "voter" : "learner";
+}
+
+/// A line that says whether the cluster is protected; empty unless a leader has reported that.
+inline std::string protection_line(service::cluster_view const& v) {
+    return v.protection.empty() ? "" : "\n" + service::terminal_text(v.protection) + "\n";
+}
+
 inline std::string reachability_text(service::member_view const& m, quorate::node_id asked) {
     if (m.answers == quorate::reachability::unknown) return m.id == asked ? "was asked" : "?";
     if (m.answers == quorate::reachability::no)
@@ -66,14 +76,14 @@ inline std::string disk_note(seen_server const& s) {
 inline std::string members_table(service::cluster_view const& v, std::string const& program) {
     std::vector<table_row> rows{{"id", "address", "role", "lag", "priority", "state"}};
     for (auto const& m : v.members)
-        rows.push_back({std::to_string(m.id.value), m.address, m.votes ? "voter" : "learner",
-                        lag_text(m), std::to_string(m.priority), state_text(m, v, program)});
+        rows.push_back({std::to_string(m.id.value), m.address, role_text(m), lag_text(m),
+                        std::to_string(m.priority), state_text(m, v, program)});
     auto out = "quorum system: " + service::terminal_text(v.system) + "  (configuration " +
                std::to_string(v.at.index.value) + (v.committed ? "" : ", not committed") +
                ", commit index " + std::to_string(v.commit.value) + ")\n";
     if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
     out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
-    return out + programs_text(v);
+    return out + protection_line(v) + programs_text(v);
 }
 
 /// How far a change has come, from the leader's view. `subject` is the member that the request

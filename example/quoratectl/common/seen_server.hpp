@@ -3,6 +3,7 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_COMMON_SEEN_SERVER_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_COMMON_SEEN_SERVER_HPP
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -50,6 +51,7 @@ struct seen_server {
     bool leads() const { return role == "leader"; }
     bool runs() const { return state == "running"; }
     bool waits() const { return state == "waiting"; }
+    bool is_witness() const { return quorate::is_witness(store); }
 };
 
 /// What one round of questions to the servers has found.
@@ -61,6 +63,15 @@ struct sight {
 };
 
 inline std::string node_name(quorate::node_id id) { return "node " + std::to_string(id.value); }
+
+/// Leaves only the servers that have data (rule: witness-serves-nothing).
+inline void drop_witnesses(sight& seen) {
+    for (auto const& s : seen.servers)
+        if (s.is_witness())
+            seen.missing.push_back(node_name(s.id) +
+                                   " is a witness, which has no data: put a server in --at");
+    std::erase_if(seen.servers, [](seen_server const& s) { return s.is_witness(); });
+}
 
 /// "1 group" or "2 groups".
 inline std::string count_text(std::uint64_t groups) {
@@ -89,11 +100,47 @@ inline seen_server const* leader_of(std::vector<seen_server> const& seen) {
 }
 
 /// The server in the newest term among those that know a leader; null if none does.
-inline seen_server const* witness_of(std::vector<seen_server> const& seen) {
+inline seen_server const* informant_of(std::vector<seen_server> const& seen) {
     seen_server const* best = nullptr;
     for (auto const& s : seen)
         if (s.leader && (!best || best->term < s.term)) best = &s;
     return best;
+}
+
+/// Says which server a cluster without a leader waits for, if a witness is the reason or may be.
+/// A witness votes only for a log that is as new as its own (rule: witness-keeps-positions).
+inline std::string waiting_text(std::vector<seen_server> const& seen) {
+    seen_server const* server = nullptr;   // the data voter with the newest log
+    seen_server const* witness = nullptr;  // likewise
+    for (auto const& s : seen) {
+        auto const* const self = s.runs() && s.members ? s.members->find(s.id) : nullptr;
+        // A witness may not know yet that it votes.
+        if (!self || !(self->votes || s.is_witness())) continue;
+        auto& best = s.is_witness() ? witness : server;
+        if (!best || best->members->last < s.members->last) best = &s;
+    }
+    bool const is_ahead = witness && (!server || server->members->last < witness->members->last);
+    if (!is_ahead && !server) return "";
+    std::vector<std::string> absent, unasked;
+    for (auto const& m : (is_ahead ? witness : server)->members->members) {
+        auto const is_there = [&](seen_server const& s) { return s.store == m.store && s.runs(); };
+        if (m.votes && std::ranges::none_of(seen, is_there))
+            (m.witness ? unasked : absent).push_back(std::to_string(m.id.value));
+    }
+    if (absent.empty() || (!is_ahead && unasked.empty())) return "";
+    auto const awaited = "node " + joined(absent, " or ");
+    if (!is_ahead)
+        return "The log of witness " + unasked.front() + " is unknown. If it runs and has seen " +
+               "newer entries than " + node_name(server->id) + ", the cluster waits for " +
+               awaited + ".";
+    auto const start = "Waiting for " + awaited + ": witness " + std::to_string(witness->id.value);
+    if (!server) return start + " has no data, and never leads.";
+    return start + " has seen newer entries than " + node_name(server->id) + ".\nStart " + awaited +
+           " if at all possible. Recovering the lost quorum from " + node_name(server->id) +
+           " may lose acknowledged writes: its log ends at index " +
+           std::to_string(server->members->last.index.value) + ", and the witness's at " +
+           std::to_string(witness->members->last.index.value) +
+           ". A witness has no data to recover.";
 }
 
 }  // namespace quoratectl

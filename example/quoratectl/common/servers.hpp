@@ -200,20 +200,20 @@ private:
         std::erase_if(next, [&](auto const& a) { return std::ranges::count(asked, a) != 0; });
         if (wanted == reach::all) return next;
         auto const* const leader = leader_of(all.servers);
-        auto const* const witness = witness_of(all.servers);
-        if (leader && (!witness || witness->term <= leader->term)) return {};
+        auto const* const informant = informant_of(all.servers);
+        if (leader && (!informant || informant->term <= leader->term)) return {};
         // The other members are asked only if the leader is not found, since they may be silent.
         for (auto const& a : next)
-            if (witness && a.node == witness->leader) return {a};
+            if (informant && a.node == informant->leader) return {a};
         return next;
     }
 
     /// Whether the credentials keep this tool from the leader, so that waiting is of no use.
     bool is_locked_out(sight const& seen) const {
         if (seen.servers.empty()) return seen.denied.size() == seen.missing.size();
-        auto const* const witness = witness_of(seen.servers);
-        return witness && std::ranges::count(seen.denied, witness->leader,
-                                             &service::server_address::node) != 0;
+        auto const* const informant = informant_of(seen.servers);
+        return informant && std::ranges::count(seen.denied, informant->leader,
+                                               &service::server_address::node) != 0;
     }
 
     std::string why_no_leader(sight const& seen) const {
@@ -221,7 +221,7 @@ private:
         auto missing = joined(seen.missing, "; ");
         if (seen.servers.empty()) return missing + (is_locked_out(seen) ? "" : texts.no_server);
         if (!missing.empty()) missing.insert(0, "; ");
-        if (auto const* const s = witness_of(seen.servers))
+        if (auto const* const s = informant_of(seen.servers))
             return node_name(s->id) + " reports that " + node_name(s->leader) + " is the leader" +
                    texts.leader_unseen + missing;
         std::string notes;
@@ -230,6 +230,8 @@ private:
                 notes += "\n  " + node_name(s.id) + " reports: " + service::terminal_text(s.note);
         if (std::ranges::all_of(seen.servers, &seen_server::waits))
             return texts.no_cluster + missing + notes;
+        if (auto const waiting = waiting_text(seen.servers); !waiting.empty())
+            notes += "\n" + waiting;
         return "no leader is known to the servers that respond (" +
                std::to_string(seen.servers.size()) +
                "); a quorum of the members must be running and able to reach each other" + missing +

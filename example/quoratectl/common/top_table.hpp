@@ -50,6 +50,7 @@ inline std::string top_role(service::member_view const& m, seen_server const* se
     if (server && !server->runs()) return server->state;
     if (m.answers == quorate::reachability::no) return "DOWN";
     if (!server) return m.answers == quorate::reachability::yes ? "answers" : "?";
+    if (m.witness) return "witness";
     if (server->role == "pre_candidate") return "candidate";
     return server->role == "follower" && !m.votes ? "learner" : server->role;
 }
@@ -87,6 +88,9 @@ inline std::string top_notes(moment const& now) {
         else if (!s.leader) add("it knows no leader; " + s.note);
     }
     for (auto const& text : now.seen.missing) out += service::terminal_text(text) + "\n";
+    if (!informant_of(now.seen.servers))
+        if (auto const waiting = waiting_text(now.seen.servers); !waiting.empty())
+            out += waiting + "\n";
     return out.empty() ? "" : "\n" + out;
 }
 
@@ -117,7 +121,8 @@ inline std::string top_table(moment const& now, moment const& before,
     return (guide->leader ? node_name(guide->leader) : "nobody") + " leads in term " +
            std::to_string(guide->term) +
            "; quorum system: " + service::terminal_text(guide->members->system) + "\n\n" +
-           aligned(rows, [](std::size_t i) { return i != 1; }) + top_notes(now);
+           aligned(rows, [](std::size_t i) { return i != 1; }) + protection_line(*guide->members) +
+           top_notes(now);
 }
 
 }  // namespace quoratectl

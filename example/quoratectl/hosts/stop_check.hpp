@@ -3,6 +3,7 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_STOP_CHECK_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_HOSTS_STOP_CHECK_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -35,6 +36,11 @@ public:
             std::exchange(commits_.try_emplace(id, leader.commit).first->second, leader.commit);
         if (leader.is_changing) return "a membership change is in progress";
         if (!leader.has_voter(server_)) return "";
+        // A server that has caught up may still lack what a witness gets before the commit.
+        bool const may_be_needed =
+            leader.newest_on.empty() || std::ranges::count(leader.newest_on, server_) != 0;
+        if (leader.is_exposed && may_be_needed)
+            return "the cluster is exposed: wait until the other servers have all writes";
         auto const& system = parsed(leader.system);
         if (!system) return "its custom quorum system cannot be evaluated: see the status page";
         quorate::slot_set fit;
@@ -68,6 +74,8 @@ private:
             !leader.has_voter(voter))
             return "does not follow the leader";
         if (r->trouble == "stalled") return "is stalled: " + r->text;
+        // A witness trails by design, and catches up without any data (rule: witness-trails).
+        if (std::ranges::count(leader.witnesses, voter) != 0) return "";
         return r->applied < goal ? "has not caught up" : "";
     }
     /// Parsing checks the quorums, which is slow, and many groups have the same system.
@@ -123,10 +131,13 @@ inline survey survey_of(sight const& found) {
                        .is_changing = !view.change.empty() || !view.committed,
                        .commit = view.commit.value,
                        .applied = s.applied,
-                       .system = view.system};
+                       .system = view.system,
+                       .is_exposed = view.exposed_for.has_value(),
+                       .newest_on = view.newest_on};
         for (auto const& m : view.members) {
             r.members.push_back(m.id);
             if (!m.votes) r.learners.push_back(m.id);
+            if (m.witness) r.witnesses.push_back(m.id);
         }
         seen.groups[{1}].replicas.push_back(std::move(r));
     }

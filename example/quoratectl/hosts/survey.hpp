@@ -65,6 +65,9 @@ struct seen_replica {
     std::map<node_id, std::string> addresses{};     ///< of the members
     std::uint64_t applied = 0;
     std::string system{};  ///< empty if its host is of an earlier release
+    std::vector<node_id> witnesses{};
+    bool is_exposed = false;           ///< only a leader knows
+    std::vector<node_id> newest_on{};  ///< while exposed; empty if any server may be needed
 
     bool runs() const { return state == "running"; }
     /// It waits for its group to be created, or to admit it.
