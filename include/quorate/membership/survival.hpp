@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <optional>
 #include <quorate/analysis/analyze.hpp>
+#include <quorate/analysis/write_copies.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/laws.hpp>
@@ -57,65 +58,98 @@ private:
     std::vector<node_id> ids_;
 };
 
-/// What a configuration survives.
+/// The rule of `deciders` in the worst case of a cluster that leans on the witnesses `leaned_on`.
+/// They vote for no server that lacks their newest entry, so an election also needs a data voter of
+/// every commit quorum (rule: witness-keeps-positions). Refers to `rule`, which must outlive it.
+template <class Quorum>
+struct leaning_rule {
+    deciders<Quorum> const& rule;
+    slot_set leaned_on;
+
+    std::vector<node_id> const& members() const { return rule.members(); }
+    bool commits(slot_set s) const { return rule.commits(s); }
+    bool elects(slot_set s) const {
+        return rule.elects(s) &&
+               (leaned_on.empty() || !rule.commits((rule.voters().all() - s) | leaned_on));
+    }
+};
+
+/// What a configuration survives. With witnesses, the figures hold while the cluster is protected.
+/// If it is always exposed, they are those of the worst case.
 struct survival {
     node_list voters;                         ///< the slots of `what` are places in this list
     std::optional<system_analysis> what;      ///< none for more than 16 voters
     std::vector<std::string> zones_lost;      ///< if one of these is down, the cluster stops
     std::vector<std::string> zones_survived;  ///< if one of these is down, it goes on
+    std::optional<analysis::write_copies> copies{};  ///< only if a voter is a witness
 };
 
 /// Analyses a configuration, and tries the loss of each zone, one at a time.
 template <class Quorum>
 survival survival_of(configuration<Quorum> const& c, std::span<zone const> zones = {}) {
-    deciders const rule{c};
-    survival out{rule.voters(), std::nullopt, {}, {}};
-    if (quorums::is_enumerable(rule.members().size())) out.what = analyze(rule);
+    deciders const voters{c};
+    survival out{voters.voters(), std::nullopt, {}, {}};
+    auto const count = out.voters.size();
+    slot_set witnesses;
+    for (std::size_t slot = 0; slot < count; ++slot)
+        if (is_witness(out.voters.nodes()[slot].store)) witnesses.insert(slot);
+    std::vector<analysis::zone_slots> places;
     for (zone const& z : zones) {
         auto const is_in = [&](node_id id) {
             return std::ranges::find(z.nodes, id) != z.nodes.end();
         };
-        auto const down = slots_where(rule, is_in);
-        (survives(rule, down) ? out.zones_survived : out.zones_lost).push_back(z.name);
+        places.push_back({z.name, slots_where(voters, is_in)});
     }
+    auto const commits = [&](slot_set s) { return voters.commits(s); };
+    if (!witnesses.empty()) out.copies = analysis::copies_of(commits, count, witnesses, places);
+    bool const leans = out.copies && out.copies->is_always_exposed;
+    leaning_rule<Quorum> const rule{voters, leans ? witnesses : slot_set{}};
+    if (quorums::is_enumerable(count)) out.what = analyze(rule);
+    for (auto const& [name, down] : places)
+        (survives(rule, down) ? out.zones_survived : out.zones_lost).push_back(name);
     return out;
 }
 
 /// One line for people.
 inline std::string to_text(survival const& s) {
-    auto const list = [](std::vector<std::string> const& names) {
-        std::string out;
-        for (auto const& name : names) out += (out.empty() ? "" : ", ") + name;
-        return out;
-    };
     auto const any = [](std::size_t failures) {
         if (failures == 0) return std::string{"no failure"};
         return "any " + std::to_string(failures) + (failures == 1 ? " failure" : " failures");
     };
-    std::string out;
+    bool const leans = s.copies && s.copies->is_always_exposed;
+    bool const needs_protection = s.copies && !leans;
+    std::string out = leans ? "exposed, because the servers cannot commit without a witness; " : "";
     if (s.what) {
         auto const& works = s.what->works;
         auto const writes = s.what->commits.failures_survived;
         auto const elections = s.what->elects.failures_survived;
         out += "survives " + any(works.failures_survived);
+        if (needs_protection && works.failures_survived != 0) out += " while protected";
         if (writes != elections)
             out += " (writing: " + any(writes) + ", electing: " + any(elections) + ")";
+        if (s.copies) out += "; " + analysis::disks_text(*s.copies);
         if (!works.indispensable.empty())
-            out += "; cannot work without any one of " + to_text(s.voters, works.indispensable);
+            out +=
+                (leans ? "; can stop without any one of " : "; cannot work without any one of ") +
+                to_text(s.voters, works.indispensable);
         if (auto const& dead = s.what->dead_partitions; dead && !dead->empty()) {
             auto const side = dead->front();
+            bool const is_one = dead->size() == 1;
             out += "; " + std::to_string(dead->size()) +
-                   (dead->size() == 1 ? " network partition stops" : " network partitions stop") +
+                   (is_one ? " network partition " : " network partitions ") +
+                   (leans    ? "can stop"
+                    : is_one ? "stops"
+                             : "stop") +
                    " it, such as " + to_text(s.voters, side) + " | " +
                    to_text(s.voters, s.voters.all() - side);
         }
     } else {
         out += "too many voters to compute which failures it survives";
     }
-    if (!s.zones_survived.empty())
-        out += "; any one of these zones may fail: " + list(s.zones_survived);
-    if (!s.zones_lost.empty()) out += "; zones that MUST NOT fail: " + list(s.zones_lost);
-    return out;
+    out += analysis::names_text(needs_protection ? "; while protected, " : "; ",
+                                "any one of these zones may fail", s.zones_survived);
+    out += analysis::names_text("; ", "zones that MUST NOT fail", s.zones_lost);
+    return s.copies ? out + analysis::zones_text("; ", *s.copies) : out;
 }
 
 /// For people: the configuration as it is and after each step of the plan, with what each survives.

@@ -35,6 +35,15 @@ auto plan_of(configuration<majority> const& now, electorate<majority> const& nex
     return std::get<0>(membership::make_plan<sequential_terms>(now, next));
 }
 
+// The members with an id from `first_witness` on are witnesses.
+template <class Quorum>
+electorate<Quorum> with_witnesses(Quorum q, std::uint64_t first_witness) {
+    electorate<Quorum> e{q, {}};
+    for (node_id id : e.quorum.members())
+        e.members.push_back({{id, {id.value < first_witness ? 0 : witness_mark, id.value}}, "h:1"});
+    return e;
+}
+
 // Three data centres, each with an old node and the one that replaces it.
 std::vector<membership::zone> const centres{
     {"east", {{1}, {4}}}, {"west", {{2}, {5}}}, {"north", {{3}, {6}}}};
@@ -131,6 +140,63 @@ BOOST_AUTO_TEST_CASE(of_many_voters_the_zones_are_told) {
     BOOST_TEST(to_text(s) ==
                "too many voters to compute which failures it survives; any one of these zones may "
                "fail: one; zones that MUST NOT fail: half");
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_holds_no_copy) {
+    BOOST_TEST(to_text(survival_of(start(with_witnesses(majority::of(1, 2, 3), 3)))) ==
+               "survives any 1 failure while protected; a write is on 2 disks, or on 1 while "
+               "exposed");
+    auto const five = start(with_witnesses(majority::of(1, 2, 4, 5, 6), 6));
+    BOOST_TEST(to_text(survival_of(five, centres)) ==
+               "survives any 2 failures while protected; a write is on 3 disks, or on 2 while "
+               "exposed; while protected, any one of these zones may fail: east, west, north; "
+               "zones that can hold all copies of a write while exposed: east, west");
+    std::vector<membership::zone> const uneven{{"big", {{1}, {2}, {4}}}, {"small", {{5}, {6}}}};
+    BOOST_TEST(
+        to_text(survival_of(five, uneven))
+            .ends_with("MUST NOT fail: big; zones that can hold all copies of a write: big"));
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_without_a_vote_changes_nothing) {
+    auto e = make(majority::of(1, 2, 3));
+    e.members.push_back({{{4}, {witness_mark, 4}}, "host:1"});
+    BOOST_TEST(to_text(survival_of(start(e))) == "survives any 1 failure");
+}
+
+// (rule: data-decides-alone)
+BOOST_AUTO_TEST_CASE(a_vacant_seat_can_leave_the_cluster_exposed) {
+    auto const replacing_2 = [](electorate<majority> e) {
+        auto const now = start(e);
+        e.members[1].who.store = {9, 9};
+        return survival_of(plan_of(now, e).steps.front());
+    };
+    BOOST_TEST(to_text(replacing_2(with_witnesses(majority::of(1, 2, 3), 3))) ==
+               "exposed, because the servers cannot commit without a witness; survives no failure; "
+               "a write is on 1 disk; can stop without any one of {1, 3}; 1 network partition can "
+               "stop it, such as {1} | {3}");
+    // Any three of the four are a quorum, but the newest write may be on the one that fails.
+    auto const s = replacing_2(with_witnesses(majority::of(1, 2, 3, 4, 5), 4));
+    BOOST_TEST(s.what->commits.failures_survived == 1U);
+    BOOST_TEST(s.what->works.failures_survived == 0U);
+    BOOST_TEST(to_text(s.voters, s.what->works.indispensable) == "{1, 3}");
+}
+
+BOOST_AUTO_TEST_CASE(a_joint_step_counts_the_copies_of_both_halves) {
+    auto const now = start(with_witnesses(majority::of(1, 2, 7), 7));
+    auto const joint = plan_of(now, with_witnesses(majority::of(3, 4, 7), 7)).steps[1];
+    BOOST_REQUIRE(joint.joint);
+    BOOST_TEST(analysis::disks_text(*survival_of(joint).copies) ==
+               "a write is on 4 disks, or on 2 while exposed");
+}
+
+BOOST_AUTO_TEST_CASE(of_many_voters_with_a_witness_the_zones_with_all_copies_are_named) {
+    std::vector<node_id> ids;
+    for (std::uint64_t id = 1; id <= 17; ++id) ids.push_back({id});
+    std::vector<membership::zone> const zones{{"eight", {ids.begin(), ids.begin() + 8}}};
+    BOOST_TEST(to_text(survival_of(start(with_witnesses(*majority::make(ids), 17)), zones)) ==
+               "too many voters to compute which failures it survives; while protected, any one of "
+               "these zones may fail: eight; zones that can hold all copies of a write while "
+               "exposed: eight");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

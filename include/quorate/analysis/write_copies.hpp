@@ -1,0 +1,91 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_ANALYSIS_WRITE_COPIES_HPP
+#define QUORATE_ANALYSIS_WRITE_COPIES_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/quorum_system.hpp>
+#include <quorate/quorums/intersection.hpp>
+#include <string>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// Where a committed write is stored if some voters are witnesses (doc/witnesses.md). Only the
+/// other voters, the *data voters*, hold copies.
+namespace quorate::inline v1::analysis {
+
+/// The numbers are the fewest disks that hold a write. They are 0 for more than 16 voters.
+struct write_copies {
+    /// The data voters cannot commit alone, so the cluster is never protected. Only a vacant seat
+    /// causes this (rule: data-decides-alone).
+    bool is_always_exposed = false;
+    std::size_t while_protected = 0;  ///< 0 if the cluster is always exposed
+    std::size_t while_exposed = 0;
+    std::vector<std::string> zones{};  ///< each can hold all copies of a write at any time
+    std::vector<std::string> zones_while_exposed{};  ///< each can do so only while exposed
+};
+
+struct zone_slots {
+    std::string name;
+    slot_set slots;
+};
+
+/// `commits(slot_set)` is the commit rule over the first `count` slots.
+template <class Commits>
+write_copies copies_of(Commits const& commits, std::size_t count, slot_set witnesses,
+                       std::vector<zone_slots> const& zones) {
+    write_copies c{!commits(slot_set::first(count) - witnesses)};
+    for (auto const& [name, slots] : zones) {
+        if (commits(slots - witnesses)) c.zones.push_back(name);
+        else if (commits(slots | witnesses)) c.zones_while_exposed.push_back(name);
+    }
+    if (!quorums::is_enumerable(count)) return c;
+    for (std::uint64_t bits = 1; bits >> count == 0; ++bits) {
+        slot_set const disks{bits};
+        if (!(disks & witnesses).empty()) continue;
+        auto const size = static_cast<std::size_t>(disks.size());
+        auto const lower = [&](std::size_t& least, slot_set acknowledged) {
+            if ((least == 0 || size < least) && commits(acknowledged)) least = size;
+        };
+        lower(c.while_protected, disks);
+        lower(c.while_exposed, disks | witnesses);
+    }
+    return c;
+}
+
+/// "a write is on 2 disks, or on 1 while exposed"
+inline std::string disks_text(write_copies const& c) {
+    auto const usual = c.is_always_exposed ? c.while_exposed : c.while_protected;
+    auto const text = codecs::concat({"a write is on ", usual, usual == 1 ? " disk" : " disks"});
+    if (c.is_always_exposed) return text;
+    if (c.while_exposed == usual) return text + ", even while exposed";
+    return codecs::concat({text, ", or on ", c.while_exposed, " while exposed"});
+}
+
+/// "`before``heading`: east, west", or nothing if there are no names.
+inline std::string names_text(char const* before, char const* heading,
+                              std::vector<std::string> const& names) {
+    std::string out;
+    for (auto const& name : names) {
+        out += out.empty() ? codecs::concat({before, heading, ": "}) : ", ";
+        out += name;
+    }
+    return out;
+}
+
+/// Names the zones that can hold all copies, in up to two clauses that each begin with `before`.
+inline std::string zones_text(char const* before, write_copies const& c) {
+    return names_text(before, "zones that can hold all copies of a write", c.zones) +
+           names_text(before, "zones that can hold all copies of a write while exposed",
+                      c.zones_while_exposed);
+}
+
+}  // namespace quorate::inline v1::analysis
+
+#include <quorate/macros/pop.hpp>
+
+#endif
