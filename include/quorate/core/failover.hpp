@@ -163,9 +163,10 @@ bool yields_to(state<Rules> const& s, candidate const& c, member_id rival, log_i
 /// that two of them do not both pass and then split the vote (rule: one-early-candidate).
 /// A supporter switches to a newer log, because its candidate may have given up for that log.
 /// Asking again does not extend the support, or a candidate that cannot win would block the others.
+/// A witness needs no support, because it never campaigns.
 template <class Rules>
 bool support_pre_vote(state<Rules>& s, member_id asker, log_id last, effects& out) {
-    if (!is_failing_over(s)) return true;
+    if (!is_failing_over(s) || is_witness(asker.store)) return true;
     auto& f = *s.failover;
     if (auto const* c = std::get_if<candidate>(&s.office)) {
         if (!yields_to(s, *c, asker, last)) return false;

@@ -95,10 +95,11 @@ void become_leader(state<Rules>& s, effects& out) {
     l.newest_session = {1};
     l.peers.assign(s.voters.members().size(), peer::fresh(l.newest_session, l.blank));
     if (s.voters.has_witness()) {
-        l.leaning.get_or_make(s.now);
+        l.leaning.get_or_make(s.now, l.blank);
         auto const& c = std::get<candidate>(s.office);
         for (std::size_t at = 0; at < l.peers.size() && !c.transfer; ++at)
             if (c.answers[at] == candidate::answer::none) note_down(s, l, at);
+        note_exposure(s, l);
     }
     s.office = std::move(l);
     s.unsynced.clear();

@@ -30,15 +30,38 @@ log_index commit_with(state<Rules> const& s, leader const& l, log_index held) {
     })};
 }
 
+/// Whether the leader expects this member to store entries.
+template <class Rules>
+bool may_store(state<Rules> const& s, leader const& l, std::size_t at) {
+    auto const& p = l.peers[at];
+    return s.is_self(at) || (!p.is_down && !p.is_spared && p.reachable() != reachability::no);
+}
+
 /// Whether the data voters that can still store entries hold `upto`, and form a commit quorum.
 template <class Rules>
 bool data_commits(state<Rules> const& s, leader const& l, log_index upto) {
     return s.voters.commits([&](std::size_t at) {
-        auto const& p = l.peers[at];
-        bool const stores =
-            s.is_self(at) || (!p.is_down && !p.is_spared && p.reachable() != reachability::no);
-        return !s.voters.is_witness(at) && stores && upto <= p.match;
+        return !s.voters.is_witness(at) && may_store(s, l, at) && upto <= l.peers[at].match;
     });
+}
+
+/// Whether dead nodes, full disks and vacant seats leave too few data voters to commit. Silence is
+/// no proof: a resting group takes a member for unreachable as soon as its link breaks.
+template <class Rules>
+bool lacks_data_voters(state<Rules> const& s, leader const& l) {
+    return !s.voters.commits([&](std::size_t at) {
+        auto const& p = l.peers[at];
+        return !s.voters.is_witness(at) && (s.is_self(at) || (!p.is_down && !p.is_spared));
+    });
+}
+
+/// Begins to lean, unless the witnesses would not complete a quorum, for example as learners.
+template <class Rules>
+void lean(state<Rules> const& s, leader& l) {
+    auto const helps = [&](std::size_t at) {
+        return s.voters.is_witness(at) || may_store(s, l, at);
+    };
+    if (s.voters.commits(helps)) l.leaning->is_on = true;
 }
 
 /// The last entry that this witness gets now (rule: witness-trails; rule: lean-only-to-commit).
@@ -47,7 +70,7 @@ log_index witness_limit(state<Rules> const& s, leader& l, peer const& p) {
     auto& k = *l.leaning;
     if (k.is_on) k.sent = std::max(k.sent, commit_with(s, l, s.log.last_index()));
     bool const is_due = p.next <= std::max(l.commit_before, k.sent) || k.is_on ||
-                        p.next + witness_batch <= s.commit;
+                        p.next + witness_batch <= next(s.commit);
     return is_due ? std::max(s.commit, k.sent) : log_index{};
 }
 
@@ -62,8 +85,8 @@ void review_leaning(state<Rules> const& s, leader& l) {
         k.is_on = k.is_on && s.options.election_timeout / 2 < took;
         k.goal = commit_with(s, l, s.log.last_index());
         k.began = s.now;
-    } else if (s.options.election_timeout <= took || !data_commits(s, l, {})) {
-        k.is_on = true;
+    } else if (s.options.election_timeout <= took || lacks_data_voters(s, l)) {
+        lean(s, l);
     }
 }
 
@@ -72,7 +95,7 @@ template <class Rules>
 void note_down(state<Rules> const& s, leader& l, std::size_t at) {
     if (!l.leaning) return;
     l.peers[at].is_down = true;
-    if (!data_commits(s, l, {})) l.leaning->is_on = true;
+    if (!data_commits(s, l, {})) lean(s, l);
 }
 
 /// Whether the cluster survives all that it would survive with data on every voter
@@ -90,7 +113,14 @@ bool is_about_to_be_protected(state<Rules> const& s, leader const& l) {
     return l.leaning && l.leaning->is_on && data_commits(s, l, s.log.last_index());
 }
 
-/// Call at the end of each batch.
+/// Whether the next heartbeat may release entries to a witness. They would follow an announcement
+/// of rest, and so end the rest of that witness alone.
+template <class Rules>
+bool holds_back_entries(state<Rules> const& s, leader const& l) {
+    return l.leaning && l.commit_before < s.commit;
+}
+
+/// Call when a leader is elected, and at the end of each batch.
 template <class Rules>
 void note_exposure(state<Rules> const& s, leader& l) {
     if (!l.leaning) return;
