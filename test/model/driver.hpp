@@ -58,7 +58,8 @@ public:
     quorate::errc propose(std::uint32_t count, quorate::instant now) {
         auto why = quorate::errc::ok;
         input_entries w;
-        for (std::uint32_t i = 0; i < count; ++i) w.own.push_back({{}, host_.payload(n_), {}});
+        for (std::uint32_t i = 0; i < count; ++i)
+            w.own.push_back({{}, host_.payload(n_), {}, held_command::present});
         input(std::move(w),
               [&](auto& core, auto& out) { why = core.propose(count, now, out).second; });
         return why;
@@ -167,7 +168,7 @@ private:
         host_.check(n_);
         for (auto const& m : out.messages) judge<Terms>::check_promise(n_, m);
         host_.changed(n_);
-        for (auto const& m : out.messages) host_.post(n_, m, beside(m));
+        for (auto const& m : out.messages) post(m, beside(m));
         if (out.fetch) {
             n_.wanted = wanted_snapshot{*out.fetch, w.received};
             host_.report([&] {
@@ -250,7 +251,14 @@ private:
         judge<Terms>::check_promise(n_, *m);
         auto const from =
             n_.written.log.begin() + static_cast<std::ptrdiff_t>(load.first.value - 1);
-        host_.post(n_, std::move(*m), {from, from + static_cast<std::ptrdiff_t>(count)});
+        post(*m, {from, from + static_cast<std::ptrdiff_t>(count)});
+    }
+    /// A witness gets no command, neither in an append nor in a snapshot.
+    void post(quorate::message const& m, std::vector<model_entry> entries) {
+        if (quorate::is_witness(m.to.store))
+            for (auto& e : entries)
+                if (e.command == held_command::present) e.command = held_command::removed;
+        host_.post(n_, m, std::move(entries));
     }
 
     Host& host_;

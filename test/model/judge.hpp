@@ -11,6 +11,7 @@
 #include <laws/commits.hpp>
 #include <laws/cores.hpp>
 #include <laws/snapshots.hpp>
+#include <laws/witnesses.hpp>
 #include <map>
 #include <model/error.hpp>
 #include <model/node.hpp>
@@ -33,6 +34,7 @@ namespace model {
 struct laws_left_out {
     static inline bool of_each_change = false;  ///< what a change owes as it begins
     static inline bool of_loss = false;         ///< O3, and O4 among leaders
+    static inline bool of_protection = false;   ///< that a leader's report of protection is true
 };
 
 /// What a law says of this node, if it says anything.
@@ -75,6 +77,7 @@ public:
             check_history(all, n, n.commit);
         }
         check_logs(all, n);
+        check_protection(all);
     }
     /// The same in parts: what is new in office and commit; what `n` alone can show; and what its
     /// log and its disk owe to the others.
@@ -103,6 +106,19 @@ public:
             check_matching(n, *other, n.durable.log, other->durable.log);
             if (sound) check_copies(n, *other), check_copies(*other, n);
         }
+    }
+
+    /// Only the newest leader's report counts: an older one cannot know that it is deposed.
+    void check_protection(nodes const& all) const {
+        auto const* const leader = leaders_.empty() ? nullptr : find(all, newest_leader().id);
+        if (!leader || !leads(*leader) || leader->core->exposed_since()) return;
+        auto const& c = *leader->core->configuration();
+        if (!c.has_witness() || laws_left_out::of_protection) return;
+        std::vector<laws::voter_log> voters;
+        for (auto const* n : all)
+            if (c.is_voter(n->self) && n->durable.joined != quorate::in_repair)
+                voters.push_back({n->self, n->durable.last_id()});
+        hold(*leader, laws::protection_is_true(voters, rule{c}));
     }
 
     /// A base has the configuration there, and what a change half done there needs.
@@ -166,6 +182,7 @@ public:
 private:
     std::map<quorate::term, laws::reign> leaders_;
 
+    quorate::member_id newest_leader() const { return leaders_.rbegin()->second.who; }
     static node const* find(nodes const& all, quorate::node_id id) {
         auto const at = std::ranges::find(all, id, [](node const* n) { return n->self.id; });
         return at == all.end() ? nullptr : *at;
@@ -184,6 +201,8 @@ private:
         if (sound) check_elected(all, n);
         if (!laws_left_out::of_loss)
             hold(n, laws::leader_is_complete(committed, term, n.written.log));
+        if (std::ranges::count(n.written.log, held_command::removed, &model_entry::command) != 0)
+            broken(n.name() + " leads, and has a blank in place of a command");
     }
     /// The disks of an election quorum hold its votes, or have gone on to a later term.
     static void check_elected(nodes const& all, node const& n) {
@@ -209,8 +228,10 @@ private:
         if (!(leading && laws_left_out::of_loss))
             hold(n, laws::same_commits(committed, log, {1}, commit));
         if (!leading) hold(n, laws::leader_commits_first(committed.size(), commit));
-        while (committed.size() < commit.value)
+        while (committed.size() < commit.value) {
+            if (leading) check_command(all, n, {committed.size() + 1});
             committed.push(log[committed.size()], n.core->current_term());
+        }
         if (leading && !laws_left_out::of_loss) check_later_leaders(all, n, commit);
     }
     /// O5, by the last configuration appended.
@@ -221,6 +242,19 @@ private:
         hold(n, laws::commit_is_durable(
                     commit, [&](auto held) { return rule{*c}.commits(held); },
                     holds(all, *n.written.at(commit), commit)));
+    }
+    static void check_command(nodes const& all, node const& leader, quorate::log_index at) {
+        auto const& entry = *leader.written.at(at);
+        auto const& c = *leader.core->configuration();
+        if (entry.command == held_command::none || !c.has_witness()) return;
+        std::vector<quorate::member_id> holders;
+        for (auto const* n : all) {
+            auto const* const copy = n->durable.at(at);
+            if (c.is_voter(n->self) && copy && *copy == entry &&
+                copy->command != held_command::removed)
+                holders.push_back(n->self);
+        }
+        hold(leader, laws::command_is_stored(at, holders));
     }
     /// A change that is committed is the only one of its configuration, and a commit quorum of what
     /// it brings holds it.

@@ -3,6 +3,7 @@
 #ifndef QUORATE_TEST_MODEL_NODE_HPP
 #define QUORATE_TEST_MODEL_NODE_HPP
 
+#include <cstdint>
 #include <map>
 #include <memory>
 #include <model/disk.hpp>
@@ -29,12 +30,20 @@ using shared_configuration = std::shared_ptr<configuration const>;
 
 inline constexpr std::uint64_t nodes_most = 64;  // in one world
 
+/// What a copy of an entry holds of a user's command.
+enum class held_command : std::uint8_t {
+    none,     ///< the entry is a leader's blank or a configuration, or a script has set it up
+    present,  ///< the whole command
+    removed,  ///< a witness has got a blank in its place
+};
+
 /// An entry of the model. The payload number is unique per proposal, so that "the same term and
 /// index" can be checked to mean "the same entry" (log matching) instead of being taken for it.
 struct model_entry {
     quorate::term term;
     std::uint64_t payload = 0;
     shared_configuration configuration;
+    held_command command = held_command::none;  ///< not compared: a witness holds the same entry
     friend bool operator==(model_entry const& a, model_entry const& b) {
         bool const same =
             a.configuration == b.configuration ||
@@ -68,6 +77,7 @@ struct scripted_node : disk_of<model_entry> {
     quorate::term term;
     quorate::member_id leader;
     quorate::log_index commit;
+    bool is_exposed = false;
 
     std::string name() const { return text(self); }
 };

@@ -41,6 +41,24 @@ bool can_go_on(configuration const& c, bool cuts_power, IsUp is_up) {
            });
 }
 
+/// Whether a remaining witness has a newer log than all remaining data voters. The cluster may then
+/// wait for a node that is down. A law of the judge forbids that while the cluster is protected.
+template <class Nodes>
+bool is_witness_ahead(outage const& o, Nodes const& all) {
+    quorate::log_id of_witnesses;
+    quorate::log_id of_data_voters;
+    for (auto const* n : all) {
+        auto const& disk = o.cuts_power ? n->durable : n->written;
+        auto const* const newest = disk.at(laws::newest_configuration(disk.log));
+        if (o.is_down(n->self.id) || !newest) continue;
+        if (quorate::is_witness(n->self.store))
+            of_witnesses = std::max(of_witnesses, disk.last_id());
+        else if (newest->configuration->is_voter(n->self))
+            of_data_voters = std::max(of_data_voters, disk.last_id());
+    }
+    return of_data_voters < of_witnesses;
+}
+
 /// Whether the cluster must recover from this outage. The remaining nodes must be a quorum of the
 /// newest committed configuration, and of each later one by which one of them may be elected.
 template <class Terms>
@@ -48,6 +66,7 @@ bool is_tolerated(outage const& o, judge<Terms> const& law,
                   typename judge<Terms>::nodes const& all) {
     auto const& committed = law.committed.entries;
     if (committed.empty()) return false;  // perhaps only one node knows of the cluster
+    if (is_witness_ahead(o, all)) return false;
     auto const is_up = [&](quorate::member_id who) {
         return !o.is_down(who.id) &&
                std::ranges::any_of(all, [&](auto const* n) { return n->self == who; });

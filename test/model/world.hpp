@@ -53,9 +53,10 @@ public:
     quorate::instant now{};
     std::map<quorate::node_id, node_clock> clocks;  // of those that have one of their own
     std::map<quorate::node_id, node> nodes;
-    std::vector<packet> transit;  // in the order of sending
-    std::set<link_type> held;     // delivered only when named
-    std::set<link_type> cut;      // whatever is sent there is lost
+    std::vector<packet> transit;        // in the order of sending
+    std::set<link_type> held;           // delivered only when named
+    std::set<link_type> cut;            // whatever is sent there is lost
+    std::set<quorate::node_id> frozen;  // their disks sync only when named
     std::map<std::pair<quorate::node_id, std::uint64_t>, asked_read> reads;
     /// Until when, by its own clock, each node has said that no other one leads.
     std::map<quorate::node_id, std::pair<quorate::term, quorate::instant>> told_alone;
@@ -68,9 +69,11 @@ public:
     bool disks_at_once = false;
     judge<Terms> law;
 
-    explicit core_world(quorate::core_options o, any_system q, std::uint64_t count) : options{o} {
-        for (std::uint64_t id = 1; id <= count; ++id)
-            nodes[{id}].self = {{id}, {.high = id, .low = 1}};
+    /// `witnesses`: the ids of the nodes that are witnesses, spare ones included.
+    explicit core_world(quorate::core_options o, any_system q, std::uint64_t count,
+                        std::vector<std::uint64_t> witnesses = {})
+        : options{o}, witnesses_{std::move(witnesses)} {
+        for (std::uint64_t id = 1; id <= count; ++id) nodes[{id}].self = first_store({id});
         quorum_ = std::move(q);
         refresh_members();
     }
@@ -124,7 +127,7 @@ public:
     void add_spares(std::uint64_t count) {
         for (; count > 0; --count) {
             quorate::node_id const id{nodes.rbegin()->first.value + 1};
-            nodes[id].self = {id, {.high = id.value, .low = 1}};
+            nodes[id].self = first_store(id);
             start(nodes[id]);
         }
     }
@@ -141,10 +144,12 @@ public:
     }
     /// Another store under the same id: a stranger to the cluster until a configuration entry names
     /// it (Z39).
-    void wipe(node& n) {
+    void wipe(node& n) { wipe(n, quorate::is_witness(n.self.store)); }
+    void wipe(node& n, bool as_witness) {
         auto const self = n.self;
         n = node{};
-        n.self = {self.id, {self.store.high, self.store.low + 1}};
+        n.self = {self.id,
+                  {as_witness ? quorate::witness_mark : self.id.value, self.store.low + 1}};
         start(n);
     }
 
@@ -223,6 +228,15 @@ public:
         peer_hung_up(n, leader);
         peer_down(n, leader);
     }
+    /// Tells a leader that the disks of these members are full, and that all others have room.
+    void note_full_disks(node& n, std::vector<std::uint64_t> const& full) {
+        act(n).input({}, [&](auto& core, auto&) {
+            core.note_disk_levels([&](quorate::node_id id) {
+                bool const is_full = std::ranges::count(full, id.value) != 0;
+                return is_full ? quorate::disk_level::full : quorate::disk_level::ample;
+            });
+        });
+    }
     /// Staged writes up to `limit` (all, if none) reach the disk in one sync.
     void sync(node& n, std::optional<quorate::core::sequence> limit = {}) {
         quorate::core::sequence done;
@@ -299,6 +313,10 @@ public:
                        (says_leader ? " of " + text(n.leader) : "");
             });
         }
+        bool const was_exposed = std::exchange(n.is_exposed, c.exposed_since().has_value());
+        if (was_exposed != n.is_exposed && n.role == quorate::role::leader)
+            report(
+                [&] { return "  " + n.name() + (was_exposed ? " is protected" : " is exposed"); });
         if (n.commit == c.commit()) return;
         n.commit = c.commit();
         report([&] { return "  " + n.name() + " commit " + text(n.commit); });
@@ -315,12 +333,17 @@ private:
                        " has told that no other node is");
     }
 
+    std::vector<std::uint64_t> witnesses_;
     any_system quorum_;
     shared_configuration configuration_;
     std::uint64_t serial_ = 0;  // of packets and payloads
 
     acting<Terms, core_world> act(node& n) { return {*this, n}; }
 
+    quorate::member_id first_store(quorate::node_id id) const {
+        bool const is_witness = std::ranges::count(witnesses_, id.value) != 0;
+        return {id, {.high = is_witness ? quorate::witness_mark : id.value, .low = 1}};
+    }
     void refresh_members() {
         auto c = std::make_shared<model::configuration>();
         c->current = electorate(quorum_);

@@ -15,8 +15,9 @@ class commands {
 public:
     using node = scripted_node<Terms>;
 
-    commands(quorate::core_options const& o, any_system q, std::uint64_t count)
-        : world_{o, std::move(q), count} {}
+    commands(quorate::core_options const& o, any_system q, std::uint64_t count,
+             std::vector<std::uint64_t> witnesses = {})
+        : world_{o, std::move(q), count, std::move(witnesses)} {}
 
     void bootstrapped_before() { world_.bootstrapped_before(); }
     void add_spares(std::uint64_t count) { world_.add_spares(count); }
@@ -73,6 +74,7 @@ private:
             entry{"fetched", &commands::fetched},
             entry{"sent", &commands::sent},
             entry{"full", &commands::full},
+            entry{"full-disks", &commands::full_disks},
             entry{"decline", &commands::decline},
             entry{"clock", &commands::clock},
             entry{"alone", &commands::alone},
@@ -82,6 +84,8 @@ private:
             entry{"wait", &commands::wait},
             entry{"run", &commands::run_time},
             entry{"sync", &commands::sync},
+            entry{"freeze", &commands::freeze},
+            entry{"thaw", &commands::thaw},
             entry{"crash", &commands::crash},
             entry{"restart", &commands::restart},
             entry{"lose", &commands::lose},
@@ -267,6 +271,12 @@ private:
                       "; pause: " + in_ms(slow->pause));
     }
 
+    /// full-disks 1 2,3: the leader 1 hears that these disks are full; `-`: that none is.
+    void full_disks(words& w) {
+        auto& n = next_running(w);
+        world_.note_full_disks(n, number_list(w.next()));
+    }
+
     /// decline 1 yes: 1 had better not lead, for a reason outside of the protocol. `no`: it may.
     void decline(words& w) {
         auto& n = next_running(w);
@@ -340,6 +350,9 @@ private:
         if (w.accept("up-to")) world_.sync(n, quorate::core::sequence{w.number()});
         else world_.sync(n);
     }
+    /// freeze 2: the disk of 2 syncs only if a command names it, until `thaw 2`.
+    void freeze(words& w) { world_.frozen.insert(next_node(w).self.id); }
+    void thaw(words& w) { world_.frozen.erase(next_node(w).self.id); }
     /// crash 2 [keep 1]: the first staged writes may have reached the disk.
     void crash(words& w) {
         auto& n = next_running(w);
@@ -377,7 +390,13 @@ private:
         n.durable = n.written = at->second.disk;
         n.start = at->second.start;
     }
-    void wipe(words& w) { world_.wipe(next_node(w)); }
+    /// wipe 2 [server | witness]: the new store has this role, or else that of the old one.
+    void wipe(words& w) {
+        auto& n = next_node(w);
+        if (w.accept("server")) world_.wipe(n, false);
+        else if (w.accept("witness")) world_.wipe(n, true);
+        else world_.wipe(n);
+    }
 
     // Messages.
 

@@ -3,6 +3,7 @@
 #ifndef QUORATE_TEST_SCRIPTS_EXPECTATIONS_HPP
 #define QUORATE_TEST_SCRIPTS_EXPECTATIONS_HPP
 
+#include <algorithm>
 #include <quorate/membership/configuration_text.hpp>
 #include <scripts/selection.hpp>
 
@@ -32,6 +33,11 @@ void expect_fact(core_world<Terms>& world, scripted_node<Terms>& n, std::string 
     if (fact == "vote") return same_name("voted for", n.durable.ballot.voted_for);
     if (fact == "joined") return same_number("joined", n.durable.joined.value);
     if (fact == "base") return same_number("a log behind", n.written.base.at.index.value);
+    if (fact == "commands") {
+        auto const count =
+            std::ranges::count(n.durable.log, held_command::present, &model_entry::command);
+        return same_number("commands:", static_cast<std::uint64_t>(count));
+    }
     if (fact == "down") return demand(!n.core, n.name() + " is up");
     auto const& core = *world.running(n.self.id).core;
     if (fact == "follows") return same_name("follows", core.leader());
@@ -42,6 +48,11 @@ void expect_fact(core_world<Terms>& world, scripted_node<Terms>& n, std::string 
         demand(seen.has_value(), n.name() + " does not lead that node");
         auto const* is = seen->refuses ? "refusing" : seen->repairs ? "repairing" : "healthy";
         return demand(w.next() == is, n.name() + " finds it " + is);
+    }
+    if (fact == "exposed" || fact == "protected") {
+        demand(core.current_role() == quorate::role::leader, n.name() + " does not lead");
+        std::string const is = core.exposed_since() ? "exposed" : "protected";
+        return demand(fact == is, n.name() + " is " + is);
     }
     if (fact == "removed") return demand(core.is_removed(), n.name() + " does not know that");
     if (fact == "term") return same_number("term", core.current_term().value);

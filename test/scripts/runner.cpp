@@ -94,21 +94,12 @@ private:
     }
 
     /// nodes 3: empty stores; cluster 3: entry 1 everywhere. Instead of a count, another quorum
-    /// system. spare 2: and as many that are no members.
+    /// system. spare 2: and as many that are no members. witnesses 3,4: these are witnesses.
     void begin(script::words& w) {
         bool const bootstrapped = w.next() == "cluster";
         if (w.accept("distinct"))
-            begin<quorate::distinct_terms>(with_lease(w, read_split(w)), bootstrapped);
-        else begin<quorate::sequential_terms>(with_lease(w, read_first(w)), bootstrapped);
-        if (w.accept("spare")) {
-            auto const count = w.number();
-            std::visit(
-                [&](auto& world) {
-                    if constexpr (requires { world.add_spares(count); }) world.add_spares(count);
-                },
-                world_);
-        }
-        w.finish();
+            begin<quorate::distinct_terms>(w, with_lease(w, read_split(w)), bootstrapped);
+        else begin<quorate::sequential_terms>(w, with_lease(w, read_first(w)), bootstrapped);
     }
     std::optional<any_system> with_lease(script::words& w, std::optional<any_system> const& q) {
         return script::read_lease(w, q, options_);
@@ -139,12 +130,16 @@ private:
         return ids;
     }
     template <class Terms>
-    void begin(std::optional<any_system> const& q, bool bootstrapped) {
+    void begin(script::words& w, std::optional<any_system> const& q, bool bootstrapped) {
         if (!q) throw script::error{"that is no quorum system"};
-        auto& world =
-            world_.emplace<script::commands<Terms>>(options_, *q, q->members().back().value);
+        auto const spares = w.accept("spare") ? w.number() : 0;
+        auto const witnesses = script::number_list(w.accept("witnesses") ? w.next() : "-");
+        w.finish();
+        auto& world = world_.emplace<script::commands<Terms>>(options_, *q,
+                                                              q->members().back().value, witnesses);
         if (bootstrapped) world.bootstrapped_before();
         else world.start_all();
+        world.add_spares(spares);
     }
 
     void set_option(script::words& w) {

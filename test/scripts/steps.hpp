@@ -41,7 +41,10 @@ template <class Terms>
 bool sync_all(core_world<Terms>& world) {
     bool any = false;
     for (auto& [id, n] : world.nodes)
-        if (n.core && !n.staged.empty()) world.sync(n), any = true;
+        if (n.core && !n.staged.empty() && !world.frozen.contains(id)) {
+            world.sync(n);
+            any = true;
+        }
     return any;
 }
 
