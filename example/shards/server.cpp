@@ -41,6 +41,7 @@ struct settings {
     std::vector<quorate::group_id> except;
     bool recovers = false;
     bool logs_json = false;
+    bool is_witness = false;
     quorate::backups::restore_host_options restore;  ///< its groups are also those of --salvage
     std::string salvage;
     std::vector<quorate::log_index> skipped_commands;
@@ -75,6 +76,10 @@ service::flag_table flags_of(settings& s) {
     t.add({"--name", "NAME",
            "the name of the cluster of hosts, which must be the same on all; default: shards",
            text_into(s.name)});
+    t.add({"--witness", "",
+           "this host votes, but stores no data and never leads (doc/witnesses.md); DIR keeps its "
+           "role for life",
+           service::assign_to(s.is_witness, true)});
     t.add(service::log_format_flag(s.logs_json));
     t.add({"--restore", "BACKUP",
            "first restores a directory from quoratectl backup into an empty DIR",
@@ -136,10 +141,11 @@ quorate::failure recover(settings const& s, quorate::host_options<> const& optio
     quorate::majority const alone{options.id};
     auto const [reports, bad] = s.recovers ? quorate::recover_lost_groups(options, groups, alone)
                                            : quorate::look_at_lost_groups(options, groups, alone);
-    if (bad) return bad;
     for (auto const& [group, report] : reports)
-        std::cout << "group " << group.value << ": the log ends at index "
-                  << report.last.index.value << " of term " << report.last.term.value << '\n';
+        if (!bad || s.is_witness)
+            std::cout << "group " << group.value << ": the log ends at index "
+                      << report.last.index.value << " of term " << report.last.term.value << '\n';
+    if (bad) return bad;
     if (!s.recovers && !reports.empty())
         std::cout << "Nothing was changed. Run this on each surviving host, and add --recover only "
                      "on the one whose log\nends in the highest term, and then at the highest "
@@ -181,6 +187,7 @@ quorate::failure run(settings const& s, service::server_log& log) {
                                     .directory = s.directory,
                                     .transport = {.listen = s.peer},
                                     .disk = disk.get_executor()};
+    options.witness = s.is_witness;
     options.node.drain_before_transfer = true;
     for (auto const& peer : s.peers) options.addresses[peer.id] = peer.address;
     options.observer = quorate::observers::hints::writing_to(log);

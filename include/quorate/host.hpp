@@ -92,7 +92,8 @@ public:
 
     /// Creates a group on these hosts, of which this must be one. A majority of them decides. The
     /// other hosts need no call, but all must be up. If no member has a priority, `spread_leader`
-    /// chooses the preferred leader.
+    /// chooses the preferred leader. Set `first_member::witness` for each host that is a witness.
+    /// This host must not be one, unless it has a replica of the group already.
     ///
     /// The call may be repeated, here or at another member, and then resumes a creation that a
     /// crash has interrupted. It also restarts a replica whose node has stopped. If this host has

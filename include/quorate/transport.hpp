@@ -155,6 +155,9 @@ namespace quorate::inline v1::transports {
 ///   whole log. Once that no longer holds, call the receiver's `on_disk_recovered()`.
 /// - `bool is_snapshot_queued(node_id)`: the snapshot for that member waits for other groups'
 ///   transfers, so a membership change must not time out.
+///
+/// So is `void set_exposed(bool)`, which gets after each batch whether the node leads and relies on
+/// a witness.
 template <class T>
 concept peer_watcher = requires { requires T::watches_peers; };
 

@@ -133,7 +133,8 @@ struct fleet {
     std::vector<first_member> members(std::vector<std::uint64_t> const& ids = {1, 2, 3}) {
         std::vector<first_member> all;
         all.reserve(ids.size());
-        for (auto const id : ids) all.push_back({{id}, at(id).local_address()});
+        for (auto const id : ids)
+            all.push_back({{id}, at(id).local_address(), 0, at(id).status().witness});
         return all;
     }
     error_code create(std::uint64_t id, group_id group, std::vector<first_member> list) {
@@ -176,7 +177,8 @@ struct fleet {
     /// Makes these hosts the voters of the group.
     bool change(group_id group, std::vector<std::uint64_t> const& ids) {
         wanted_membership<majority> wanted;
-        for (auto const& m : members(ids)) wanted.members.push_back({m.id, m.address});
+        for (auto const& m : members(ids))
+            wanted.members.push_back({.id = m.id, .address = m.address, .witness = m.witness});
         wanted.quorum = majority::of(wanted.members);
         return at_leader(group, [&](auto& host, auto h) {
             auto const node = host.find(group);

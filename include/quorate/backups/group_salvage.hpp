@@ -28,6 +28,10 @@ template <class Policies>
     driver::hosted_machine& machine, host_options<Policies>& options, group_id group,
     std::string const& directory, std::vector<log_index> const& skip, work_progress& progress)
     -> std::pair<salvaged, failure> {
+    if (options.witness)
+        return {{},
+                {errc::option_invalid,
+                 "salvage: this host is a witness, which has no data; use one of the servers"}};
     hosting::stopped_log<Policies> log{options};
     if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
     auto types = driver::type_record_in(options, options.store.files, machine.traits());

@@ -40,6 +40,10 @@ public:
     failure run(state_versions versions, quorum_of<Policies> const& alone,
                 std::string const& address) {
         if (auto f = hosting::check_options(options_)) return f;
+        if (options_.witness)
+            return {errc::option_invalid,
+                    "restore: a witness stores no data; restore the backup on a server, and add "
+                    "the witness to its groups afterwards"};
         auto const directory = target_of(options_.directory);
         if (directory.empty()) return {errc::option_invalid, "restore: no directory was given"};
         bool exists = false;

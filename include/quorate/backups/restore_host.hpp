@@ -52,7 +52,7 @@ template <class Policies>
 /// The log, with all small states, takes one sync; each larger state takes a few more.
 /// Afterwards the directory has all groups or none. A crash leaves what that of `restore` leaves.
 ///
-/// Blocks the calling thread. Errors: option_invalid (also: the directory is not empty),
+/// Blocks the calling thread. Errors: option_invalid (also: a witness, or the directory is not empty),
 /// configuration_invalid, wrong_group (the backup lacks a listed group), store_not_found (the
 /// backup is incomplete), store_locked, store_*.
 ///

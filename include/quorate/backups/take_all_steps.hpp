@@ -84,6 +84,9 @@ private:
     void open(std::string const& directory) {
         if (options_.groups_at_once == 0)
             fail({errc::option_invalid, "groups_at_once: must be positive"});
+        if (host_->options().witness)  // (rule: witness-serves-nothing)
+            fail({errc::not_leader,
+                  "cannot take a backup: this host is a witness, which has no data; use a server"});
         // The host is checked first: while it opens, its list of groups is incomplete.
         if (!check_host()) return go_on();
         todo_ = host_->board().groups();

@@ -160,6 +160,8 @@ public:
 
     status_board& board() { return board_; }
     status_board const& board() const { return board_; }
+    /// As the last `events::exposure_changed` said.
+    bool is_exposed() const { return told_exposed_; }
 
     template <class Event>
     void tell(Event const& e) {
@@ -263,7 +265,7 @@ private:
     void tell_exposure(bool exposed, bool leads) {
         told_exposed_ = exposed;
         tell(events::exposure_changed{exposed});
-        if (!leads) return;
+        if (!leads || requires { Observer::host_logs_exposure; }) return;
         std::string text = exposed ? "the cluster is exposed: it needs a witness to commit, so new "
                                      "writes are on fewer disks; bring the other servers back, and "
                                      "do not restart the running ones"

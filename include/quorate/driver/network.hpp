@@ -268,6 +268,10 @@ public:
         if constexpr (transports::peer_watcher<Transport>)
             if (endpoint_) endpoint_->set_pending_writes(count);
     }
+    void set_exposed([[maybe_unused]] bool is_exposed) {
+        if constexpr (requires { endpoint_->set_exposed(is_exposed); })
+            if (endpoint_) endpoint_->set_exposed(is_exposed);
+    }
     bool may_write()
         requires transports::peer_watcher<Transport>
     {

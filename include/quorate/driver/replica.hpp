@@ -162,6 +162,7 @@ public:
                 // Writes that wait for a leader put no load on the links.
                 bool const has_leader = pump_.raft() && pump_.raft()->leader();
                 network_.set_pending_writes(has_leader ? budget().count() : 0);
+                network_.set_exposed(says_.is_exposed());
             }
         status_waiters_.look(says_.board().now());
     }

@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_CHECK_OPTIONS_HPP
 
 #include <cstdint>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
@@ -19,6 +20,26 @@ inline cluster_id cluster_of_name(std::string_view name) {
     std::uint64_t state = name.size();
     for (char const c : name) state = codecs::splitmix64(state) ^ static_cast<unsigned char>(c);
     return {codecs::splitmix64(state), codecs::splitmix64(state) | 1U};
+}
+
+/// The UUID of a new store, for the host's log or for a replica (rule: role-is-for-life).
+template <class Policies>
+incarnation draw_store(host_options<Policies>& o) {
+    incarnation const drawn{o.entropy(), o.entropy() | 1U};
+    return {o.witness ? witness_mark : drawn.high, drawn.low};
+}
+
+/// Fails if the host's log, whose UUID is `store`, was created in the other role.
+template <class Policies>
+failure check_role(host_options<Policies> const& o, incarnation store) {
+    if (is_witness(store) == o.witness) return {};
+    return {errc::store_foreign,
+            codecs::concat({o.directory,
+                            o.witness ? ": this is the log of a server, not of a witness; start "
+                                        "the host without"
+                                      : ": this is the log of a witness; start the host with",
+                            " --witness (host_options::witness), or replace it with a host that "
+                            "has a new id and an empty directory"})};
 }
 
 /// Names the option that is out of its bounds, or succeeds.

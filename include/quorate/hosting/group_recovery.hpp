@@ -91,9 +91,16 @@ template <class Policies>
     };
     for (group_id const group : groups) {
         if (all.contains(group)) continue;
-        if (auto const f = recover(group))
+        auto const f = recover(group);
+        if (f && !(o.witness && f.code == errc::configuration_invalid))
             return {{}, {f.code, codecs::concat({"group ", group.value, ": ", f.text})}};
     }
+    // The reports still show how far the logs went (rule: witness-serves-nothing).
+    if (o.witness)
+        return {std::move(all),
+                {errc::configuration_invalid,
+                 "recover: this host is a witness, which has no data; recover each group on the "
+                 "server with the newest log"}};
     return {std::move(all), writes ? log.commit() : failure{}};
 }
 

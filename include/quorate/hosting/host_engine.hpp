@@ -15,6 +15,7 @@
 #include <quorate/hosting/catch_up.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/compaction_planner.hpp>
+#include <quorate/hosting/exposure_watch.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/host_calls.hpp>
 #include <quorate/hosting/links.hpp>
@@ -57,6 +58,7 @@ public:
           home_{executor},
           board_{options_.id},
           links_{links<Policies>::make(executor, home_.strand(), link_settings())} {
+        board_.update([&](host_status& s) { s.witness = options_.witness; });
         observers::attach_to_host(options_.observer);
     }
 
@@ -113,7 +115,7 @@ public:
         }
         auto const self = this->shared_from_this();
         log_->async_open(
-            options_.id, {options_.entropy(), options_.entropy() | 1U}, this->cluster(),
+            options_.id, hosting::draw_store(options_), this->cluster(),
             [self](failure bad) { self->on_log_open(std::move(bad)); },
             [weak = this->weak_from_this()](failure bad) {
                 if (auto const host = weak.lock()) host->fail(std::move(bad));
@@ -207,7 +209,8 @@ private:
 
     void on_log_open(failure bad) {
         if (state_ != run_state::starting) return;
-        if (!bad) bad = log_->check_types(*maker_.traits);
+        if (!bad) bad = hosting::check_role(options_, log_->store());
+        if (!bad && !options_.witness) bad = log_->check_types(*maker_.traits);
         if (!bad) bad = links_->open(identity(), listener());
         if (bad) return fail(std::move(bad));
         notice(log_->note());
@@ -261,6 +264,7 @@ private:
         log_->check_space(now);
         compact_early(now);
         check_catch_up();
+        check_exposure(now);
         auto const reached = replicas_->limits();
         board_.update([&](host_status& s) {
             s.is_full = reached.live_bytes || reached.disk;
@@ -278,6 +282,15 @@ private:
                        options_.clock.now());
         board_.update([&](host_status& s) { s.is_catching_up = !catch_up_.is_complete(); });
     }
+    void check_exposure(instant now) {
+        auto const news = exposure_.step(links_->exposed_groups(), now);
+        board_.update([&](host_status& s) { s.exposed_time = exposure_.total(); });
+        if (!news) return;
+        // The default observer hears no notices.
+        if (news->level == events::severity::warning)
+            events::notify(options_.observer, events::waiting{options_.id, news->text});
+        events::notify(options_.observer, *news);
+    }
     void compact_early(instant now) {
         auto const& disk = log_->space();
         auto const live = log_->figures().live_bytes;
@@ -294,7 +307,8 @@ private:
             auto const a = for_clients(l.announced);
             all.push_back({id, l.dialled_at, l.is_up(), l.why,
                            announcements::complete(a.client, l.dialled_at),
-                           announcements::complete(a.admin, l.dialled_at), a.version});
+                           announcements::complete(a.admin, l.dialled_at), a.version,
+                           is_witness(l.who.store)});
         }
         catch_up_.on_links(all, options_.clock.now());
         board_.update([&](host_status& s) { s.links.swap(all); });
@@ -389,6 +403,7 @@ private:
     failure failure_;
     compaction_planner planner_;
     catch_up catch_up_{options_.node.core.election_timeout};
+    exposure_watch exposure_{options_.node.core.election_timeout};
     bool is_at_live_limit_ = false;  ///< as the operator was told
     bool is_disk_hung_ = false;
     bool is_closing_ = false;

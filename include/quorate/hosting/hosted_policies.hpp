@@ -36,6 +36,9 @@ struct group_observer {
     Observer inner;
     group_id group;
 
+    /// The node logs no notice when its group is exposed; see `exposure_watch`.
+    static constexpr bool host_logs_exposure = true;
+
     /// The host reports these once, for all its groups.
     template <class Event>
     static constexpr bool is_of_host =
@@ -123,7 +126,8 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
             .forward_timeout = o.node.forward_timeout,
             .leader_wait = o.node.leader_wait,
             .addresses = o.addresses,
-            .drain_before_transfer = o.node.drain_before_transfer};
+            .drain_before_transfer = o.node.drain_before_transfer,
+            .witness = o.witness};
 }
 
 }  // namespace quorate::inline v1::hosting

@@ -62,7 +62,7 @@ public:
                  work_progress& progress) {
         if (auto f = check_owner(log, host, name)) return f;
         if (auto f = read_entries(store, log, progress)) return f;
-        label_ = records::encode_label(host);
+        label_ = records::encode_label(host, is_witness(log.identity.store));
         if (!log.last) add_entry(entry_kind::configuration, label_.view());
         if (!log.identity.cluster) unbound_name_ = name;
         write({}, records::start{});

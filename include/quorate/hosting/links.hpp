@@ -8,6 +8,7 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/unordered/unordered_map.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <deque>
 #include <functional>
@@ -104,6 +105,7 @@ public:
         bool is_awake = false;
         bool knows_expired = false;
         bool knows_slow_disk = false;  ///< and must be told when a disk recovers
+        bool is_exposed = false;
     };
 
     /// The object lives until `release`, or until the execution context is destroyed.
@@ -185,6 +187,8 @@ public:
     }
     link_table const& table() const { return table_; }
     std::string const& local_address() const { return address_; }
+    /// How many nodes lead a group that relies on a witness.
+    std::size_t exposed_groups() const { return exposed_groups_; }
 
     // ---- for transports::shared
 
@@ -213,6 +217,7 @@ public:
         carry_out(p);
         set_awake(p, false);
         set_pending_writes(p, 0);
+        set_exposed(p, false);
         ports_.erase(p.sessions.group().value);
     }
     void bind_cluster(port& p, cluster_id c) {
@@ -245,7 +250,7 @@ public:
         auto const to = p.message.to.id;
         p.group = from.sessions.group().value;
         if (auto const* chunk = std::get_if<messages::chunk_reply>(&p.message.body))
-            turns_.on_reply(p.group, to, *chunk, table_.now());
+            turns_.on_reply(p.group, to, *chunk, table_.now(), is_witness(p.message.to.store));
         if (!endpoint_ || !from.sessions.reaches(to)) return false;
         schedule_round();
         return endpoint_->send(std::move(p));
@@ -282,6 +287,10 @@ public:
     }
     void set_pending_writes(port& p, std::uint32_t count) {
         backlog_.on_change(std::exchange(p.pending_writes, count), count);
+    }
+    void set_exposed(port& p, bool is_exposed) {
+        if (std::exchange(p.is_exposed, is_exposed)) --exposed_groups_;
+        if (is_exposed) ++exposed_groups_;
     }
     bool may_write(port const& p) const { return backlog_.admits(p.pending_writes); }
     disk_level disk_level_of(port& p, node_id id) {
@@ -736,6 +745,7 @@ private:
     duration checked_at_{};  ///< for unused links, in the time of the table
     std::uint64_t ports_made_ = 0;
     std::uint64_t effects_done_ = 0;
+    std::size_t exposed_groups_ = 0;
     bool has_table_changed_ = false;
 };
 

@@ -57,6 +57,9 @@ namespace quorate::inline v1 {
 /// The list therefore includes groups that were moved or destroyed while this host was down. Remove
 /// each group that was destroyed or that another host still serves: recovering it would fork it.
 ///
+/// A group that was exposed when it lost a server may have a quorum, and yet elect nobody. To list
+/// it, count its witnesses as lost.
+///
 /// Further error: configuration_invalid (a group has another quorum type, or `lost` has this host).
 template <class Policies>
 std::pair<std::vector<group_id>, failure> find_lost_groups(host_options<Policies> options,
@@ -66,6 +69,7 @@ std::pair<std::vector<group_id>, failure> find_lost_groups(host_options<Policies
 
 /// Reports what `recover_lost_groups` would do, with the same refusals, and changes no group. If
 /// several hosts have a replica of a group, recover it only on the one with the greatest `last`.
+/// A witness is always refused, but its reports show how far the groups' logs went.
 template <class Policies>
 std::pair<lost_groups_report, failure> look_at_lost_groups(host_options<Policies> options,
                                                            std::vector<group_id> const& groups,

@@ -109,6 +109,10 @@ struct host_options {
     /// with full disks do (`node_options::disk_reserve_bytes`). Make it larger than the writes of
     /// half a second. 0: the disk is not measured, and the host stops when it is full.
     std::uint64_t disk_reserve_bytes = 256U << 20U;
+    /// All replicas of this host are witnesses (`node_options::witness`). It still makes a state
+    /// machine for each, but never calls it. A directory keeps the role with which it was created:
+    /// with the other value here, opening it fails with store_foreign.
+    bool witness = false;
 };
 
 }  // namespace quorate::inline v1

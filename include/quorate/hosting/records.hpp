@@ -30,6 +30,9 @@
 namespace quorate::inline v1::hosting::records {
 
 inline constexpr std::uint32_t version = 1;
+/// The same records in the log of a witness. A program that knows no witnesses refuses this
+/// version, and so cannot take blanks for commands (rule: role-is-for-life).
+inline constexpr std::uint32_t witness_version = 2;
 
 /// The largest command, in bytes, for which an entry of the shared log has room.
 inline constexpr std::size_t command_bytes_max = entry_payload_max - (1U << 20U);
@@ -251,10 +254,10 @@ inline failure decode(reader& in, record& out) {
 inline constexpr std::string_view label_magic = "\xFFquorate host";
 
 /// The *label* of a host's log: the payload of its only configuration, which no node can decode.
-inline shared_bytes encode_label(node_id host) {
+inline shared_bytes encode_label(node_id host, bool is_witness = false) {
     writer out;
     out.bytes(std::as_bytes(std::span{label_magic}));
-    out.u32(version);
+    out.u32(is_witness ? witness_version : version);
     out.number(host);
     return shared_bytes::copy_of(out.view());
 }
@@ -264,11 +267,11 @@ inline std::pair<node_id, failure> decode_label(bytes_view payload) {
     for (char const c : label_magic)
         if (in.u8() != static_cast<std::uint8_t>(c)) in.fail();
     auto const found = in.u32();
-    if (in.ok() && found != version)
-        return {
-            {},
-            {errc::store_version, codecs::concat({"the records have version ", found,
-                                                  ", but this program reads version ", version})}};
+    if (in.ok() && found != version && found != witness_version)
+        return {{},
+                {errc::store_version, codecs::concat({"the records have version ", found,
+                                                      ", but this program reads versions ", version,
+                                                      " and ", witness_version})}};
     auto const host = in.number<node_id>();
     if (!in.done()) return {{}, {errc::store_corrupt, "the log's first record is malformed"}};
     return {host, {}};

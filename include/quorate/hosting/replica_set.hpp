@@ -16,6 +16,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
 #include <quorate/hosting/links.hpp>
@@ -93,7 +94,7 @@ public:
         if (std::ranges::all_of(plan->members, [](auto const& m) { return m.priority == 0; }))
             spread_leader(group, plan->members, plan->quorum);
         auto& r = replicas_[group];
-        r.plan = std::move(plan);
+        if (!host_.options.witness) r.plan = std::move(plan);
         r.creators.emplace_back(id, std::move(op));
         if (r.at == stage::stopped) start(group);
         else if (r.at == stage::running) follow_plan(group, r);
@@ -328,7 +329,12 @@ private:
     failure refuse_creation(group_id group, plan_type const& plan) {
         if (!is_usable(group))
             return {errc::option_invalid, "this group number is reserved; choose another one"};
-        if (auto bad = plan.template check<typename Policies::terms>(host_.options.id)) return bad;
+        auto const& o = host_.options;
+        if (o.witness && !find(group))  // (rule: witness-never-leads)
+            return {errc::configuration_invalid,
+                    "this host is a witness, which cannot create a group; create it on one of its "
+                    "servers"};
+        if (auto bad = plan.template check<typename Policies::terms>(o.id, o.witness)) return bad;
         if constexpr (requires { host_.options.transport.advertise; })  // the transport is over TCP
             for (auto const& m : plan.members)
                 if (m.id != host_.options.id && transports::parse_places(m.address).empty())
@@ -341,11 +347,14 @@ private:
             return {errc::change_in_progress,
                     "the group is being dropped from this host; retry later"};
         if (r) return {};
-        for (auto const& m : plan.members)
-            if (auto bad = refuse_replica(m.id, m.id == host_.options.id
-                                                    ? limits()
-                                                    : host_.over->table().limits_of(m.id)))
+        auto const& table = host_.over->table();
+        for (auto const& m : plan.members) {
+            if (auto bad = refuse_replica(m.id, m.id == o.id ? limits() : table.limits_of(m.id)))
                 return bad;
+            // The node would find a wrong role too, but only after the hosts have made replicas.
+            if (auto const* const l = table.find(m.id); l && l->is_up())
+                if (auto bad = plan.check_role(m.id, is_witness(l->who.store))) return bad;
+        }
         return {};
     }
 
@@ -472,8 +481,7 @@ private:
         if (r->intent.must_drop) return drop_now(group, *r);
         prepared_machine machine;
         if (auto bad = make_machine(group, machine)) return decline(group, *r, bad);
-        auto& entropy = host_.options.entropy;
-        if (!host_.log->has(group)) host_.log->create(group, {entropy(), entropy() | 1U});
+        if (!host_.log->has(group)) host_.log->create(group, hosting::draw_store(host_.options));
         host_.log->when_durable(
             [self = this->shared_from_this(), group, machine](failure const& bad) {
                 if (!bad) self->launch(group, machine);
@@ -521,9 +529,10 @@ private:
         if (!r || is_closing_) return;
         if (r->intent.must_drop) return drop_now(group, *r);
         auto const make_node = [&] {
-            auto options = options_of_group(
-                host_.options, group, host_.log->store_options(group),
-                host_.log->snapshot_options(group, host_.maker.is_durable), host_.over);
+            bool const is_durable = host_.maker.is_durable && !host_.options.witness;
+            auto options =
+                options_of_group(host_.options, group, host_.log->store_options(group),
+                                 host_.log->snapshot_options(group, is_durable), host_.over);
             r->node =
                 host_.maker.adopt(engine_type::make(host_.executor, std::move(options), machine()));
         };

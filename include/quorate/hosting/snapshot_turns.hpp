@@ -59,12 +59,14 @@ public:
         return false;
     }
 
-    /// A node sends this reply. An error, or the head of an empty snapshot, ends the transfer.
-    void on_reply(std::uint64_t group, node_id to, messages::chunk_reply const& r, duration now) {
+    /// A node sends this reply. An error ends the transfer, and so does the head if the snapshot is
+    /// empty or the receiver is a witness.
+    void on_reply(std::uint64_t group, node_id to, messages::chunk_reply const& r, duration now,
+                  bool is_to_witness = false) {
         auto const at = progress_.find({group, to});
         if (at == progress_.end()) return;
         auto const chunks = r.snapshot.digest.chunks;
-        if (r.error != errc::ok || chunks == 0) return finish({group, to});
+        if (r.error != errc::ok || chunks == 0 || is_to_witness) return finish({group, to});
         auto& p = at->second;
         p.active_at = now;
         p.has_sent_all = p.has_sent_all || r.number + 1 == chunks;

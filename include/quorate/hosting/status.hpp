@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_STATUS_HPP
 
 #include <algorithm>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -33,6 +34,7 @@ struct link_status {
     std::string client_address{};
     std::string admin_address{};
     std::string program_version{};  ///< from the same handshake; empty if unknown
+    bool witness = false;           ///< that host is a witness; false before the first handshake
 };
 
 /// What is wrong with a replica, the worst first.
@@ -104,6 +106,10 @@ struct host_status {
     std::size_t repairing = 0;            ///< replicas that cannot vote until their log is repaired
     std::size_t snapshots_failing = 0;    ///< replicas that have a `snapshot_status::failure`
     std::uint64_t state_differences = 0;  ///< the sum of their `snapshot_status::differences`
+    bool witness = false;                 ///< see `host_options::witness`
+    std::size_t exposed = 0;              ///< replicas that lead an exposed group
+    /// How long the groups that it leads have relied on a witness since it was opened, summed.
+    std::chrono::milliseconds exposed_time{};
 };
 
 }  // namespace quorate::inline v1
@@ -222,6 +228,7 @@ inline void count_replica(host_status& all, replica_status const& r) {
     ++all.groups;
     if (r.node && r.node->is_leader()) ++all.leading;
     if (r.node && r.node->resting && r.node->state == run_state::running) ++all.resting;
+    if (r.node && r.node->exposed) ++all.exposed;
     if (r.node && r.node->repairs) ++all.repairing;
     if (r.node && r.node->snapshots.failure) ++all.snapshots_failing;
     if (r.node) all.state_differences += r.node->snapshots.differences;

@@ -52,11 +52,12 @@ public:
     /// Reads the logs of all groups. Errors: option_invalid, store_*.
     failure open(open_mode mode) {
         if (auto f = check_options(options_)) return f;
-        incarnation const fresh{options_.entropy(), options_.entropy() | 1U};
+        auto const fresh = hosting::draw_store(options_);
         auto const [log, bad] = store_.open({mode, log_stores::owner_host, fresh});
         if (bad) return bad;
         is_open_ = true;
         store_id_ = log.identity.store;
+        if (auto f = hosting::check_role(options_, store_id_)) return f;
         work_progress unseen;
         return with_advice(
             journal_.open(store_, log, options_.id, cluster_of_name(options_.name), unseen),

@@ -3,6 +3,7 @@
 #ifndef QUORATE_OBSERVERS_HOST_METRICS_HPP
 #define QUORATE_OBSERVERS_HOST_METRICS_HPP
 
+#include <cstdint>
 #include <quorate/hosting/status.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/observers/metrics.hpp>
@@ -49,6 +50,13 @@ inline void put_host(exposition& out, host_status const& now) {
     out.gauge("quorate_host_state_differences",
               "Number of times that leaders on this host found members with different states.",
               now.state_differences);
+    out.gauge("quorate_host_witness", "1 if all replicas of this host are witnesses.", now.witness);
+    out.gauge("quorate_host_groups_exposed",
+              "Number of groups that this host leads and that need a witness to commit.",
+              now.exposed);
+    out.counter("quorate_host_groups_exposed_seconds_total",
+                "Time for which the groups that this host leads were exposed, summed over groups.",
+                static_cast<std::uint64_t>(now.exposed_time.count() / 1000));
     out.begin("gauge", "quorate_host_link_up", "1 if the connection to the peer host is up.");
     for (link_status const& l : now.links)
         out.sample(l.is_up, {{"peer", std::to_string(l.id.value)}});

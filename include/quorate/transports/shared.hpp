@@ -84,6 +84,9 @@ public:
     void set_pending_writes(std::uint32_t count) {
         if (port_) links_->set_pending_writes(*port_, count);
     }
+    void set_exposed(bool is_exposed) {
+        if (port_) links_->set_exposed(*port_, is_exposed);
+    }
     bool may_write() { return !port_ || links_->may_write(*port_); }
     /// A full host does not stop its groups by itself; `disk_level_of` reports it.
     static bool has_full_member() { return false; }

@@ -124,9 +124,12 @@ BOOST_AUTO_TEST_CASE(the_label_names_version_and_host) {
     auto const label = records::encode_label({3});
     BOOST_TEST(hex(label.view()) == "ff71756f7261746520686f7374010000000300000000000000");
     BOOST_TEST(records::decode_label(label.view()).first.value == 3U);
+    auto const of_witness = records::encode_label({3}, true);
+    BOOST_TEST(hex(of_witness.view()) == "ff71756f7261746520686f7374020000000300000000000000");
+    BOOST_TEST(records::decode_label(of_witness.view()).first.value == 3U);
     auto const changed_at = [&](std::size_t at) {
         std::vector<std::byte> bytes(label.view().begin(), label.view().end());
-        bytes[at] = std::byte{2};
+        bytes[at] = std::byte{3};
         return records::decode_label(bytes).second.code;
     };
     BOOST_TEST((changed_at(0) == errc::store_corrupt));

@@ -37,6 +37,14 @@ failure read_first_system(creation_request const& r, admin_hints const& hints, Q
     return bad.empty() ? failure{} : failure{errc::configuration_invalid, std::move(bad)};
 }
 
+/// Marks the members that this host knows to be witnesses, so that an operator need not.
+inline void mark_witnesses(std::vector<first_member>& members, host_status const& host) {
+    for (auto& m : members) {
+        auto const l = std::ranges::find(host.links, m.id, &link_status::id);
+        if (m.id == host.id ? host.witness : l != host.links.end() && l->witness) m.witness = true;
+    }
+}
+
 /// Describes the group that `host::async_create` would make.
 template <class Quorum>
 std::string creation_plan(group_id group, std::vector<first_member> members, Quorum const& system) {
@@ -46,7 +54,7 @@ std::string creation_plan(group_id group, std::vector<first_member> members, Quo
         "create " + group_name(group) + " with the quorum system " + system_text(system) + "\n";
     for (auto const& m : members)
         text += "host " + std::to_string(m.id.value) + " at " + m.address + ", priority " +
-                std::to_string(m.priority) + "\n";
+                std::to_string(m.priority) + (m.witness ? ", witness\n" : "\n");
     return text;
 }
 

@@ -99,7 +99,7 @@ failure why_replica_is_missing(Engine const& engine, group_id group) {
 
 template <class Engine>
 callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const& hints,
-                        group_id group, creation_request const& r, callback<cluster_answer> done) {
+                        group_id group, creation_request r, callback<cluster_answer> done) {
     typename Engine::quorum system{};
     auto const refuse = [&](cluster_answer a) {
         boost::asio::post(engine->executor(), [done, a = std::move(a)] { done(a); });
@@ -110,6 +110,7 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
     if (engine->board().state() != run_state::running)
         return refuse({answer_kind::try_again, errc::not_running,
                        "this host is not running; try another one"});
+    mark_witnesses(r.members, engine->board().summary());
     auto const node = engine->board().find(group);
     bool const existed = node && node->status().cluster;
     auto plan = r.plan && !existed ? service::creation_plan(group, r.members, system) : "";
@@ -159,9 +160,8 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
     };
     h.find = [engine, hints](group_id g) { return service::handle_of_replica(engine, g, hints); };
     h.why_missing = [engine](group_id g) { return service::why_replica_is_missing(*engine, g); };
-    h.create = [engine, hints](group_id g, creation_request const& r,
-                               callback<cluster_answer> done) {
-        return service::create_group(engine, hints, g, r, std::move(done));
+    h.create = [engine, hints](group_id g, creation_request r, callback<cluster_answer> done) {
+        return service::create_group(engine, hints, g, std::move(r), std::move(done));
     };
     h.destroy = [engine](group_id g, callback<error_code> done) {
         service::destroy_group(engine, g, std::move(done));
