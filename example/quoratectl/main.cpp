@@ -38,7 +38,7 @@ Commands that change nothing:
                               not so after --wait seconds
   plan [zone NAME ID,...]... CHANGE
                               list the steps of a change, and the failures that each step tolerates
-  advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]...
+  advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]... [witness ID,...]
                               suggest a quorum system and a leader from measured round-trip times
 
 Changes to the running cluster (HOST:PORT is a peer address, not an admin port):

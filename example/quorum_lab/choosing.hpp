@@ -149,7 +149,7 @@ struct chooser {
     /// Unless the line says otherwise, the new system must survive what the present one does.
     outcome advise(quorate::threshold_tree const& now, analysis::placement const& present) const {
         auto const& d = nodes.where;
-        auto const read = demands_of(o, nodes, analysis::tolerance_of(present));
+        auto const read = demands_of(o, nodes, analysis::tolerance_to_ask(present));
         if (auto const* bad = std::get_if<analysis::error>(&read)) return *bad;
         auto const& asked = std::get<analysis::demands>(read);
         search_watcher const watcher{log, o};
@@ -166,6 +166,7 @@ struct chooser {
         printer().advice(a, asked);
         out << '\n';
         auto const p = placed(a.system);
+        printer().witness_cost(p, o.down);
         if (auto bad = asked.strategy ? strategy(p) : std::nullopt) return bad;
         if (d.round_trips.empty()) return std::nullopt;
         if (asked.strategy) {
@@ -197,7 +198,7 @@ struct chooser {
     }
 
     plan_printer printer() const { return {out, nodes.where, o.digits}; }
-    /// Precondition: the members of the system are among the nodes.
+    /// Precondition: the members of the system are among the nodes, and its servers decide alone.
     analysis::placement placed(quorate::threshold_tree const& system) const {
         return std::get<analysis::placement>(analysis::place(system, nodes.where));
     }

@@ -57,9 +57,12 @@ public:
         for (auto const& node : where_.nodes)
             if (std::ranges::count(where_.nodes, node.name, &analysis::node_profile::zone) != 0)
                 return wrong("--zone", node.name + " names a zone and a node: rename one");
-        bool const has_zones = std::ranges::count(o.of_nodes, "--zone", &option::name) != 0;
+        bool const has_zones = o.describes("--zone");
         if (auto bad = has_zones ? without_zone(designs) : ""; !bad.empty())
             return wrong("--zone", bad);
+        for (auto const& [name, value] : o.of_nodes)
+            if (auto bad = name == "--witness" ? mark_witnesses(value) : ""; !bad.empty())
+                return wrong(name, bad);
         for (auto const& [name, item] : items_of(o))
             if (auto bad = describe(name, item); !bad.empty()) return wrong(name, bad);
         if (auto bad = missing(); !bad.empty()) return analysis::bad_input(std::move(bad));
@@ -115,6 +118,18 @@ private:
         return "";
     }
 
+    // "--witness c,d", with nodes or zones.
+    std::string mark_witnesses(std::string_view value) {
+        if (value.empty()) return "name a node or a zone, such as --witness c";
+        for (auto const name : quorate::service::split_list(value)) {
+            auto const nodes = group(name);
+            if (nodes.empty()) return unknown(name);
+            for (std::size_t i = 0; i < where_.nodes.size(); ++i)
+                if (nodes.contains(i)) where_.nodes[i].witness = true;
+        }
+        return "";
+    }
+
     // A node without a zone was mostly misspelt in its zone, so a stranger is named too.
     std::string without_zone(std::vector<design> const& designs) const {
         auto const& nodes = where_.nodes;
@@ -137,7 +152,7 @@ private:
     std::vector<option> items_of(options const& o) const {
         std::vector<option> items;
         for (auto const& [name, value] : o.of_nodes)
-            if (name != "--nodes" && name != "--zone")
+            if (name != "--nodes" && name != "--zone" && name != "--witness")
                 for (auto const item : quorate::service::split_list(value))
                     items.push_back({name, std::string{item}});
         auto const rank = [&](std::string_view name) {
@@ -191,8 +206,12 @@ private:
         if (option == "--capacity" || option == "--write-capacity")
             set(&profile::write_capacity, nodes, *value, write_capacities_);
         if (option != "--clients") return "";
+        auto const servers = nodes & where_.servers();
+        if (servers.empty() && *value == 0) return "";
+        if (servers.empty())
+            return "a witness serves no client: leave out " + quorate::service::in_quotes(item);
         if (clients_.empty()) set(&profile::clients, where_.all(), 0, clients_);
-        set(&profile::clients, nodes, *value / nodes.size(), clients_);
+        set(&profile::clients, servers, *value / servers.size(), clients_);
         return "";
     }
     quorate::slot_set group(std::string_view name) const {
@@ -268,11 +287,13 @@ private:
         auto const capacities = read_capacities_ | write_capacities_;
         for (std::size_t i = 0; i < where_.nodes.size(); ++i) {
             auto const name = where_.name_of(i);
-            if (!capacities.empty() && !(read_capacities_ & write_capacities_).contains(i))
+            bool const serves = !where_.nodes[i].witness;
+            if (serves && !capacities.empty() &&
+                !(read_capacities_ & write_capacities_).contains(i))
                 return name + " lacks a capacity (requests a second) for " +
                        (read_capacities_.contains(i) ? "writes" : "reads") +
                        ": give one to all nodes";
-            if (!latencies_.empty() && !latencies_.contains(i))
+            if (serves && !latencies_.empty() && !latencies_.contains(i))
                 return "--latency: " + name + " has no latency: give one to all nodes";
             for (std::size_t j = 0; j < where_.nodes.size(); ++j)
                 if (where_.round_trip(i, j) == not_given)

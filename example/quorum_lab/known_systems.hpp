@@ -64,7 +64,8 @@ inline std::string markdown_text(std::string_view name) {
 /// One row of the table below, for equal nodes.
 inline analysis::result<std::string> figures_row(design const& d, double down) {
     analysis::deployment equal;
-    for (auto const id : d.system.members()) equal.nodes.push_back({id});
+    for (auto const id : d.system.members())
+        equal.nodes.push_back({.id = id, .witness = d.is_witness(id)});
     auto placed = analysis::place(d.system, std::move(equal));
     if (auto const* bad = std::get_if<analysis::error>(&placed)) return *bad;
     auto& p = std::get<analysis::placement>(placed);
@@ -72,7 +73,7 @@ inline analysis::result<std::string> figures_row(design const& d, double down) {
     std::ostringstream row;
     row << "| " << markdown_text(d.name) << " | " << a.members << " | " << a.commits.smallest_quorum
         << " / " << a.elects.smallest_quorum << " | " << a.commits.failures_survived << " / "
-        << a.elects.failures_survived << " | ";
+        << a.elects.failures_survived << (d.with_witnesses ? " while protected | " : " | ");
     for (double const fraction : {0.0, 0.5, 0.9, 1.0}) {
         p.where.reads = {{fraction, 1}};
         auto const figures = best_figures(p, {});
@@ -80,8 +81,11 @@ inline analysis::result<std::string> figures_row(design const& d, double down) {
         row << fixed(std::get<0>(figures).load, 3) << " | ";
     }
     row.precision(1);
-    row << std::scientific << unavailability(a.works, down) << " | "
-        << (quorate::lawful<quorate::sequential_terms>(d.system) ? "any" : "distinct") << " |\n";
+    row << std::scientific << unavailability(a.works, down);
+    if (d.with_witnesses)
+        row << " to " << unavailability(quorate::analyze(servers_alone{d})->works, down);
+    row << " | " << (quorate::lawful<quorate::sequential_terms>(d.system) ? "any" : "distinct")
+        << " |\n";
     return row.str();
 }
 
@@ -92,13 +96,17 @@ inline analysis::result<std::string> figures_table(std::vector<design> const& de
         "election) | Busiest node's share of requests: no reads | 50 % reads | 90 % reads | only "
         "reads | Probability of an outage | Safe with term policy "
         "|\n|---|--:|--:|--:|--:|--:|--:|--:|--:|---|\n";
+    std::string notes;
     for (auto const& d : designs) {
         auto const row = figures_row(d, down);
         if (auto const* bad = std::get_if<analysis::error>(&row))
             return analysis::error{bad->why, d.name + ": " + bad->text};
         out += std::get<std::string>(row);
+        if (d.with_witnesses)
+            notes +=
+                "- " + markdown_text(d.name + ": " + witness_text(*d.with_witnesses, "; ")) + "\n";
     }
-    return out;
+    return notes.empty() ? out : out + "\n" + notes;
 }
 
 }  // namespace lab

@@ -64,6 +64,8 @@ Options that describe the nodes:
   --nodes a,b,c                 Nodes in addition to those of the systems; at most 16 in total.
   --zone eu=a,b,c               Nodes that may fail together. Repeat it for each zone. If you use
                                 zones, every node must be in one.
+  --witness NAME,...            Nodes that are witnesses, or too small to be servers. They vote,
+                                but store no data, never lead and serve no client.
   --capacity NAME=N,...         The requests per second that a node can serve. To set reads and
                                 writes separately, use --read-capacity and --write-capacity.
   --latency NAME:NAME=MS,...    Round-trip times between nodes, for Raft (default in a zone: 0).
@@ -85,7 +87,8 @@ Options that set the goal:
                                 latencies but no capacities are given, and otherwise load.
   --survive N, --survive-zones N
                                 How many nodes or zones may fail. The default for search is 1 if
-                                there are at least three, and for advise what SYSTEM survives.
+                                there are at least three, and for advise what SYSTEM survives,
+                                or more if a new witness makes that possible.
   --capacity-min N, --latency-max MS, --network-max NODES
                                 Limits on requests a second, mean latency and nodes per request.
   --resilience F                Clients contact only sets that remain quorums if F nodes fail.
@@ -225,8 +228,22 @@ std::string check_count(std::string const& verb, std::size_t count) {
                : "search takes no system: name the nodes with --nodes or --zone, or use advise";
 }
 
+/// Tells each system its witnesses, and refuses one whose servers cannot decide alone.
+lab::outcome add_witnesses(command& c, lab::options const& o) {
+    auto const read = lab::node_reader{c.names}.read(o, c.designs);
+    if (auto const* bad = std::get_if<analysis::error>(&read)) return *bad;
+    for (auto& d : c.designs)
+        if (auto bad = d.place_on(std::get<lab::described_nodes>(read).where)) {
+            if (c.designs.size() > 1) bad->text = d.name + ": " + bad->text;
+            return bad;
+        }
+    return std::nullopt;
+}
+
 int run(command& c, lab::options const& o) {
     if (auto const bad = check_count(c.verb, c.designs.size()); !bad.empty()) return wrong(bad);
+    if (auto const bad = o.describes("--witness") ? add_witnesses(c, o) : std::nullopt)
+        return ending(bad);
     if (c.verb == "show") return lab::show(std::cout, c.designs[0], c.names, o.down) ? 0 : 1;
     if (c.verb == "compare") return lab::compare(std::cout, c.designs, o.down) ? 0 : 1;
     if (c.verb == "change") return change(c, o);

@@ -47,6 +47,10 @@ struct options {
     bool distinct = false;
     bool lease = false;
     bool help = false;
+
+    bool describes(std::string_view name) const {
+        return std::ranges::count(of_nodes, name, &option::name) != 0;
+    }
 };
 
 /// A finite number that is not negative, with a point and without a unit.
@@ -150,7 +154,7 @@ inline std::string parse(std::vector<std::string> const& words, options& o) {
     };
     for (auto const& n : number_options) add(n.name, [&](text v) { return read_number(n, v, o); });
     for (auto const* name : {"--nodes", "--zone", "--capacity", "--read-capacity",
-                             "--write-capacity", "--latency", "--clients"})
+                             "--write-capacity", "--latency", "--clients", "--witness"})
         add(name, [&o, name](text v) {
             o.of_nodes.push_back({name, v});
             return "";

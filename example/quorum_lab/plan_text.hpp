@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <optional>
 #include <ostream>
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/deployment.hpp>
@@ -44,7 +45,7 @@ public:
     /// The nodes that are no voters, if there are any.
     void outsiders(analysis::placement const& p, std::string_view heading) const {
         if (p.voters != where_.all())
-            out_ << heading << listed(where_.all() - p.voters, ", ") << "\n\n";
+            out_ << heading << where_.names_of(where_.all() - p.voters) << "\n\n";
     }
 
     /// Precondition: every node has a zone.
@@ -63,7 +64,8 @@ public:
     }
 
     void found(analysis::search_result const& r, analysis::placement const& p) const {
-        out_ << r.system.text(*this) << "\nsurvives " << survived(analysis::tolerance_of(p))
+        out_ << r.system.text(*this) << "\nsurvives "
+             << survived(analysis::tolerance_of(p), analysis::copies_of(p), "\n")
              << "\nThis is the best of " << r.systems << " quorum systems"
              << (r.is_exhaustive ? ", including all unweighted nested thresholds."
                                  : " that were tried.")
@@ -101,19 +103,27 @@ public:
                 "client's node to\nthe leader and back; latency: the mean of a request; election: "
                 "until it leads and commits.\nGive each node the priority shown: the highest one "
                 "leads.\n";
+        bool const has_witnesses = !p.witnesses().empty();
+        if (has_witnesses)
+            out_ << "A witness never leads, and speeds up no write, however near it is.\n";
         table t{{"commit", "forward", "latency", "election", "priority"}};
         for (auto const& l : all)
             t.row("led by " + where_.name_of(l.node), {ms(l.commit), ms(l.forward), ms(l.latency),
                                                        ms(l.election), std::to_string(l.priority)});
         t.print(out_);
         out_ << "\nAfter the loss of a node or zone (the cluster stops if no quorum is left):\n";
-        table losses{{"next leader", "commit", "latency", "slowest election"}};
+        std::vector<std::string> heads{"next leader", "commit", "latency", "slowest election"};
+        if (has_witnesses) heads.emplace_back("state");
+        table losses{heads};
         auto const best = all.front().node;
         add_loss(losses, p, all, where_.name_of(best), analysis::only(best));
         for (auto const zone : analysis::zones_of(where_))
             if (auto const& name = zone_name(zone); !name.empty())
                 add_loss(losses, p, all, name, zone);
         losses.print(out_);
+        if (has_witnesses)
+            out_ << "While exposed, a write goes first to the servers and then to a witness, which "
+                    "adds a second\ndisk sync to these times.\n";
     }
 
     /// What a request costs at each node under the best leader.
@@ -123,6 +133,7 @@ public:
              << where_.name_of(leader.node) << ":\n";
         table t{{"write", "read by ReadIndex", "read under a lease"}};
         for (std::size_t i = 0; i < where_.nodes.size(); ++i) {
+            if (where_.nodes[i].witness) continue;
             auto const way = where_.round_trip(i, leader.node);
             t.row("at " + where_.name_of(i),
                   {ms(way + leader.commit), ms(way + leader.commit), ms(way)});
@@ -149,6 +160,8 @@ public:
         if (a.steps.size() == 1)
             out_ << "Keep the quorum system: it has " << value(a.value)
                  << ", and none was found that is clearly better.\n";
+        else if (auto const added = new_witnesses(a); !added.empty())
+            out_ << witness_verdict(a, added) << " The new system has " << value(a.value) << ".\n";
         else if (a.steps[1].catches_up)
             out_ << "Change the quorum system, so that every node votes. The new one has "
                  << value(a.value) << ".\n";
@@ -164,24 +177,74 @@ public:
             if (step.jointly) out_ << "joint consensus of the old and the new system";
             else if (step.catches_up) out_ << "the same, while the new voters catch up";
             else out_ << step.decides.text(*this);
-            out_ << "\n  survives " << survived(step.survives) << "; a write is on at least "
-                 << step.copies << (step.copies == 1 ? " node\n" : " nodes\n");
+            out_ << "\n  survives " << survived(step.survives, step.with_witnesses, "\n  ");
+            if (!step.with_witnesses)
+                out_ << "; a write is on at least " << step.copies
+                     << (step.copies == 1 ? " node" : " nodes");
+            out_ << '\n';
         }
         if (a.steps.size() > 1 && !has_zones())
             out_ << "No zones were named, so this assumes that nodes fail independently. If some "
                     "may fail together, name their zones.\n";
     }
 
+    /// Compares the witnesses, if there are any, with servers in their place. Each node is down
+    /// with the probability `down`.
+    void witness_cost(analysis::placement const& p, double down = 0.01) const {
+        auto const copies = analysis::copies_of(p);
+        if (!copies) return;
+        auto const servers = analysis::with_servers_only(p);
+        auto const failures = std::to_string(analysis::tolerance_of(p).nodes);
+        auto const [least, most] = analysis::availability_of(p, down);
+        auto const who = where_.names_of(p.witnesses());
+        bool const is_one = p.witnesses().size() == 1;
+        out_ << (is_one ? "What the witness costs:\n" : "What the witnesses cost:\n");
+        table t{{who + (is_one ? " as a witness" : " as witnesses"),
+                 who + (is_one ? " as a server" : " as servers")}};
+        t.row("node failures survived", {failures + " while protected", failures});
+        t.row("disks that hold a write",
+              {std::to_string(copies->while_protected) + ", or " +
+                   std::to_string(copies->while_exposed) + " while exposed",
+               std::to_string(analysis::smallest_quorum(p.commits))});
+        if (!where_.round_trips.empty())
+            t.row("mean latency with the best leader",
+                  {ms(analysis::leaders_of(p).front().latency),
+                   ms(analysis::leaders_of(servers).front().latency)});
+        t.row("availability if each node is down " + fixed(100 * down, 2) + " % of the time",
+              {fixed(least, 6) + " to " + fixed(most, 6), fixed(most, 6)});
+        t.print(out_);
+        out_ << "Once the servers cannot commit alone, the cluster is exposed until they have "
+                "caught up.\nIf the servers with the newest writes stop meanwhile, it waits for "
+                "them. If their disks are\nlost, so are those writes.\n";
+        if (has_zones() && analysis::zones_of(where_).size() == 2 &&
+            analysis::zones_with_servers(where_) == 2)
+            out_ << "To survive the loss of any zone, the cluster needs a witness in a third "
+                    "zone.\n";
+        out_ << '\n';
+    }
+
 private:
+    // The witnesses that have no vote in the present system.
+    quorate::slot_set new_witnesses(analysis::advice const& a) const {
+        auto added = where_.witnesses();
+        for (auto const id : a.steps.front().decides.members())
+            added = added - analysis::only(where_.position_of(id));
+        return added;
+    }
+    std::string witness_verdict(analysis::advice const& a, quorate::slot_set added) const {
+        auto const before = a.steps.front().survives;
+        auto const after = a.steps.back().survives;
+        auto const who =
+            where_.names_of(added) + (added.size() == 1 ? " as a witness" : " as witnesses");
+        if (after.nodes > before.nodes || (has_zones() && after.zones > before.zones))
+            return "Add " + who + ", so that the cluster survives more failures.";
+        return "With " + who +
+               ", the system below survives no more failures than the current "
+               "one.\nFollow these steps only if every node must vote.";
+    }
     std::string number(double value) const { return significant(value, digits_); }
     std::string ms(double time) const { return number(time) + " ms"; }
-    std::string listed(quorate::slot_set nodes, char const* separator) const {
-        std::string out;
-        for (std::size_t i = 0; i < where_.nodes.size(); ++i)
-            if (nodes.contains(i)) out += (out.empty() ? "" : separator) + where_.name_of(i);
-        return out;
-    }
-    std::string names(quorate::slot_set nodes) const { return "{" + listed(nodes, ", ") + "}"; }
+    std::string names(quorate::slot_set nodes) const { return "{" + where_.names_of(nodes) + "}"; }
     // "80 ms", or "80 to 95 ms" if the nodes differ.
     std::string round_trips(quorate::slot_set from, quorate::slot_set to) const {
         std::vector<double> times;
@@ -208,6 +271,16 @@ private:
         };
         return "the loss of " + any(t.nodes, "node") +
                (has_zones() ? ", and of " + any(t.zones, "zone") : "");
+    }
+    // With witnesses, also where a write is, in clauses that each begin with `separator`.
+    std::string survived(analysis::tolerance t, std::optional<analysis::write_copies> const& copies,
+                         char const* separator) const {
+        if (!copies) return survived(t);
+        auto const* const when = t == analysis::tolerance{} ? ""
+                                 : has_zones()              ? ", while protected"
+                                                            : " while protected";
+        return survived(t) + when + separator + analysis::disks_text(*copies) +
+               analysis::zones_text(separator, *copies);
     }
     static char const* minimized(analysis::demands const& asked) {
         if (!asked.strategy) return "the mean request latency under Raft";
@@ -243,7 +316,10 @@ private:
             commit = std::max(commit, l.commit);
             latency = std::max(latency, l.latency);
         }
-        t.row("without " + name, {listed(next, " or "), ms(commit), ms(latency), ms(election)});
+        std::vector cells{where_.names_of(next, " or "), ms(commit), ms(latency), ms(election)};
+        if (!p.witnesses().empty())
+            cells.emplace_back(left.front().is_exposed ? "exposed" : "protected");
+        t.row("without " + name, std::move(cells));
     }
 
     std::ostream& out_;

@@ -67,8 +67,9 @@ template <class PointsOf>
 analysis::result<chart> with_lines(chart c, std::vector<design> const& designs,
                                    analysis::deployment const& d, PointsOf points_of) {
     double highest = 0;
-    for (auto const& [name, system] : designs) {
-        auto const placed = analysis::place(system, d);
+    for (auto const& design : designs) {
+        auto const& name = design.name;
+        auto const placed = analysis::place(design.system, d);
         if (auto const* bad = std::get_if<analysis::error>(&placed)) return *bad;
         auto points = points_of(std::get<analysis::placement>(placed));
         if (auto const* bad = std::get_if<analysis::error>(&points))

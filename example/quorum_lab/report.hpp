@@ -8,8 +8,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <ostream>
 #include <quorate/analysis/analyze.hpp>
+#include <quorate/analysis/deployment.hpp>
 #include <quorate/analysis/minimal_quorums.hpp>
 #include <quorate/quorums/joint.hpp>
 #include <quorate/quorums/obligations.hpp>
@@ -17,17 +19,86 @@
 #include <quorate/term_policy.hpp>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <variant>
 #include <vector>
 #include "names.hpp"
 #include "table.hpp"
 
 namespace lab {
 
+namespace analysis = quorate::analysis;
+
 /// A system and what it is called in tables and pictures.
 struct design {
     std::string name;
     quorate::threshold_tree system;
+    /// The system on its nodes, only if a voter is a witness.
+    std::optional<analysis::placement> with_witnesses{};
+
+    /// Errors: those of `place`.
+    std::optional<analysis::error> place_on(analysis::deployment const& where) {
+        auto placed = analysis::place(system, where);
+        if (auto const* bad = std::get_if<analysis::error>(&placed)) return *bad;
+        if (auto& p = std::get<0>(placed); !p.witnesses().empty()) with_witnesses = std::move(p);
+        return std::nullopt;
+    }
+    bool is_witness(quorate::node_id id) const {
+        return with_witnesses &&
+               with_witnesses->witnesses().contains(with_witnesses->where.position_of(id));
+    }
 };
+
+/// The rules of a system whose witnesses never answer. Refers to the design.
+class servers_alone {
+public:
+    explicit servers_alone(design const& d)
+        : system_{d.system},
+          witnesses_{quorate::slots_where(d.system, [&](auto id) { return d.is_witness(id); })} {}
+
+    auto members() const { return system_.members(); }
+    bool commits(quorate::slot_set s) const { return quorate::commits(system_, s - witnesses_); }
+    bool elects(quorate::slot_set s) const { return quorate::elects(system_, s - witnesses_); }
+
+private:
+    quorate::threshold_tree const& system_;
+    quorate::slot_set witnesses_;
+};
+
+/// As `quorate::analyze`, but only servers share the load.
+inline std::optional<quorate::system_analysis> analyze_design(design const& d) {
+    auto a = quorate::analyze(d.system);
+    if (!a || !d.with_witnesses) return a;
+    auto const alone = *quorate::analyze(servers_alone{d});
+    a->commits.load = alone.commits.load;
+    a->elects.load = alone.elects.load;
+    a->works.load = alone.works.load;
+    return a;
+}
+
+/// The availability of one question, or of both if `which` is left out. With witnesses it is a
+/// range. Precondition: `analyze_design(d)` has a result.
+template <class... Question>
+std::string availability_text(design const& d, double down, Question... which) {
+    std::vector<double> const each(d.system.members().size(), down);
+    auto const most = fixed(*quorate::availability(d.system, which..., each), 9);
+    if (!d.with_witnesses) return most;
+    return fixed(*quorate::availability(servers_alone{d}, which..., each), 9) + " to " + most;
+}
+
+/// What a system with witnesses survives, and where its writes are. `separator` precedes each list
+/// of zones.
+inline std::string witness_text(analysis::placement const& p, char const* separator) {
+    auto const failures = analysis::tolerance_of(p).nodes;
+    auto const copies = *analysis::copies_of(p);
+    return "survives " + analysis::failures_text(failures) +
+           (failures == 0 ? "; " : " while protected; ") + analysis::disks_text(copies) +
+           analysis::zones_text(separator, copies);
+}
+
+inline constexpr std::string_view witness_note =
+    "With witnesses, the failures above are survived only while the cluster is protected.\n"
+    "Availability ranges from that of the servers alone to that of the whole system.\n";
 
 inline std::uint64_t choose(std::size_t n, std::size_t k) {
     std::uint64_t ways = 1;
@@ -49,7 +120,7 @@ inline double unavailability(quorate::rule_analysis const& rule, double down) {
 
 /// Adds the rows that say what a rule is worth, with one column for each rule.
 inline void add_rows(table& t, std::vector<quorate::rule_analysis> const& rules,
-                     std::vector<std::size_t> const& sizes) {
+                     std::vector<std::size_t> const& sizes, bool has_witnesses) {
     using quorate::rule_analysis;
     auto const row =
         [&](std::string label,
@@ -65,7 +136,8 @@ inline void add_rows(table& t, std::vector<quorate::rule_analysis> const& rules,
         return r.largest_minimal_quorum ? std::to_string(*r.largest_minimal_quorum)
                                         : std::string{"?"};
     });
-    row("node failures survived in the worst case",
+    row(has_witnesses ? "node failures always survived while protected"
+                      : "node failures survived in the worst case",
         [](auto const& r, std::size_t) { return std::to_string(r.failures_survived); });
     std::size_t most = 0;
     for (auto const& r : rules)
@@ -133,27 +205,30 @@ inline void print_quorums(std::ostream& out, design const& d, node_names const& 
 /// Prints everything about one system.
 inline bool show(std::ostream& out, design const& d, node_names const& names, double down) {
     auto const members = d.system.members();
-    out << d.system.text(names) << "\n\n";
-    auto const a = quorate::analyze(d.system);
+    out << d.system.text(names) << '\n';
+    if (auto const& p = d.with_witnesses)
+        out << "witnesses: " << p->where.names_of(p->witnesses()) << '\n'
+            << witness_text(*p, "\n") << '\n';
+    out << '\n';
+    auto const a = analyze_design(d);
     if (!a) {
         out << "This system is too large to analyze: more than 16 members, and some appear in "
                "several rules. Use fewer members, or list each only once.\n";
         return false;
     }
     table t{{"to commit", "to elect a leader", "to do both"}};
-    add_rows(t, {a->commits, a->elects, a->works},
-             {members.size(), members.size(), members.size()});
-    std::vector<double> const each(members.size(), down);
+    add_rows(t, {a->commits, a->elects, a->works}, {members.size(), members.size(), members.size()},
+             d.with_witnesses.has_value());
     t.row("availability if each node is down " + fixed(100 * down, 2) + " % of the time",
-          {fixed(*quorate::availability(d.system, quorate::question::commits, each), 9),
-           fixed(*quorate::availability(d.system, quorate::question::elects, each), 9),
-           fixed(*quorate::availability(d.system, each), 9)});
+          {availability_text(d, down, quorate::question::commits),
+           availability_text(d, down, quorate::question::elects), availability_text(d, down)});
     t.print(out);
+    if (d.with_witnesses) out << witness_note;
     auto const needed = a->works.indispensable;
     out << '\n';
     print_quorums(out, d, names);
-    out << "single points of failure: " << (needed.empty() ? "none" : names.text(members, needed))
-        << '\n';
+    out << "single points of failure" << (d.with_witnesses ? " while protected: " : ": ")
+        << (needed.empty() ? "none" : names.text(members, needed)) << '\n';
     if (a->dead_partitions) {
         auto const& dead = *a->dead_partitions;
         auto const all = (std::uint64_t{1} << (members.size() - 1)) - 1;
@@ -178,8 +253,9 @@ inline bool compare(std::ostream& out, std::vector<design> const& designs, doubl
     std::vector<std::string> writes;
     std::vector<std::string> votes;
     std::vector<std::string> available;
+    std::string of_witnesses;
     for (auto const& d : designs) {
-        auto const a = quorate::analyze(d.system);
+        auto const a = analyze_design(d);
         if (!a) {
             out << d.name
                 << " is too large to analyze: more than 16 members, and some appear in several "
@@ -192,17 +268,19 @@ inline bool compare(std::ostream& out, std::vector<design> const& designs, doubl
         members.push_back(std::to_string(a->members));
         writes.push_back(std::to_string(a->commits.failures_survived));
         votes.push_back(std::to_string(a->elects.failures_survived));
-        std::vector<double> const each(a->members, down);
-        available.push_back(fixed(*quorate::availability(d.system, each), 9));
+        available.push_back(availability_text(d, down));
+        if (d.with_witnesses)
+            of_witnesses += d.name + ": " + witness_text(*d.with_witnesses, "\n  ") + "\n";
     }
     table t{heads};
     t.row("members", members);
     t.row("failures that writes survive if the leader is up", writes);
     t.row("failures that elections survive", votes);
-    add_rows(t, rules, sizes);
+    add_rows(t, rules, sizes, !of_witnesses.empty());
     t.row("availability if each node is down " + fixed(100 * down, 2) + " % of the time",
           available);
     t.print(out);
+    if (!of_witnesses.empty()) out << witness_note << '\n' << of_witnesses;
     return true;
 }
 
@@ -231,7 +309,11 @@ void explain_change(std::ostream& out, design const& from, design const& to,
     }
     out << "The change goes through a joint quorum, which needs a quorum of both systems:\n  "
         << product->text(names) << "\n\n";
-    compare(out, {from, {"joint", *product}, to}, down);
+    design joint{"joint", *product};
+    // This cannot fail: the servers decide alone in both halves.
+    if (auto const& p = from.with_witnesses ? from.with_witnesses : to.with_witnesses)
+        joint.place_on(p->where);
+    compare(out, {from, joint, to}, down);
 }
 
 }  // namespace lab

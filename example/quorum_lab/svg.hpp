@@ -21,7 +21,8 @@ namespace lab {
 /// often a node is down. Both scales are in powers of ten, so the line of a system that survives
 /// more failures falls more steeply. The second part shows which share of the sets of failures each
 /// system survives. If a system needs another quorum to write than to elect, writing has a line of
-/// its own, dashed.
+/// its own, dashed. So have the servers of a system with witnesses: its availability lies between
+/// the two lines.
 class picture {
 public:
     picture(std::ostream& out, std::vector<design> const& designs) : out_{out}, designs_{designs} {}
@@ -33,8 +34,12 @@ public:
             if (!a) return false;
             most_ = std::max(most_, a->members);
             auto const shade = color_of(static_cast<std::size_t>(&d - designs_.data()));
-            curves_.push_back({d.name, std::move(a->works), shade, false});
-            if (!d.system.symmetric())
+            curves_.push_back({d.name + (d.with_witnesses ? ": protected" : ""),
+                               std::move(a->works), shade, false});
+            if (d.with_witnesses)
+                curves_.push_back({d.name + ": servers alone",
+                                   quorate::analyze(servers_alone{d})->works, shade, true});
+            else if (!d.system.symmetric())
                 curves_.push_back({d.name + ": commits", std::move(a->commits), shade, true});
         }
         auto const rows = static_cast<double>(curves_.size());

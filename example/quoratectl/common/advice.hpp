@@ -33,12 +33,15 @@ struct advice_request {
     std::vector<quorate::node_id> clients;  ///< where requests arrive; empty: at all voters
     std::optional<std::size_t> survive_nodes;
     std::optional<std::size_t> survive_zones;
+    std::vector<quorate::node_id> witnesses{};  ///< to be added, or to be given a vote
 };
 
 struct seen_member {
     quorate::node_id id;
     std::int64_t priority = 0;
     std::map<std::uint64_t, std::int64_t> round_trips_us{};  ///< empty if it was not asked
+    bool witness = false;
+    bool is_planned = false;  ///< a witness that is not a member yet
 };
 
 /// "1,2,3"; empty if the text is anything else.
@@ -64,8 +67,8 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
         };
         auto const count = service::parse_integer(word(1)).value_or(-1);
         bool const survives = is(0, "SURVIVE") && count >= 0;
-        if (is(0, "CLIENTS") && !read_ids(word(1)).empty()) {
-            r.clients = read_ids(word(1));
+        if (is(0, "CLIENTS", "WITNESS") && !read_ids(word(1)).empty()) {
+            (is(0, "CLIENTS") ? r.clients : r.witnesses) = read_ids(word(1));
             i += 2;
             continue;
         }
@@ -97,12 +100,42 @@ inline std::optional<double> round_trip(seen_member const& from, seen_member con
     return std::nullopt;
 }
 
+/// The longest round trip between two of the voters, in milliseconds.
+inline double longest_round_trip(std::vector<seen_member> const& voters) {
+    double longest = 0;
+    for (auto const& from : voters)
+        for (auto const& to : voters) longest = std::max(longest, round_trip(from, to).value_or(0));
+    return longest;
+}
+
+/// The voters of the system, and then the witnesses that the request adds to them.
+inline analysis::result<std::vector<seen_member>> voters_of(quorate::threshold_tree const& now,
+                                                            std::vector<seen_member> const& members,
+                                                            advice_request const& r) {
+    std::vector<seen_member> voters;
+    auto const add = [&](seen_member const& unless_seen) {
+        auto const at = std::ranges::find(members, unless_seen.id, &seen_member::id);
+        voters.push_back(at == members.end() ? unless_seen : *at);
+    };
+    for (auto const id : now.members()) add({id});
+    for (auto const id : r.witnesses) {
+        if (std::ranges::count(voters, id, &seen_member::id) == 0)
+            add({.id = id, .witness = true, .is_planned = true});
+        if (!std::ranges::find(voters, id, &seen_member::id)->witness)
+            return analysis::bad_input("node " + std::to_string(id.value) +
+                                       " is a server, and keeps that role: after WITNESS, name an "
+                                       "ID that no server has");
+    }
+    return voters;
+}
+
 /// The voters, with the zones and clients of the request and the round trips between them.
 inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_member> const& voters,
                                                             advice_request const& r) {
     analysis::deployment d;
     for (auto const& v : voters)
-        d.nodes.push_back({.id = v.id, .clients = r.clients.empty() ? 1. : 0.});
+        d.nodes.push_back(
+            {.id = v.id, .clients = r.clients.empty() ? 1. : 0., .witness = v.witness});
     auto const wrong = [](quorate::node_id id, char const* what) {
         return analysis::bad_input("node " + std::to_string(id.value) + what);
     };
@@ -117,12 +150,16 @@ inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_mem
     for (auto const id : r.clients) {
         auto const at = d.position_of(id);
         if (at == voters.size()) return wrong(id, " is not a voter: leave it out of CLIENTS");
+        if (voters[at].witness)
+            return wrong(id, " is a witness, which serves no client: leave it out of CLIENTS");
         d.nodes[at].clients = 1;
     }
     for (auto const& from : voters) {
         auto& row = d.round_trips.emplace_back();
         for (auto const& to : voters) {
-            auto const time = from.id == to.id ? 0.0 : round_trip(from, to);
+            auto const time = from.id == to.id                   ? 0.0
+                              : from.is_planned || to.is_planned ? longest_round_trip(voters)
+                                                                 : round_trip(from, to);
             if (!time)
                 return analysis::error{
                     analysis::fault::unreachable,
@@ -139,7 +176,11 @@ inline analysis::result<analysis::deployment> deployment_of(std::vector<seen_mem
 /// prefer each leader to those that are clearly slower.
 inline std::string commands_for(analysis::advice const& a, std::vector<seen_member> const& voters,
                                 std::string const& program) {
-    std::string out = a.steps.size() == 1 ? "" : "  system '" + a.system.text() + "'\n";
+    std::string out;
+    for (auto const& v : voters)
+        if (v.is_planned)
+            out += "  add " + std::to_string(v.id.value) + " HOST:PORT learner witness\n";
+    if (a.steps.size() != 1) out += "  system '" + a.system.text() + "'\n";
     bool are_in_order = true;
     for (auto const& x : a.leaders)
         for (auto const& y : a.leaders)
@@ -166,8 +207,8 @@ inline void print_round_trips(std::ostream& out, analysis::deployment const& d) 
     out << '\n';
 }
 
-/// The advice for a cluster with this quorum system. Learners stay what they are. `program` is the
-/// name of the tool.
+/// The advice for a cluster with this quorum system. Learners stay what they are, unless the
+/// request names them as witnesses. `program` is the name of the tool.
 inline analysis::result<std::string> advice_text(std::string_view system,
                                                  std::vector<seen_member> const& members,
                                                  advice_request const& r,
@@ -179,17 +220,15 @@ inline analysis::result<std::string> advice_text(std::string_view system,
             analysis::fault::unreachable,
             "no advice is possible for a custom quorum system, whose text does not parse: " +
                 quorate::to_text(bad, system)};
-    std::vector<seen_member> voters;
-    for (auto const id : now.members()) {
-        auto const at = std::ranges::find(members, id, &seen_member::id);
-        voters.push_back(at == members.end() ? seen_member{id} : *at);
-    }
+    auto const listed = voters_of(now, members, r);
+    if (auto const* bad = std::get_if<analysis::error>(&listed)) return *bad;
+    auto const& voters = std::get<0>(listed);
     auto const described = deployment_of(voters, r);
     if (auto const* bad = std::get_if<analysis::error>(&described)) return *bad;
     auto const& d = std::get<analysis::deployment>(described);
     auto const present = analysis::place(now, d);
     if (auto const* bad = std::get_if<analysis::error>(&present)) return *bad;
-    auto const today = analysis::tolerance_of(std::get<analysis::placement>(present));
+    auto const today = analysis::tolerance_to_ask(std::get<analysis::placement>(present));
     analysis::demands const asked{{r.survive_nodes.value_or(today.nodes),
                                    r.survive_zones.value_or(r.zones.empty() ? 0 : today.zones)}};
     auto const advised = analysis::advise(now, d, asked);
@@ -198,6 +237,11 @@ inline analysis::result<std::string> advice_text(std::string_view system,
 
     std::ostringstream out;
     print_round_trips(out, d);
+    for (auto const& v : voters)
+        if (v.is_planned)
+            out << "Node " << v.id.value
+                << " is not a member yet: start it with --join --witness.\nThese figures assume "
+                   "the longest measured round trip for it.\n";
     lab::plan_printer const printer{out, d, 3};
     printer.demands(asked);
     for (auto const& node : d.nodes)
@@ -205,7 +249,9 @@ inline analysis::result<std::string> advice_text(std::string_view system,
             out << "Node " << node.id.value << " is in no ZONE, and counts as a zone of its own.\n";
     printer.advice(a, asked);
     out << '\n';
-    printer.leaders(std::get<analysis::placement>(analysis::place(a.system, d)));
+    auto const advised_system = std::get<analysis::placement>(analysis::place(a.system, d));
+    printer.witness_cost(advised_system);
+    printer.leaders(advised_system);
     out << '\n' << commands_for(a, voters, program);
     return out.str();
 }

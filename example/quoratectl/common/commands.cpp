@@ -69,7 +69,7 @@ ending advise(options const& o, servers& all) {
         return fail(refused, "a membership change is in progress: try again when it is complete");
     std::vector<seen_member> members;
     for (auto const& m : a.members->members) {
-        members.push_back({m.id, m.priority, {}});
+        members.push_back({m.id, m.priority, {}, quorate::is_witness(m.store)});
         for (auto const& server : seen)
             if (server.store == m.store) members.back().round_trips_us = server.round_trips_us;
     }

@@ -11,7 +11,8 @@
 namespace quoratectl {
 
 inline constexpr std::string_view advise_words =
-    "ADVISE [ZONE name id,id,...]... [CLIENTS id,id,...] [SURVIVE n NODES|ZONES]...";
+    "ADVISE [ZONE name id,id,...]... [CLIENTS id,id,...] [SURVIVE n NODES|ZONES]... "
+    "[WITNESS id,id,...]";
 
 /// Runs one of the commands that both tools have. Precondition: `o.words` is not empty.
 ending run_command(options const& o, server_link const& link);

@@ -18,6 +18,7 @@
 #include <quorate/membership/survival.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/quorums/truth_table.hpp>
 #include <quorate/term_policy.hpp>
 #include <utility>
 #include <variant>
@@ -36,7 +37,9 @@ struct advice_step {
     std::optional<threshold_tree> jointly;
     bool catches_up = false;  ///< new voters get the log meanwhile, and have no vote yet
     tolerance survives;
-    std::size_t copies = 0;  ///< a committed entry is on at least so many nodes
+    /// A committed entry is on at least so many servers, unless the cluster is exposed.
+    std::size_t copies = 0;
+    std::optional<write_copies> with_witnesses{};  ///< only if a voter is a witness
 };
 
 struct advice {
@@ -76,10 +79,38 @@ result<std::vector<advice_step>> steps_between(threshold_tree const& from, thres
         auto const placed = place(membership::deciders{c}, d);
         if (auto const* bad = std::get_if<error>(&placed)) return *bad;
         auto const& p = std::get<placement>(placed);
+        auto const copies = copies_of(p);
         steps.push_back({c.current.quorum, c.joint ? std::optional{c.target->quorum} : std::nullopt,
-                         c.target && !c.joint, tolerance_of(p), smallest_quorum(p.commits)});
+                         c.target && !c.joint, tolerance_of(p),
+                         copies ? copies->while_protected : smallest_quorum(p.commits), copies});
     }
     return steps;
+}
+
+/// What a better system should survive, unless its user says otherwise: all that the present one
+/// does. A witness that has no vote yet raises that, or the search would spend its vote on speed.
+/// It adds the loss of one node and of one zone, where the servers allow it, and as many nodes as a
+/// majority of all survives, if a majority also survives those zones.
+inline tolerance tolerance_to_ask(placement const& present) {
+    auto const& d = present.where;
+    auto wanted = tolerance_of(present);
+    if (present.witnesses() == d.witnesses()) return wanted;
+    if (wanted.nodes == 0 && d.servers().size() > 1) wanted.nodes = 1;
+    if (wanted.zones == 0 && zones_with_servers(d) > 1 && zones_of(d).size() > 2) wanted.zones = 1;
+    quorums::truth_table const most{d.nodes.size(),
+                                    [&](slot_set s) { return 2 * s.size() > d.all().size(); }};
+    auto const of_majority = tolerance_of({d, d.all(), most, most});
+    if (most[d.servers()] && of_majority.zones >= wanted.zones)
+        wanted.nodes = std::max(wanted.nodes, of_majority.nodes);
+    return wanted;
+}
+
+/// The same system with a server in place of each witness, to show what the witnesses cost. The new
+/// servers have no clients.
+inline placement with_servers_only(placement p) {
+    for (auto& node : p.where.nodes)
+        if (std::exchange(node.witness, false)) node.clients = 0;
+    return p;
 }
 
 /// Searches as `best_system` does, and compares with the system that runs `now`. Every node of the

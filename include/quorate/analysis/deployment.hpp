@@ -9,6 +9,8 @@
 #include <cstdint>
 #include <numeric>
 #include <optional>
+#include <quorate/analysis/availability.hpp>
+#include <quorate/analysis/write_copies.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <quorate/quorums/slot_map.hpp>
@@ -56,6 +58,10 @@ struct node_profile {
     std::string zone{};
     /// What texts call the node. Empty: its id.
     std::string name{};
+    /// The node is a witness, or is so small that it can only be one (doc/witnesses.md). It votes,
+    /// but stores no write, never leads and serves no client, so its capacities, `latency` and
+    /// `clients` affect no figure.
+    bool witness = false;
 };
 
 /// For so much of the time, this fraction of the requests are reads.
@@ -77,11 +83,25 @@ struct deployment {
     bool leases = false;
 
     slot_set all() const { return slot_set::first(nodes.size()); }
+    slot_set witnesses() const {
+        slot_set found;
+        for (std::size_t i = 0; i < nodes.size(); ++i)
+            if (nodes[i].witness) found.insert(i);
+        return found;
+    }
+    /// The nodes that are not witnesses.
+    slot_set servers() const { return all() - witnesses(); }
     double round_trip(std::size_t from, std::size_t to) const {
         return from == to || round_trips.empty() ? 0 : round_trips[from][to];
     }
     std::string name_of(std::size_t node) const {
         return nodes[node].name.empty() ? std::to_string(nodes[node].id.value) : nodes[node].name;
+    }
+    std::string names_of(slot_set set, char const* separator = ", ") const {
+        std::string out;
+        for (std::size_t i = 0; i < nodes.size(); ++i)
+            if (set.contains(i)) out += (out.empty() ? "" : separator) + name_of(i);
+        return out;
     }
     /// The position of this node; the number of nodes if it is not there.
     std::size_t position_of(node_id id) const {
@@ -108,8 +128,10 @@ inline std::optional<error> check_nodes(deployment const& d) {
         return error{fault::too_large,
                      std::to_string(d.nodes.size()) +
                          " nodes are too many, because every subset is examined: name at most 16"};
-    double least = d.nodes.front().read_capacity;
-    double most = least;
+    if (d.servers().empty())
+        return bad_input("every node is a witness, so none stores the data: add servers");
+    double least = 1e12;
+    double most = 0;
     double clients = 0;
     for (std::size_t i = 0; i < d.nodes.size(); ++i) {
         auto const& n = d.nodes[i];
@@ -122,13 +144,16 @@ inline std::optional<error> check_nodes(deployment const& d) {
         if (!is_within(n.latency, 0, 1e9)) return bad("a latency must be from 0 to 1e9 ms");
         if (!is_within(n.clients, 0, 1e12))
             return bad("a client weight (its share of the requests) must be from 0 to 1e12");
+        if (n.witness) continue;
         least = std::min({least, n.read_capacity, n.write_capacity});
         most = std::max({most, n.read_capacity, n.write_capacity});
         if (most > 1e6 * least)
             return bad("capacities must not differ by more than a factor of a million");
         clients += n.clients;
     }
-    if (clients == 0) return bad_input("no node has clients: give one a weight above 0");
+    if (clients == 0)
+        return bad_input(std::string{d.witnesses().empty() ? "no node" : "no server"} +
+                         " has clients: give one a weight above 0");
     return std::nullopt;
 }
 
@@ -201,6 +226,12 @@ inline std::vector<slot_set> zones_of(deployment const& d) {
     return zones;
 }
 
+inline std::size_t zones_with_servers(deployment const& d) {
+    std::size_t count = 0;
+    for (auto const zone : zones_of(d)) count += (zone & d.servers()).empty() ? 0U : 1U;
+    return count;
+}
+
 /// A quorum system on the nodes of a deployment, as `place` makes it. It refers to neither.
 struct placement {
     deployment where;
@@ -209,11 +240,27 @@ struct placement {
     quorums::truth_table elects;
 
     bool works(slot_set up) const { return commits[up] && elects[up]; }
+    /// The witnesses that vote.
+    slot_set witnesses() const { return voters & where.witnesses(); }
 };
+
+/// An error unless the servers commit and elect without the witnesses (rule: data-decides-alone).
+inline std::optional<error> check_witnesses(placement const& p) {
+    auto const servers = p.voters - p.witnesses();
+    if (p.works(servers)) return std::nullopt;
+    return bad_input(
+        "the voters that are not witnesses, {" + p.where.names_of(servers) + "}, cannot " +
+        (p.commits[p.witnesses()]
+             ? "decide alone, and witnesses could commit a write that no server stores"
+         : p.commits[servers] ? "elect a leader alone, which a cluster requires"
+                              : "commit alone, so the cluster would always be exposed") +
+        ": add a server, remove a witness, or change the quorum system");
+}
 
 /// Checks the deployment and asks the system about every set of its nodes. A node that is no member
 /// of the system is a learner. Errors: `bad_input` and `too_large` as the fields of `deployment`
-/// say, and `bad_input` for a member that is no node, or if all nodes together do not decide.
+/// say, and `bad_input` for a member that is no node, if all nodes together do not decide, or if
+/// the servers do not decide without the witnesses.
 template <quorum_rule Q>
 result<placement> place(Q const& q, deployment d) {
     if (auto bad = check(d)) return *std::move(bad);
@@ -232,11 +279,13 @@ result<placement> place(Q const& q, deployment d) {
     if (!p.works(voters) || p.commits[{}] || p.elects[{}])
         return bad_input(
             "the set of all members must be a quorum, and the empty set must not be one");
+    if (auto bad = check_witnesses(p)) return *std::move(bad);
     return p;
 }
 
 /// A cluster goes on, and has every committed entry, after the loss of any so many nodes; and also
-/// after the loss of any so many whole zones instead.
+/// after the loss of any so many whole zones instead. With witnesses, this holds while the cluster
+/// is protected.
 struct tolerance {
     std::size_t nodes = 0;
     std::size_t zones = 0;
@@ -278,6 +327,37 @@ inline std::size_t smallest_quorum(quorums::truth_table const& rule) {
     auto size = static_cast<int>(rule.members());
     rule.for_each_minimal([&](slot_set quorum) { size = std::min(size, quorum.size()); });
     return static_cast<std::size_t>(size);
+}
+
+/// On how many disks a write is, and which named zones can hold all of them. Nothing unless a voter
+/// is a witness.
+inline std::optional<write_copies> copies_of(placement const& p) {
+    if (p.witnesses().empty()) return std::nullopt;
+    std::vector<zone_slots> named;
+    for (auto const zone : zones_of(p.where)) {
+        auto const& first = p.where.nodes[static_cast<std::size_t>(std::countr_zero(zone.bits()))];
+        if (!first.zone.empty()) named.push_back({first.zone, zone});
+    }
+    auto const commits = [&](slot_set s) { return p.commits[s]; };
+    return copies_of(commits, p.where.nodes.size(), p.witnesses(), named);
+}
+
+/// Bounds of the probability that a cluster commits and elects. They differ only with witnesses,
+/// whose votes help only if a server with the newest writes is up. That depends on the order of the
+/// failures.
+struct availability_range {
+    double least = 0;  ///< of the servers alone
+    double most = 0;   ///< of the whole system
+};
+
+/// Each node is down with the probability `down`, from 0 to 1, independently of the others.
+inline availability_range availability_of(placement const& p, double down) {
+    auto const count = p.where.nodes.size();
+    auto const without = [&](slot_set absent) {
+        quorums::truth_table const works{count, [&](slot_set up) { return p.works(up - absent); }};
+        return availability(works, std::vector(count, down));
+    };
+    return {without(p.witnesses()), without({})};
 }
 
 /// When each node answers a request that was sent to all of them at once.

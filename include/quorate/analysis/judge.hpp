@@ -68,6 +68,7 @@ inline bool are_interchangeable(deployment const& d, demands const& asked, std::
                                 std::size_t j) {
     auto const& a = d.nodes[i];
     auto const& b = d.nodes[j];
+    if (a.witness != b.witness) return false;
     if (asked.survive.zones != 0 && a.zone != b.zone) return false;
     if (auto const& goal = asked.strategy) {
         bool const by_load = goal->minimize == measure::load || goal->load_max;
@@ -111,14 +112,17 @@ public:
           candidate_{d, d.all(), {0, [](slot_set) { return false; }}, {0, [](slot_set) {
                                                                            return false;
                                                                        }}} {
-        auto const require = [&](std::vector<slot_set> const& parts, std::size_t lost) {
+        auto const require = [&](std::vector<slot_set> const& parts, std::size_t lost,
+                                 slot_set of) {
             for_each_loss(parts, [&](std::size_t count, slot_set down) {
-                if (count == std::min(lost, parts.size())) must_work_.push_back(d.all() - down);
+                if (count == std::min(lost, parts.size())) must_work_.push_back(of - down);
             });
         };
         auto const resilience = asked.strategy ? asked.strategy->resilience : 0;
-        require(nodes_of(d), std::max(asked.survive.nodes, resilience));
-        require(zones_of(d), asked.survive.zones);
+        require(nodes_of(d), std::max(asked.survive.nodes, resilience), d.all());
+        require(zones_of(d), asked.survive.zones, d.all());
+        // Strategies do not count on witnesses either (rule: data-decides-alone).
+        if (!d.witnesses().empty()) require(nodes_of(d), resilience, d.servers());
     }
 
     std::vector<slot_set> const& kinds() const { return kinds_; }

@@ -186,6 +186,26 @@ private:
     bool is_over_ = false;
 };
 
+/// What the servers lack for the demands, if there are witnesses. Some server must be left after
+/// each loss, and a strategy asks only servers.
+inline std::optional<error> check_servers(deployment const& d, demands const& asked) {
+    if (d.witnesses().empty()) return std::nullopt;
+    auto const servers = static_cast<std::size_t>(d.servers().size());
+    auto const unreachable = [](std::string const& text) {
+        return error{fault::unreachable, "a witness stores no data, so " + text};
+    };
+    if (servers == 1) return unreachable("it is of no use to a single server: add a second server");
+    auto const resilience = asked.strategy ? asked.strategy->resilience : 0;
+    if (auto const needed = std::max(asked.survive.nodes, 2 * resilience) + 1; servers < needed)
+        return unreachable("these requirements need " + std::to_string(needed) +
+                           " servers: ask for fewer failures, or add servers");
+    if (zones_with_servers(d) <= asked.survive.zones)
+        return unreachable("these requirements need servers in " +
+                           std::to_string(asked.survive.zones + 1) +
+                           " zones: ask for fewer zone failures, or move servers");
+    return std::nullopt;
+}
+
 /// What is wrong with the demands, if anything is. To survive the loss of f parts takes 2f + 1 of
 /// them: otherwise the parts that are left may lie apart from a commit quorum.
 inline std::optional<error> check(deployment const& d, demands const& asked) {
@@ -202,14 +222,15 @@ inline std::optional<error> check(deployment const& d, demands const& asked) {
     if (lost > (d.nodes.size() - 1) / 2) return too_few(d.nodes.size(), lost, "nodes");
     auto const zones = zones_of(d).size();
     if (asked.survive.zones > (zones - 1) / 2) return too_few(zones, asked.survive.zones, "zones");
-    return std::nullopt;
+    return check_servers(d, asked);
 }
 
 /// Searches for the best system that is lawful with `Terms`. In one build, the same arguments give
 /// the same answer. `watcher(search_progress const&)` is called on the calling thread, about a
 /// hundred times a second; if it returns false, the search ends with the best system so far. That
 /// is how a caller bounds the time by its own clock. Errors: those of `place`; `bad_input` for a
-/// limit out of bounds; `unreachable` if no system that was tried meets the demands.
+/// limit out of bounds; `unreachable` if no system that was tried meets the demands. With
+/// witnesses, the servers of the system decide alone.
 template <term_policy Terms = sequential_terms, class Watcher = unwatched>
 result<search_result> best_system(deployment const& d, demands const& asked,
                                   search_options const& options = {}, Watcher watcher = {}) {

@@ -23,6 +23,7 @@
 /// A strategy says how often each quorum is picked by a client that asks one quorum and no other
 /// node: an election quorum for a read, a commit quorum for a write. Its figures are what a quorum
 /// system allows at best. A Raft leader sends to all nodes instead; leaders.hpp has its figures.
+/// A strategy picks no witness.
 namespace quorate::inline v1::analysis {
 
 struct choice {
@@ -102,8 +103,13 @@ inline strategy_figures figures_of(placement const& p, strategy const& s) {
 }
 
 /// A strategy of your own. The probabilities may be any weights from 0 to 1e12; they are scaled to
-/// sum up to 1. Error: `bad_input` for a set that is no quorum, or for a list without weight.
+/// sum up to 1. Error: `bad_input` for a set that is no quorum or has a witness, or for a list
+/// without weight.
 inline result<strategy> make_strategy(placement const& p, strategy weights) {
+    for (auto const* choices : {&weights.reads, &weights.writes})
+        for (auto const& c : *choices)
+            if (!(c.quorum & p.where.witnesses()).empty())
+                return bad_input("a witness serves no client: leave it out of a strategy's sets");
     auto const scale = [&](std::vector<choice>& choices, quorums::truth_table const& rule) {
         double sum = 0;
         for (auto const& [quorum, weight] : choices) {
@@ -126,11 +132,13 @@ inline result<strategy> make_strategy(placement const& p, strategy weights) {
     return weights;
 }
 
-/// The strategy that picks all minimal quorums equally often.
+/// The strategy that picks all minimal quorums of servers equally often.
 inline strategy uniform_strategy(placement const& p) {
-    auto const evenly = [](quorums::truth_table const& rule) {
+    auto const evenly = [&](quorums::truth_table const& rule) {
         std::vector<choice> choices;
-        rule.for_each_minimal([&](slot_set quorum) { choices.push_back({quorum, 0}); });
+        rule.for_each_minimal([&](slot_set quorum) {
+            if ((quorum & p.witnesses()).empty()) choices.push_back({quorum, 0});
+        });
         for (auto& c : choices) c.probability = 1 / static_cast<double>(choices.size());
         return choices;
     };

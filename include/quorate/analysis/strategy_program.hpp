@@ -86,6 +86,13 @@ inline std::vector<slot_set> useful_quorums(quorums::truth_table const& rule,
     return useful;
 }
 
+/// A witness serves no client, so no strategy picks a set with one (rule: witness-serves-nothing).
+inline std::vector<slot_set> of_servers(std::vector<slot_set> sets, deployment const& d) {
+    auto const witnesses = d.witnesses();
+    std::erase_if(sets, [&](slot_set s) { return !(s & witnesses).empty(); });
+    return sets;
+}
+
 /// Writes the linear program for one system and one goal. Loads and latencies are scaled to lie
 /// near 1, where the solver tells numbers from noise. Refers to the placement, which must outlive
 /// it.
@@ -98,11 +105,12 @@ public:
         : p_{p},
           goal_{goal},
           times_{client_times(p.where)},
-          reads_{useful_quorums(p.elects, goal.resilience, times_)},
-          writes_{useful_quorums(p.commits, goal.resilience, times_)},
+          reads_{of_servers(useful_quorums(p.elects, goal.resilience, times_), p.where)},
+          writes_{of_servers(useful_quorums(p.commits, goal.resilience, times_), p.where)},
           mixes_{mixes_of(p.where)},
           read_fraction_{mean_read_fraction(p.where)} {
         for (auto const& node : p.where.nodes) {
+            if (node.witness) continue;
             capacity_unit_ = std::max({capacity_unit_, node.read_capacity, node.write_capacity});
             latency_unit_ = std::max(latency_unit_, node.latency);
         }
@@ -115,12 +123,13 @@ public:
     /// Why there is no program, if there is none.
     std::optional<error> obstacle() const {
         if (reads_.empty() || writes_.empty())
-            return error{fault::unreachable, std::string{"no set of nodes remains a "} +
-                                                 (reads_.empty() ? "read" : "write") +
-                                                 " quorum after losing any " +
-                                                 std::to_string(goal_.resilience) +
-                                                 " of them: ask for less resilience (failures that "
-                                                 "each contacted set must tolerate)"};
+            return error{fault::unreachable,
+                         std::string{"no set of "} +
+                             (p_.witnesses().empty() ? "nodes" : "servers") + " remains a " +
+                             (reads_.empty() ? "read" : "write") + " quorum after losing any " +
+                             std::to_string(goal_.resilience) +
+                             " of them: ask for less resilience (failures that "
+                             "each contacted set must tolerate)"};
         auto const rows = mixes_.size() * p_.where.nodes.size() + 5;
         if (rows * (variables() + rows) > cells_max)
             return error{fault::too_large,

@@ -57,6 +57,12 @@ write_copies copies_of(Commits const& commits, std::size_t count, slot_set witne
     return c;
 }
 
+/// "any 2 failures"
+inline std::string failures_text(std::size_t count) {
+    if (count == 0) return "no failure";
+    return codecs::concat({"any ", count, count == 1 ? " failure" : " failures"});
+}
+
 /// "a write is on 2 disks, or on 1 while exposed"
 inline std::string disks_text(write_copies const& c) {
     auto const usual = c.is_always_exposed ? c.while_exposed : c.while_protected;
@@ -66,7 +72,7 @@ inline std::string disks_text(write_copies const& c) {
     return codecs::concat({text, ", or on ", c.while_exposed, " while exposed"});
 }
 
-/// "`before``heading`: east, west", or nothing if there are no names.
+/// `before`, the heading, a colon and the names. Empty if there are no names.
 inline std::string names_text(char const* before, char const* heading,
                               std::vector<std::string> const& names) {
     std::string out;

@@ -112,10 +112,7 @@ survival survival_of(configuration<Quorum> const& c, std::span<zone const> zones
 
 /// One line for people.
 inline std::string to_text(survival const& s) {
-    auto const any = [](std::size_t failures) {
-        if (failures == 0) return std::string{"no failure"};
-        return "any " + std::to_string(failures) + (failures == 1 ? " failure" : " failures");
-    };
+    using analysis::failures_text;
     bool const leans = s.copies && s.copies->is_always_exposed;
     bool const needs_protection = s.copies && !leans;
     std::string out = leans ? "exposed, because the servers cannot commit without a witness; " : "";
@@ -123,10 +120,11 @@ inline std::string to_text(survival const& s) {
         auto const& works = s.what->works;
         auto const writes = s.what->commits.failures_survived;
         auto const elections = s.what->elects.failures_survived;
-        out += "survives " + any(works.failures_survived);
+        out += "survives " + failures_text(works.failures_survived);
         if (needs_protection && works.failures_survived != 0) out += " while protected";
         if (writes != elections)
-            out += " (writing: " + any(writes) + ", electing: " + any(elections) + ")";
+            out += " (writing: " + failures_text(writes) +
+                   ", electing: " + failures_text(elections) + ")";
         if (s.copies) out += "; " + analysis::disks_text(*s.copies);
         if (!works.indispensable.empty())
             out +=

@@ -90,4 +90,45 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     BOOST_TEST(fails(ask({"advise"}), fault::unreachable, "between the nodes 3 and 14"));
 }
 
+BOOST_AUTO_TEST_CASE(two_sites_and_a_small_third_get_a_witness) {
+    auto const last_step = [](char const* now, deployment const& d) {
+        auto const asked = tolerance_to_ask(placed(now, d));
+        return must(advise(threshold_tree::of(now), d, {asked}, briefly)).steps.back();
+    };
+    auto const three = last_step("all of (a,b)", with_witnesses("c", regions("eua")));
+    BOOST_TEST(three.decides.text() == "2 of (1, 2, 3)");
+    BOOST_TEST((three.copies == 2 && three.with_witnesses->while_exposed == 1));
+    // Another system would be a little faster with these round trips, but survive less.
+    auto d = with_witnesses("e", regions("eeuua"));
+    d.round_trips[0][2] = d.round_trips[2][0] = 0.9;
+    auto const two_each = last_step("3 of (a,b,c,d)", d);
+    BOOST_TEST((two_each.decides == five && two_each.survives == tolerance{2, 1}));
+    // A majority would not survive the loss of the large site.
+    auto const uneven = last_step("3 of (a,b,c,d)", with_witnesses("e", regions("eeeua")));
+    BOOST_TEST((uneven.survives == tolerance{1, 1}));
+}
+
+BOOST_AUTO_TEST_CASE(quoratectl_plans_a_witness_and_knows_a_running_one) {
+    std::vector<quoratectl::seen_member> members{{{1}, 0, {{2, 20000}, {3, 500}}},
+                                                 {{2}, 0, {{3, 20000}}}};
+    auto const ask = [&](std::vector<std::string> const& words, char const* system) {
+        return quoratectl::advice_text(system, members,
+                                       must(quoratectl::read_advice_request(words)), "quoratectl");
+    };
+    auto const planned = must(ask({"advise", "witness", "3"}, "majority of (1,2)"));
+    BOOST_TEST(planned.find("Add 3 as a witness") != std::string::npos, planned);
+    BOOST_TEST(
+        planned.ends_with(":\n  add 3 HOST:PORT learner witness\n  system '2 of (1, 2, 3)'\n"));
+    BOOST_TEST(fails(ask({"advise", "witness", "2"}, "majority of (1,2)"), fault::bad_input,
+                     "node 2 is a server"));
+    members.push_back({.id = {3}, .witness = true});
+    BOOST_TEST(must(ask({"advise", "witness", "3"}, "majority of (1,2)"))
+                   .ends_with(":\n  system '2 of (1, 2, 3)'\n"));
+    auto const running = must(ask({"advise"}, "majority of (1,2,3)"));
+    BOOST_TEST(running.find("2 disks, or on 1 while exposed") != std::string::npos, running);
+    BOOST_TEST(running.find("led by 3") == std::string::npos, running);
+    BOOST_TEST(fails(ask({"advise", "clients", "3"}, "majority of (1,2,3)"), fault::bad_input,
+                     "node 3 is a witness"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

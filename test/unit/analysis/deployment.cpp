@@ -51,4 +51,28 @@ BOOST_AUTO_TEST_CASE(tolerance_counts_nodes_and_zones) {
     BOOST_TEST(zones_of(equal_nodes(4)).size() == 4U);
 }
 
+// (rule: data-decides-alone)
+BOOST_AUTO_TEST_CASE(servers_that_cannot_decide_alone_are_refused) {
+    auto const is_refused = [](char const* system, char const* witnesses, char const* words) {
+        return fails(place(threshold_tree::of(system), with_witnesses(witnesses, equal_nodes(3))),
+                     fault::bad_input, words);
+    };
+    BOOST_TEST(is_refused("2 of (a,b,c)", "bc", "a write that no server stores"));
+    BOOST_TEST(is_refused("all of (a,b,c)", "c", "{1, 2}, cannot commit alone"));
+    BOOST_TEST(is_refused("commit 2 of (a,b,c) elect 3 of (a,b,c)", "c", "cannot elect"));
+    BOOST_TEST(is_refused("2 of (a,b,c)", "abc", "every node is a witness"));
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_holds_no_copy_and_makes_availability_a_range) {
+    auto const p = placed("3 of (a,b,c,d,e)", with_witnesses("e", regions("eeuua")));
+    auto const copies = *copies_of(p);
+    BOOST_TEST((copies.while_protected == 3 && copies.while_exposed == 2 && copies.zones.empty()));
+    BOOST_TEST((copies.zones_while_exposed == std::vector<std::string>{"e", "u"}));
+    BOOST_TEST(!copies_of(placed("2 of (a,b,c)", p.where)));
+    auto const [least, most] =
+        availability_of(placed("2 of (a,b,c)", with_witnesses("c", equal_nodes(3))), 0.1);
+    BOOST_TEST(is_close(least, 0.81));
+    BOOST_TEST(is_close(most, 0.972));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -75,6 +75,12 @@ inline deployment regions(std::string_view of_nodes) {
     return d;
 }
 
+/// The same nodes, of which these are witnesses.
+inline deployment with_witnesses(std::string_view names, deployment d) {
+    for (char const c : names) d.nodes[static_cast<std::size_t>(c - 'a')].witness = true;
+    return d;
+}
+
 inline placement placed(std::string_view system, deployment d) {
     return must(place(threshold_tree::of(system), std::move(d)));
 }

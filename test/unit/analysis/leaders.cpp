@@ -60,4 +60,28 @@ BOOST_AUTO_TEST_CASE(followers_add_capacity_for_reads_but_not_for_writes) {
     BOOST_TEST(is_close(raft_capacity(d, d.all()), 3000));
 }
 
+// (rule: witness-never-leads; rule: witness-trails)
+BOOST_AUTO_TEST_CASE(a_near_witness_neither_leads_nor_speeds_up_a_commit) {
+    auto const leaders = leaders_of(placed("2 of (a,b,c)", with_witnesses("c", regions("eue"))));
+    BOOST_REQUIRE(leaders.size() == 2U);
+    for (auto const& l : leaders)
+        BOOST_TEST((l.node != 2 && l.commit == 80 && l.forward == 40 && !l.is_exposed));
+}
+
+// (rule: lean-only-to-commit)
+BOOST_AUTO_TEST_CASE(a_leaning_leader_asks_the_witness_after_the_servers) {
+    auto const p = placed("3 of (a,b,c,d,e)", with_witnesses("e", regions("eeuua")));
+    auto const leader = leaders_of(p, letters("cd")).front();
+    BOOST_TEST(leader.is_exposed);
+    BOOST_TEST(leader.commit == 1 + 160);
+    BOOST_TEST(leader.election == 160 + 160 + 161);
+    BOOST_TEST(!leaders_of(p, letters("de")).front().is_exposed);
+}
+
+BOOST_AUTO_TEST_CASE(a_small_witness_does_not_limit_the_capacity) {
+    auto const d = with_witnesses("c", nodes_with({1e7, 1e7, 1}));
+    BOOST_TEST(!check(d));
+    BOOST_TEST(is_close(raft_capacity(d, d.all()), 1e7 / 0.75));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -118,4 +118,30 @@ BOOST_AUTO_TEST_CASE(demands_that_no_system_meets_are_refused) {
     BOOST_TEST(must(best_system(equal_nodes(1), {{0, 0}})).system.text() == "1 of (1)");
 }
 
+// (rule: data-decides-alone)
+BOOST_AUTO_TEST_CASE(the_servers_of_an_answer_decide_alone) {
+    for (auto const* witnesses : {"a", "c", "ae", "bcd"}) {
+        auto const d = with_witnesses(witnesses, regions("eeuua"));
+        for (demands const& asked : {demands{{1, 0}}, demands{{1, 0}, strategy_goal{}}}) {
+            auto const p = must(place(must(best_system(d, asked, briefly)).system, d));
+            BOOST_TEST(tolerance_of(p).nodes >= 1U);
+        }
+    }
+}
+
+BOOST_AUTO_TEST_CASE(the_search_tells_a_witness_from_an_equal_server) {
+    auto const kinds = kinds_of(with_witnesses("b", equal_nodes(3)), {});
+    BOOST_TEST((kinds == std::vector{letters("ac"), letters("b")}));
+}
+
+BOOST_AUTO_TEST_CASE(witnesses_do_not_make_up_for_missing_servers) {
+    auto const lacks = [](char const* witnesses, tolerance survive, char const* words) {
+        return fails(best_system(with_witnesses(witnesses, regions("eeuua")), {survive}, briefly),
+                     fault::unreachable, words);
+    };
+    BOOST_TEST(lacks("bcde", {0, 0}, "a second server"));
+    BOOST_TEST(lacks("cde", {2, 0}, "need 3 servers"));
+    BOOST_TEST(lacks("cde", {1, 1}, "servers in 2 zones"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

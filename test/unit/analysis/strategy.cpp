@@ -98,4 +98,15 @@ BOOST_AUTO_TEST_CASE(quorums_are_picked_as_often_as_the_strategy_says) {
     BOOST_TEST(is_close(firsts, 3000, 0.03));
 }
 
+// (rule: witness-serves-nothing)
+BOOST_AUTO_TEST_CASE(no_strategy_picks_a_witness) {
+    auto const p = placed("3 of (a,b,c,d,e)", with_witnesses("e", equal_nodes(5)));
+    BOOST_TEST(is_close(best(p).load, 0.75));
+    BOOST_TEST(best(p).nodes[4].load == 0);
+    BOOST_TEST(uniform_strategy(p).writes.size() == 4U);
+    BOOST_TEST(fails(make_strategy(p, {{{letters("abc"), 1}}, {{letters("abe"), 1}}}),
+                     fault::bad_input, "witness"));
+    BOOST_TEST(fails(best_strategy(p, {.resilience = 2}), fault::unreachable, "set of servers"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

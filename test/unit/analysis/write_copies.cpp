@@ -162,7 +162,7 @@ BOOST_AUTO_TEST_CASE(each_step_of_random_plans_agrees_with_brute_force) {
     BOOST_TEST(always_exposed >= 10);
 }
 
-BOOST_AUTO_TEST_CASE(a_witness_that_replaces_no_disk_is_said_to) {
+BOOST_AUTO_TEST_CASE(the_text_says_when_exposure_costs_no_copy) {
     BOOST_TEST(disks_text({false, 2, 2}) == "a write is on 2 disks, even while exposed");
 }
 
