@@ -23,6 +23,9 @@ namespace quorate::inline v1::driver {
 /// Who fetches snapshots from this node, in the order in which they came. The first few have their
 /// turn. The others get no answer, and need none: a member that gets nothing asks again after a
 /// while, and so it keeps its place. A value: time comes in.
+///
+/// A witness gets only the head (rule: witness-keeps-positions). It neither waits for a turn nor
+/// takes one: writes may depend on it while a returning server receives the whole state.
 class snapshot_queue {
 public:
     struct place {
@@ -39,7 +42,10 @@ public:
     /// Precondition: that member has a place.
     bool has_turn(member_id who) const {
         assert(std::ranges::find(places_, who, &place::who) != places_.end());
-        return std::ranges::find(places_, who, &place::who) - places_.begin() < turns_max_;
+        std::int64_t ahead = 0;
+        for (auto p = places_.begin(); p->who != who; ++p)
+            if (!is_witness(p->who.store)) ++ahead;
+        return ahead < turns_max_ || is_witness(who.store);
     }
     bool is_fetched(snapshot_id const& what) const {
         return std::ranges::find(places_, what, &place::what) != places_.end();
@@ -49,6 +55,7 @@ public:
     /// not even heard, and asks again later.
     bool take(message const& m, instant until) {
         auto const& asked = std::get<messages::chunk_request>(m.body);
+        if (is_witness(m.from.store) && asked.number != asked.snapshot.digest.chunks) return false;
         auto at = std::ranges::find(places_, m.from, &place::who);
         if (at == places_.end()) {
             if (places_.size() == places_max) return false;
@@ -83,10 +90,12 @@ public:
         auto const& what = answer.snapshot;
         if (at == places_.end() || at->what != what) return;
         at->until = until;
-        if (answer.error != errc::ok || what.digest.chunks <= answer.number) return;
-        auto const chunks = answer.number + 1;
-        at->sent = std::max(at->sent, chunks * bytes);  // all but the last have the same size
-        if (chunks < what.digest.chunks) return;
+        if (!is_witness(who.store)) {
+            if (answer.error != errc::ok || what.digest.chunks <= answer.number) return;
+            auto const chunks = answer.number + 1;
+            at->sent = std::max(at->sent, chunks * bytes);  // all but the last have the same size
+            if (chunks < what.digest.chunks) return;
+        }
         drop_questions(who);
         places_.erase(at);
     }

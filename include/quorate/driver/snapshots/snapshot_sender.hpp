@@ -48,12 +48,12 @@ public:
           patience_{core::transfer_timeouts * options.core.election_timeout} {}
 
     /// A member asks. Gives until when this node waits for its next question; instant::min() if it
-    /// does not, since it is not the turn of that member.
+    /// does not, since it is not the turn of that member, or a witness has no further question.
     instant take(message const& m, instant now) {
         auto const& asked = std::get<messages::chunk_request>(m.body);
         if (asked.snapshot.digest.chunks < asked.number) return instant::min();  // no such chunk
         auto const until = next_question(now);
-        return queue_.take(m, until) ? until : instant::min();
+        return queue_.take(m, until) && !is_witness(m.from.store) ? until : instant::min();
     }
     /// Who has asked for nothing for too long is not waited for any more.
     void expire(instant now) { queue_.expire(now); }

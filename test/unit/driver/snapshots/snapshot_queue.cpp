@@ -125,4 +125,22 @@ BOOST_AUTO_TEST_CASE(what_waits_is_bounded) {
     BOOST_TEST(answers < 320);
 }
 
+// (rule: witness-keeps-positions)
+BOOST_AUTO_TEST_CASE(a_witness_gets_only_the_head_and_needs_no_turn) {
+    scene q{1};
+    auto const ask_as_witness = [&](std::uint64_t who, std::uint32_t number) {
+        auto m = question(who, number);
+        m.from.store.high = witness_mark;
+        return q.take(m, q.until);
+    };
+    BOOST_TEST(!ask_as_witness(2, 0));
+    BOOST_TEST(q.places().empty());
+    BOOST_TEST(ask_as_witness(2, 3));
+    BOOST_TEST(q.ask(3, 0));
+    BOOST_TEST(!q.ask(4, 0));
+    BOOST_TEST(ask_as_witness(5, 3));
+    BOOST_TEST(q.answer_all() == "2:3 3:0 5:3");
+    BOOST_TEST(q.places().size() == 2U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -55,4 +55,32 @@ BOOST_AUTO_TEST_CASE(members_that_ask_for_the_same_chunk_share_its_bytes) {
     for (auto const& p : around.sent) BOOST_TEST(p.body.view().data() == bytes.data());
 }
 
+// The caller postpones the next snapshot until the time that `take` returns.
+BOOST_AUTO_TEST_CASE(a_sender_does_not_wait_for_a_witness_after_the_head) {
+    quorate_test::refusing_snapshots store;
+    auto const sample = testing::make_sample(20, 80, 8);
+    BOOST_TEST(!save_sample(store, sample).second);
+    driver::snapshot_shelf<policies> shelf{{&store}};
+    node_options<policies> options;
+    options.snapshot_bytes_per_second = 0;
+    driver::snapshot_sender<policies> sender{shelf, options};
+    surroundings around;
+    for (std::uint32_t const number : {0U, sample.id().digest.chunks}) {
+        messages::chunk_request const asked{sample.id(), number};
+        auto const until =
+            sender.take({{{3}, {witness_mark, 1}}, around.self(), {7}, {1}, asked}, {});
+        BOOST_TEST((until == instant::min()));
+    }
+    while (sender.begin({})) {
+        sender.run();
+        sender.end(around, around, {});
+    }
+    BOOST_REQUIRE(around.sent.size() == 1U);
+    reader in{around.sent[0].body.view()};
+    BOOST_TEST(snapshot_head::decode(in).has_value());
+    BOOST_TEST(sender.is_idle({}));
+    BOOST_TEST(!store.remove(sample.id()));
+    BOOST_TEST(store.list().empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
