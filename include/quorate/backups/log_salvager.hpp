@@ -15,6 +15,7 @@
 #include <quorate/core/log_view.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
@@ -66,6 +67,7 @@ private:
     static constexpr std::size_t unlisted_max = 16;
 
     failure prepare() {
+        if (auto f = driver::check_has_data("salvage", log_.identity.store, false)) return f;
         if (log_.joined == in_repair)
             return {errc::store_corrupt, "salvage: this log has lost entries; use another member"};
         if (log_.configurations.empty())

@@ -14,11 +14,13 @@
 #include <quorate/backups/stream.hpp>
 #include <quorate/backups/trial_load.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
@@ -315,6 +317,19 @@ inline std::filesystem::path target_of(std::string const& given) {
     return directory.has_filename() ? directory : directory.parent_path();
 }
 
+/// Refuses a file from the snapshot directory of a witness. It has the format of a backup, but no
+/// state and no time (rule: witness-serves-nothing).
+inline failure check_has_state(snapshot_id const& id, snapshot_head const& head,
+                               std::string const& name) {
+    reader format{head.base.configurations.back().payload.view()};
+    if (id.digest.bytes != 0 || head.taken_at != 0 || format.u8() != membership::witness_format)
+        return {};
+    return {errc::store_foreign,
+            codecs::concat({"restore: ", name,
+                            " is an empty snapshot, as a witness keeps them; use a backup or a "
+                            "snapshot of a server"})};
+}
+
 /// Refuses a state that the machine cannot load. `name` is that of the backup.
 inline failure check_version(state_versions versions, snapshot_head const& head,
                              std::string const& name) {
@@ -346,6 +361,8 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
                                           std::string const& address, work_progress& progress,
                                           restore_options const& how, trial_load const& trial) {
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
+    if (auto f = driver::check_has_data("restore", {}, options.witness))
+        return refuse(std::move(f));
     auto const directory = target_of(options.store.directory);
     if (directory.empty() || !options.snapshots.directory.empty())
         return refuse(
@@ -354,6 +371,7 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
     bool exists = false;
     if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));
     if (auto f = from.open()) return refuse(std::move(f));
+    if (auto f = check_has_state(from.id(), from.head(), name)) return refuse(std::move(f));
     if (auto f = check_version(versions, from.head(), name)) return refuse(std::move(f));
     if constexpr (std::is_same_v<Source, file>)
         if (auto f = check_room(directory, from.id().digest.bytes)) return refuse(std::move(f));
@@ -409,9 +427,9 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 /// must stay, such as a mount point. The next try removes it, but asks you to remove `snapshots`
 /// if that was moved up already. The snapshots must be in the directory of the log, the default.
 ///
-/// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named, or
-/// `skip_ahead` is too large), configuration_invalid, store_* (also of the backup; store_full:
-/// there is too little room).
+/// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named,
+/// `witness` is set, or `skip_ahead` is too large), configuration_invalid, store_* (also of the
+/// backup; store_full: there is too little room).
 template <class Machine, class Policies>
 std::pair<restored, failure> restore(std::string const& path, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,

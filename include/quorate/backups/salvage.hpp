@@ -8,6 +8,7 @@
 #include <quorate/backups/salvaged.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -29,6 +30,7 @@ std::pair<salvaged, failure> salvage_node(driver::hosted_machine& machine,
                                           std::string const& path,
                                           std::vector<log_index> const& skip,
                                           work_progress& progress) {
+    if (auto f = driver::check_has_data("salvage", {}, options.witness)) return {{}, std::move(f)};
     typename Policies::log_store store{options.store};
     auto const opened = store.open({open_mode::must_exist, options.id, {}});
     if (opened.second) return {{}, opened.second};
@@ -55,9 +57,9 @@ std::pair<salvaged, failure> salvage_node(driver::hosted_machine& machine,
 ///
 /// Blocks the calling thread, and throws what `factory` throws at first. Errors: machine_failed (a
 /// failing command is not in `skip`; the result's `skipped` lists those that were found),
-/// option_invalid (`path` exists, or a listed entry does not fail), configuration_invalid,
-/// wrong_policies (the directory has other types or a higher level than this program),
-/// store_locked (the node runs), store_*.
+/// option_invalid (`path` exists, `witness` is set, or a listed entry does not fail),
+/// configuration_invalid, wrong_policies (the directory has other types or a higher level than this
+/// program), store_locked (the node runs), store_foreign (it is a witness), store_*.
 template <class Machine, class Policies, machine_factory<Machine> Factory>
 std::pair<salvaged, failure> salvage(node_options<Policies> const& options, std::string const& path,
                                      std::vector<log_index> const& skip, work_progress& progress,

@@ -16,6 +16,7 @@
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/disk_watch.hpp>
 #include <quorate/driver/inbox.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
@@ -267,6 +268,10 @@ private:
 
     // ---- inputs
 
+    /// (rule: witness-serves-nothing)
+    static error_code refused_by_witness() {
+        return as_error_code(errc::not_leader, witness_refusal);
+    }
     void on_calls(gathered& calls) {
         if (options_.witness && !calls.empty()) waiters_.refuse(calls, refused_by_witness());
         if (is_open() && pump_.raft()) waiters_.on_requests(calls, pump_);

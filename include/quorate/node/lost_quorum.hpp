@@ -26,8 +26,10 @@
 /// cluster: their stores are wiped, they join, and a change adds them.
 namespace quorate::inline v1 {
 
-/// Tells what `recover_from_lost_quorum` would cost. Of several survivors take the one with the
-/// greatest `last`. Precondition: no process has the store open. Opening it is a start of its node:
+/// Tells what `recover_from_lost_quorum` would cost. Of several surviving servers take the one with
+/// the greatest `last`. A witness is refused, but its report shows how far the log went.
+///
+/// Precondition: no process has the store open. Opening it is a start of its node:
 /// the start is counted and a torn tail is cut. Log, ballot and cluster stay what they are.
 ///
 /// Blocks the calling thread. Errors: configuration_invalid (why it must not be done), store_*.

@@ -12,6 +12,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/entry_run.hpp>
@@ -227,7 +228,8 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
 /// each `state_each` entries, and compared with the newest one that the node has saved. The
 /// machines are default-constructed, unless a machine_factory is given.
 ///
-/// Blocks the calling thread. Errors: those of the start of a node.
+/// Blocks the calling thread. Errors: those of the start of a node, store_foreign (the directory is a
+/// witness's), option_invalid (`witness` is set).
 template <class Machine, class Policies, class Factory = std::nullptr_t>
 std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
                                        std::uint64_t state_each = 10'000, Factory factory = {}) {
@@ -240,7 +242,8 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     plan.state_each = state_each;
     rehearsal out;
     work_progress unseen;
-    bad = shelf.restore(log, machine, unseen);
+    bad = driver::check_has_data("rehearse", log.identity.store, copy.witness);
+    if (!bad) bad = shelf.restore(log, machine, unseen);
     if (!bad) bad = rehearsals::rewind(shelf, log, machine, plan);
     if (!bad) bad = rehearsals::replay(store, log, machine, plan, out);
     store.close();

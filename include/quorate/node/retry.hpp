@@ -19,6 +19,7 @@
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
@@ -221,6 +222,11 @@ private:
     bool goes_on(Self& self, error_code& why, std::optional<duration> most) {
         if (!most) return false;
         if (*most == duration{}) return (*this)(self), true;
+        // Every try goes to the same node, and a witness refuses them all.
+        if (why == errc::not_leader && message_of(why) == driver::witness_refusal) {
+            steps.give_up(why);
+            return false;
+        }
         // Callers that failed together shall not come back together.
         auto const half = static_cast<std::uint64_t>(most->count()) / 2;
         auto const chance = codecs::splitmix64(random) % (half + 1);

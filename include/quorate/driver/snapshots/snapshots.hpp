@@ -16,6 +16,7 @@
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
@@ -67,7 +68,8 @@ public:
           machine_{machine},
           shelf_{std::move(options.snapshots)},
           // The entries of a witness are small, and its snapshots are empty.
-          schedule_{options.snapshot_log_bytes / (options.witness ? 32 : 1)},
+          schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
+                                    : options.snapshot_log_bytes},
           receiver_{shelf_, options.witness} {}
 
     /// Loads the machine, behind the opening of the log and where that runs.
@@ -103,7 +105,8 @@ public:
         schedule_.ask();
     }
     void on(requests::lend& r, error_code const& why_not) {
-        if (options_.witness) return complete(r.op, refused_by_witness(), nullptr);
+        if (options_.witness)
+            return complete(r.op, as_error_code(errc::not_leader, witness_refusal), nullptr);
         if (why_not) return complete(r.op, why_not, nullptr);
         lender_.get_or_make(shelf_).add({std::move(r.op), r.id, r.from});
     }

@@ -60,12 +60,6 @@ inline error_code not_running(failure const& why) {
                          "the node has stopped because of an error: " + why.text);
 }
 
-/// (rule: witness-serves-nothing)
-inline error_code refused_by_witness() {
-    return as_error_code(errc::not_leader,
-                         "this node is a witness, which has no data; send the request to a server");
-}
-
 }  // namespace quorate::inline v1::driver
 
 #endif
