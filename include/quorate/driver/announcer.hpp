@@ -175,6 +175,11 @@ public:
         board_.tell(state, who, std::move(text));
     }
 
+    /// The node stops.
+    void leave() {
+        if (told_exposed_) tell_exposure(false, false);
+        board_.leave();
+    }
     void report_failure(std::string text) {
         tell(events::failed{board_.now().id, text});
         board_.set(&node_status::text, std::move(text));

@@ -175,6 +175,9 @@ template <class Quorum>
         if (!listed) add(codecs::concat({"member ", name, " is not in the list"}));
         else if (listed->address != m.address && !listed->address.ends_with(":0"))
             add(codecs::concat({"member ", name, " is at ", m.address}));
+        else if (listed->witness != is_witness(m.who.store))
+            add(codecs::concat(
+                {"member ", name, listed->witness ? " is a server" : " is a witness"}));
     }
     for (auto const& m : plan.members)
         if (!c.current.find(m.id)) add(codecs::concat({m.id.value, " is not a member"}));

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <cstddef>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/driver/announcer.hpp>
@@ -402,6 +403,7 @@ private:
             return codecs::concat({"is waiting at ", identity_.address(),
                                    " to be added to a cluster: run `quoratectl add ",
                                    options_.id.value, " ", identity_.address(),
+                                   options_.witness ? " witness" : "",
                                    "`, or bootstrap another node with this address in its list"});
         if (pump_.raft() && pump_.raft()->leader())
             return "is the leader, but cannot commit until the previous leader's lease expires";
@@ -415,10 +417,27 @@ private:
         return codecs::concat(
             {begins ? "is bootstrapping" : "has no leader",
              ", and is waiting for these members to answer: ", missing.text(),
-             begins ? "; start each of them in join mode (--join or async_join)" : ""});
+             begins ? "; start each of them in join mode (--join or async_join)"
+             : needs_silent_server()
+                 ? "; the others are a quorum, but a witness votes only for a server that has all "
+                   "entries that it has seen: a silent server may have the only copy of the "
+                   "newest writes, so start it again with its data (doc/witnesses.md)"
+                 : ""});
+    }
+    /// Whether the members that answer could elect a leader, but only with a witness. A refused
+    /// vote has no reason, so this is all that a node can know (rule: witness-keeps-positions).
+    bool needs_silent_server() const {
+        auto const& raft = *pump_.raft();
+        auto const& voters = raft.state().voters;
+        auto const answers = [&](std::size_t at) {
+            auto const who = voters.members()[at];
+            return who == raft.self() ? !raft.is_repairing() : network_.reaches(who);
+        };
+        return voters.has_witness() && voters.elects(answers) &&
+               !voters.elects([&](auto at) { return answers(at) && !voters.is_witness(at); });
     }
     void end_operations() {
-        says_.board().leave();
+        says_.leave();
         waiters_.end_all(not_running(pump_.bad()), pump_.raft());
         admin_.end();
         snapshots_.end();

@@ -266,7 +266,8 @@ private:
         auto next = membership::name_stores(*wanted_, *raft.configuration(),
                                             [&](node_id id) { return questions_.store_of(id); });
         auto bad = membership::check_roles(*wanted_, next);
-        if (!bad) bad = check_level(*raft.configuration(), next);
+        // A witness knows no level, and the core refers the caller to the leader.
+        if (!bad && !is_witness(raft.self().store)) bad = check_level(*raft.configuration(), next);
         if (!bad && raft.leader() == raft.self()) bad = check_programs(*raft.configuration(), next);
         if (bad) return end(bad.code, std::move(bad.text));
         asks_ = false;
