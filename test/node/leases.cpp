@@ -13,6 +13,7 @@
 #include <support/temporary_directory.hpp>
 #include <utility>
 #include "node_cluster.hpp"
+#include "witness_cluster.hpp"
 
 BOOST_AUTO_TEST_SUITE(node_leases)
 
@@ -76,6 +77,29 @@ BOOST_AUTO_TEST_CASE(a_leader_with_a_lease_reads_without_the_others) {
     BOOST_TEST(first.value >= 1);
     c.pass(lease);
     BOOST_TEST(!c.read(late));
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_grants_a_lease_and_keeps_it) {
+    basic_witness_cluster<policies> c{3, with_lease()};
+    c.start();
+    c.stop(2);
+    c.write(5);
+    c.isolate(1);
+    auto const last_contact = c.clock.now();
+    BOOST_TEST(c.read(1) == 5);
+    BOOST_TEST((c.clock.now() == last_contact));
+
+    c.reconnect(1);
+    c.open(2);
+    c.await_protection();
+    outcome_of_call<instant> own, refused;
+    c[1].async_office_until({c[1].status().term, {}}, own.handler());
+    c[3].async_office_until({c[3].status().term, {}}, refused.handler());
+    BOOST_TEST(!c.await(own).ec);
+    BOOST_TEST(c.await(refused).ec == errc::leadership_lost);
+    c.stop(1);
+    c.await([&] { return c[2].status().office_began.value != 0; });
+    BOOST_TEST((own.value <= c.clock.now()));
 }
 
 // None of this node's policies is a default one.

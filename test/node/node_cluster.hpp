@@ -128,13 +128,28 @@ struct test_transport {
     struct options : quorate::transports::in_process::options {
         bool const* may_dial = nullptr;  ///< null: it may
         bool const* is_old = nullptr;    ///< it says no more than protocol version 2
+        bool knows_witnesses = true;
+        std::function<void(quorate::parcel&)> on_send{};  ///< sees each parcel, and may change it
     };
     template <class Executor, class Receiver>
     struct endpoint : quorate::transports::in_process::endpoint<Executor, Receiver> {
         using base = quorate::transports::in_process::endpoint<Executor, Receiver>;
         endpoint(Executor const& executor, options const& o, Receiver& receiver)
-            : base{executor, o, receiver}, may_dial{o.may_dial}, is_old{o.is_old} {}
+            : base{executor, o, receiver},
+              may_dial{o.may_dial},
+              is_old{o.is_old},
+              knows_witnesses{o.knows_witnesses},
+              on_send{o.on_send} {}
+        quorate::failure listen(quorate::local_identity self) {
+            self.knows_witnesses = knows_witnesses;
+            return base::listen(self);
+        }
+        void introduce(quorate::local_identity self) {
+            self.knows_witnesses = knows_witnesses;
+            base::introduce(self);
+        }
         bool send(quorate::parcel&& p) {
+            if (on_send) on_send(p);
             auto* const r = std::get_if<quorate::messages::forward_reply>(&p.message.body);
             if (r && is_old && *is_old) r->at = {};
             return base::send(std::move(p));
@@ -155,6 +170,8 @@ struct test_transport {
         }
         bool const* may_dial;
         bool const* is_old;
+        bool knows_witnesses;
+        std::function<void(quorate::parcel&)> on_send;
         std::map<quorate::node_id, std::string> later;
     };
 };
@@ -219,6 +236,9 @@ struct story {
     void on(quorate::events::snapshot_installed const& e) {
         tell("got a snapshot of entry " + std::to_string(e.at.index.value) + " from " +
              std::to_string(e.from.value));
+    }
+    void on(quorate::events::exposure_changed const& e) {
+        tell(e.exposed ? "exposed: yes" : "exposed: no");
     }
     void on(quorate::events::notice const& e) { tell(std::string{e.text}); }
     void on(quorate::events::overloaded const& e) {

@@ -54,6 +54,7 @@ struct three_nodes {
     void make(std::uint64_t id) {
         quorate::node_options<quorate::default_policies> o;
         o.id = {id};
+        o.witness = id == witness;
         o.store.directory = directory.path() + "/" + std::to_string(id);
         o.core.heartbeat_interval = 50ms;
         o.disk = disk.get_executor();
@@ -75,7 +76,7 @@ struct three_nodes {
                 up = true;
             });
             BOOST_REQUIRE(run_until([&] { return up; }));
-            list.push_back({{id}, nodes.back()->local_address()});
+            list.push_back({{id}, nodes.back()->local_address(), 0, id == witness});
         }
         nodes[0]->async_bootstrap(
             list, [](error_code ec, quorate::start_report r) { BOOST_TEST(!ec, r.text); });
@@ -106,6 +107,7 @@ struct three_nodes {
     boost::asio::thread_pool disk{1};
     std::deque<boost::asio::thread_pool> machines;  ///< of the nodes; if none, it is the context
     std::chrono::milliseconds a_command_takes{};
+    std::uint64_t witness = 0;  ///< the id of the node that is one, if any
     boost::asio::io_context context;
     std::vector<std::string> ports;
     std::vector<std::unique_ptr<node_type>> nodes;

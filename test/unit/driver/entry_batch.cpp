@@ -226,4 +226,21 @@ BOOST_AUTO_TEST_CASE(of_several_such_configurations_the_first_one_is_named) {
     BOOST_TEST(d.fatal.text.find("\"weighted\"") != std::string::npos);
 }
 
+// (rule: witness-keeps-positions)
+BOOST_AUTO_TEST_CASE(a_witness_gets_blanks_for_commands_and_all_other_entries_unchanged) {
+    auto const members = configuration_at(7, encoded(majority::of(1, 2)));
+    auto const blank = [](std::uint64_t term, std::uint64_t index) {
+        return run_of({{term}, {index}}, {bytes{}}, entry_kind::blank);
+    };
+    entry_runs const all{commands(2, 4, 2), blank(3, 6), members, run_of({{3}, {8}}, {bytes{}})};
+    bytes expected;
+    for (auto const& run : {blank(2, 4), blank(2, 5), blank(3, 6), members, blank(3, 8)})
+        expected.insert(expected.end(), run.bytes.view().begin(), run.bytes.view().end());
+    auto const sent = driver::without_commands(all);
+    BOOST_TEST((sent.first == log_index{4} && sent.count == 5));
+    BOOST_TEST((bytes{sent.bytes.view().begin(), sent.bytes.view().end()} == expected));
+    BOOST_TEST(!driver::check_no_commands({sent}, {1}));
+    BOOST_TEST((driver::check_no_commands(all, {1}).code == errc::wrong_version));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

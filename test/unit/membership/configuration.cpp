@@ -234,4 +234,61 @@ BOOST_AUTO_TEST_CASE(each_pair_is_visited_once) {
     BOOST_TEST((seen == expected));
 }
 
+// (rule: role-is-for-life)
+BOOST_AUTO_TEST_CASE(a_witness_in_either_half_changes_only_the_beginning_to_format_4) {
+    for (auto const era : {membership::era{}, membership::era{{0xC, 1}, 2}})
+        for (bool const is_in_target : {false, true}) {
+            auto c = half_done();
+            c.era = era;
+            auto const without = encoded(c);
+            BOOST_TEST(std::to_integer<int>(without.front()) == (era.level == 0 ? 2 : 3));
+            (is_in_target ? *c.target : c.current).members.back().who.store.high = witness_mark;
+            auto const with = encoded(c);
+            BOOST_TEST((with.front() == std::byte{4}));
+            BOOST_TEST(with.size() == without.size() + (era.level == 0 ? 20U : 0U));
+            BOOST_TEST((decode(with) == c));
+            BOOST_TEST((membership::era_of(with) == era));
+            BOOST_TEST(membership::next_number_in(with).value == 23U);
+        }
+}
+
+BOOST_AUTO_TEST_CASE(formats_2_and_3_have_the_bytes_of_earlier_releases) {
+    configuration c{{majority::of(1), {make_member(1, 11, "a:1")}}, std::nullopt, {12}};
+    writer rest;
+    rest.text("sequential_terms");
+    rest.u64(12);
+    encode(rest, c.current);
+    rest.u8(0);
+    std::vector<std::byte> expected{rest.view().begin(), rest.view().end()};
+    expected.insert(expected.begin(), std::byte{2});
+    BOOST_TEST((encoded(c) == expected));
+
+    c.era = {{0xC, 1}, 2};
+    expected.insert(expected.begin() + 1, 20, std::byte{0});
+    expected[0] = std::byte{3};
+    expected[1] = std::byte{0xC};
+    expected[9] = std::byte{1};
+    expected[17] = std::byte{2};
+    BOOST_TEST((encoded(c) == expected));
+}
+
+BOOST_AUTO_TEST_CASE(format_4_is_the_only_form_with_a_witness_and_has_no_other_use) {
+    auto const changed = [](configuration const& c, std::size_t at, unsigned value) {
+        auto bytes = encoded(c);
+        bytes[at] = static_cast<std::byte>(value);
+        return bytes;
+    };
+    auto c = half_done();
+    c.era = {{0xC, 0}, 2};
+    BOOST_TEST(!decode(changed(c, 0, 4)));
+    c.current.members.back().who.store.high = witness_mark;
+    BOOST_TEST(!decode(changed(c, 0, 3)));
+    BOOST_TEST(!decode(changed(c, 0, 5)));
+    BOOST_TEST(!decode(changed(c, 1, 0)));   // a level without a cluster
+    BOOST_TEST(!decode(changed(c, 17, 0)));  // a cluster without a level
+    auto plain = changed(c, 0, 2);
+    plain.erase(plain.begin() + 1, plain.begin() + 21);
+    BOOST_TEST(!decode(plain));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -83,4 +83,20 @@ BOOST_AUTO_TEST_CASE(a_plan_waits_for_the_change_before_it) {
     BOOST_TEST((std::get<failure>(refused).code == errc::change_in_progress));
 }
 
+// (rule: role-is-for-life; rule: data-decides-alone)
+BOOST_AUTO_TEST_CASE(a_plan_gives_a_new_member_the_wanted_role_and_changes_no_other) {
+    auto const refusal = [](wanted_membership<majority> const& w) {
+        auto const plan = membership::make_plan<sequential_terms>(report(), w);
+        return plan.index() == 0 ? errc::ok : std::get<failure>(plan).code;
+    };
+    auto w = three_wanted();
+    w.members[0].witness = true;
+    BOOST_TEST((refusal(w) == errc::ok));
+    w.quorum = majority::of(1, 3);
+    BOOST_TEST((refusal(w) == errc::configuration_invalid));
+    w = three_wanted();
+    w.members[1].witness = true;
+    BOOST_TEST((refusal(w) == errc::configuration_invalid));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -406,4 +406,28 @@ BOOST_AUTO_TEST_CASE(with_a_level_both_know_its_commands_and_agree_on_them) {
     BOOST_TEST(contains(meets(2, {1, 4}).text, "different command or result types"));
 }
 
+// (rule: role-is-for-life)
+BOOST_AUTO_TEST_CASE(a_witness_accepts_any_types_but_no_program_before_version_5) {
+    auto witness = node(1);
+    witness.self.store.high = witness_mark;
+    witness.fingerprint = 0;
+    witness.level = 2;
+    auto server = hello_of(documented_hello().sender, 1);
+    server.sender.self = node(2).self;
+    BOOST_TEST(!judge(server.sender, group, hello_of(witness, 2)));
+    for (std::uint32_t version = 2; version <= protocol_version; ++version) {
+        server.versions.most = version;
+        auto const heard = decode_hello(encode(server)).value();
+        BOOST_TEST(to_peer(heard.sender).knows_witnesses == (version >= 5));
+        // The server has dialed, or the witness has.
+        for (auto const& why :
+             {judge(witness, group, heard), judge_reply(witness, group, {2}, {{}, heard})}) {
+            BOOST_TEST((why.code == (version < 5 ? errc::wrong_version : errc::ok)));
+            BOOST_TEST(contains(why.text, "too old for witnesses") == (version < 5));
+        }
+    }
+    server.sender.terms = "distinct_terms";
+    BOOST_TEST((judge(witness, group, server).code == errc::wrong_policies));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
