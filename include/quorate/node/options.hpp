@@ -128,8 +128,8 @@ struct node_options {
     bool drain_before_transfer = false;
     /// This node is a witness (doc/witnesses.md). It votes and acknowledges, but stores no command,
     /// only constructs its state machine, and never leads. Writes, reads, watches and backups fail
-    /// with not_leader. A store keeps the role with which it was created: with the other value here, the
-    /// start fails with store_foreign. `async_bootstrap` only checks its list, and then joins.
+    /// with not_leader. A store keeps the role with which it was created: with the other value
+    /// here, the start fails with store_foreign. `async_bootstrap` checks its list, and then joins.
     bool witness = false;
 };
 

@@ -228,8 +228,8 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
 /// each `state_each` entries, and compared with the newest one that the node has saved. The
 /// machines are default-constructed, unless a machine_factory is given.
 ///
-/// Blocks the calling thread. Errors: those of the start of a node, store_foreign (the directory is a
-/// witness's), option_invalid (`witness` is set).
+/// Blocks the calling thread. Errors: those of the start of a node, store_foreign (the directory is
+/// a witness's), option_invalid (`witness` is set).
 template <class Machine, class Policies, class Factory = std::nullptr_t>
 std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
                                        std::uint64_t state_each = 10'000, Factory factory = {}) {
