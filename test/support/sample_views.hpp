@@ -4,6 +4,7 @@
 #define QUORATE_TEST_SUPPORT_SAMPLE_VIEWS_HPP
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <quorate/service/admin/make_view.hpp>
 #include <stdexcept>
@@ -31,7 +32,15 @@ inline electorate voters(std::string_view text, std::uint64_t vacant = 0) {
     return e;
 }
 
-inline cluster_view view(configuration const& c) {
+/// The same, and the members from `first_witness` on are witnesses.
+inline electorate with_witnesses(std::string_view text, std::uint64_t first_witness) {
+    auto e = voters(text);
+    for (auto& m : e.members)
+        if (first_witness <= m.who.id.value) m.who.store.high = quorate::witness_mark;
+    return e;
+}
+
+inline quorate::membership_report<quorate::threshold_tree> report_of(configuration const& c) {
     quorate::membership_report<quorate::threshold_tree> r;
     r.configuration = c;
     r.committed = r.leads = true;
@@ -40,7 +49,13 @@ inline cluster_view view(configuration const& c) {
         r.members.push_back({m, c.is_voter(m.who), quorate::reachability::yes, {100}});
         r.members.back().admin_address = "10.0.0." + std::to_string(m.who.id.value) + ":7579";
     });
-    return quorate::service::view_of(r, sample_members::status());
+    return r;
+}
+inline cluster_view view(configuration const& c) {
+    return quorate::service::view_of(report_of(c), sample_members::status());
+}
+inline cluster_view view(std::string_view text, std::uint64_t first_witness) {
+    return view(configuration{with_witnesses(text, first_witness), {}});
 }
 inline cluster_view view(std::string_view text) { return view(configuration{voters(text), {}}); }
 inline cluster_view joint_view(electorate const& from, electorate const& to) {
@@ -52,6 +67,13 @@ inline quorate::service::member_view& member(cluster_view& v, std::uint64_t id) 
 }
 inline cluster_view with_down(cluster_view v, std::initializer_list<std::uint64_t> ids) {
     for (auto const id : ids) member(v, id).answers = quorate::reachability::no;
+    return v;
+}
+/// The cluster has been exposed for 40 s, and these members lack the newest committed entry.
+inline cluster_view exposed(cluster_view v, std::initializer_list<std::uint64_t> stale) {
+    v.commit = {100};
+    v.exposed_for = std::chrono::seconds{40};
+    for (auto const id : stale) member(v, id).match = {99};
     return v;
 }
 /// As if the quorum type did not describe itself by gates.

@@ -54,6 +54,23 @@ struct network {
             return a;
         };
     }
+    /// All members vote and have applied everything, and node 1 is a witness.
+    void add_witness() {
+        auto view = *at["n3:1"].members;
+        view.system = "majority of (1,2,3)";
+        view.committed = view.members[0].witness = true;
+        view.commit = {10};
+        for (auto& m : view.members) {
+            m.votes = true;
+            m.store = {m.witness ? quorate::witness_mark : 9, m.id.value};
+        }
+        for (auto const& m : view.members) {
+            auto& server = at[m.admin_address];
+            server.store = m.store;
+            server.members = view;
+            server.applied = 10;
+        }
+    }
     answer change(texts const& given, int seconds = 0) {
         return quoratectl::servers{link, given, std::chrono::seconds{seconds}}.at_leader(
             [](auto const&) { return quorate::service::cluster_request{}; });
@@ -202,6 +219,42 @@ BOOST_AUTO_TEST_CASE(a_host_is_unknown_only_if_no_missing_host_may_have_its_id) 
     BOOST_TEST(why(9) == "there is no host 9: the hosts are 1,2; check the ID, and --at");
     seen.missing.push_back({{}, "only its address is known"});
     BOOST_TEST(why(9) == "");
+}
+
+// (rule: protected-is-proven)
+BOOST_FIXTURE_TEST_CASE(a_stop_waits_for_protection_but_not_for_a_trailing_witness, network) {
+    add_witness();
+    auto const why = [&](std::uint64_t id) {
+        auto const seen = survey_of(quoratectl::servers{link, {"n3:1"}, {}}.look(reach::all));
+        return quoratectl::stop_check{{id}, "node"}.why_unsafe({1}, seen.groups.at({1}), seen);
+    };
+    at["n1:1"].applied = 9;
+    BOOST_TEST(why(3) == "");
+    at["n3:1"].members->exposed_for = quorate::duration{};
+    for (std::uint64_t id = 1; id <= 3; ++id)
+        BOOST_TEST(why(id).starts_with("the cluster is exposed"));
+    at["n3:1"].members->newest_on = {{3}};
+    BOOST_TEST(why(3).starts_with("the cluster is exposed"));
+    BOOST_TEST(why(2) == "");
+}
+
+// (rule: witness-keeps-positions)
+BOOST_FIXTURE_TEST_CASE(the_logs_tell_whom_a_cluster_without_a_leader_waits_for, network) {
+    add_witness();
+    at.erase("n3:1");
+    at["n1:1"].leader = at["n2:1"].leader = {};
+    auto const says = [&](char const* given, char const* text) {
+        return change({given}).text.find(text) != std::string::npos;
+    };
+    BOOST_TEST(!says("n2:1", "witness"));
+    at["n1:1"].members->last = {{5}, {20}};
+    at["n2:1"].members->last = {{4}, {30}};  // longer, but older
+    BOOST_TEST(says("n2:1", "\nWaiting for node 3: witness 1 has seen newer entries than node 2."));
+    BOOST_TEST(says("n2:1", "Recovering the lost quorum from node 2 may lose"));
+    auto const server = at.extract("n2:1");
+    BOOST_TEST(says("n1:1", "Waiting for node 2 or 3: witness 1 has no data"));
+    at = {{"n2:1", server.mapped()}};
+    BOOST_TEST(says("n2:1", "The log of witness 1 is unknown."));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -8,6 +8,7 @@
 #include <quorate/service/json/parser.hpp>
 #include <string>
 #include <support/sample_members.hpp>
+#include <support/sample_views.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_admin_answer_json)
 
@@ -57,7 +58,7 @@ BOOST_AUTO_TEST_CASE(what_is_unknown_of_a_member_is_null) {
         R"("priority":0,"answers":false,"lag":null,"snapshot_percent":null,)"
         R"("waits_for_snapshot":false,"other_store":null,"repairs":false,"refuses":false,)"
         R"("round_trip_us":null,"client_address":null,"admin_address":null,)"
-        R"("program_version":null,"level_known":null,"old_program":false})"
+        R"("program_version":null,"level_known":null,"old_program":false,"witness":false})"
         "\n");
 }
 
@@ -124,6 +125,33 @@ BOOST_AUTO_TEST_CASE(a_loopback_address_is_named_only_to_a_client_on_that_host) 
     };
     BOOST_TEST(seen(true) == "127.0.0.1:11;localhost:12;;b:14;;");
     BOOST_TEST(seen(false) == ";;;b:14;;");
+}
+
+BOOST_AUTO_TEST_CASE(only_the_leader_of_a_cluster_with_a_witness_reports_exposure) {
+    auto const v = sample_views::view("majority of (1,2,3)", 3);
+    BOOST_TEST((to_message(v).exposed == false));
+    BOOST_TEST(to_message(v).members[2].witness);
+    BOOST_TEST(!to_message(sample_views::as_follower(v)).exposed.has_value());
+    BOOST_TEST(!to_message(sample_views::view("majority of (1,2,3)")).exposed.has_value());
+    auto const body = message_response(to_message(sample_views::exposed(v, {2}))).body;
+    BOOST_TEST(body.find(R"("exposed":true,"exposed_ms":40000,"newest_on":[1],)") != body.npos,
+               body);
+}
+
+// (rule: witness-trails)
+BOOST_AUTO_TEST_CASE(a_witness_lags_only_if_it_lacks_far_more_than_a_batch) {
+    auto status = sample_members::status();
+    status.commit = {2000};
+    quorate::member_report m{.what = {{{3}, {quorate::witness_mark, 3}}, "h:3", {3}},
+                             .reachable = quorate::reachability::yes,
+                             .match = {1700}};
+    auto const lag = [&] { return view_of(m, true, {9000}, status).lag.value_or(1); };
+    BOOST_TEST(lag() == 0U);
+    m.match = {1000};
+    BOOST_TEST(lag() == 1000U);
+    m.match = {1990};
+    m.reachable = quorate::reachability::no;
+    BOOST_TEST(lag() == 10U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

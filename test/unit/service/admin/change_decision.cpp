@@ -155,4 +155,27 @@ BOOST_AUTO_TEST_CASE(a_transfer_tells_who_leads_and_for_how_long) {
     BOOST_TEST(service::transferred({1}, service::view_of(r, status()).members) == "node 1 leads");
 }
 
+BOOST_AUTO_TEST_CASE(an_exposed_cluster_keeps_a_voter_with_the_newest_writes) {
+    auto r = report();
+    auto& current = r.configuration.current;
+    current.quorum = quorate::majority::of(1, 2, 3);
+    current.members[2].who.store.high = quorate::witness_mark;
+    r.members[2] = {current.members[2], true, reachability::yes, {100}};
+    r.members[0].match = {100};
+    r.members[1].match = {50};
+    service::cluster_request only{.verb = cluster_verb::system, .system = "majority of (2)"};
+    BOOST_TEST(decide(only, r).text == "approved");
+    r.exposed_for = quorate::duration{};
+    BOOST_TEST((decide(only, r).kind == answer_kind::try_again));
+    only.plan = true;
+    BOOST_TEST(decide(only, r).text.find("no server that would still vote") != std::string::npos);
+    only = {.verb = cluster_verb::system, .system = "majority of (1)"};
+    BOOST_TEST(decide(only, r).text == "approved");
+
+    auto s = status();
+    s.members = current.members;
+    BOOST_TEST(service::transfer_error(errc::unknown_node, {3}, true, s, {}).text ==
+               "node 3 is a witness, which never leads: name a server");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

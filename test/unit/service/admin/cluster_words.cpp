@@ -119,4 +119,16 @@ BOOST_AUTO_TEST_CASE(what_is_wrong_is_named_with_the_usage) {
     BOOST_TEST(bad({"MEMBERS", "1"}) == "'1' is an unexpected argument; usage: MEMBERS");
 }
 
+BOOST_AUTO_TEST_CASE(a_role_is_named_once_and_only_for_a_new_member) {
+    BOOST_TEST(!good({"REPLACE", "3", "h:3"}).witness.has_value());
+    BOOST_TEST(to_text(good({"ADD", "3", "h:3", "learner", "Witness"})) ==
+               "add 3 h:3 witness learner");
+    std::string const store(32, '1');
+    BOOST_TEST(to_text(good({"REPLACE", "3", "h:3", "server", "store", store, "force"})) ==
+               "replace 3 h:3 store " + store + " server force");
+    BOOST_TEST(
+        bad({"REPLACE", "3", "h:3", "witness", "server"}).starts_with("'server' is an unex"));
+    BOOST_TEST(bad({"PROMOTE", "3", "witness"}).starts_with("'witness' is an unexpected"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

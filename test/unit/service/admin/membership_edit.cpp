@@ -35,6 +35,14 @@ quorate::membership_report<Quorum> report(Quorum q, std::uint64_t members) {
     return r;
 }
 
+/// The majority of 1, 2 and 3, of which node 3 is a witness.
+quorate::membership_report<majority> with_witness() {
+    auto r = report(majority::of(1, 2, 3), 3);
+    r.configuration.current.members[2].who.store.high = quorate::witness_mark;
+    r.members[2].what = r.configuration.current.members[2];
+    return r;
+}
+
 template <class Quorum>
 struct edited {
     quorate::wanted_membership<Quorum> wanted;
@@ -350,6 +358,53 @@ BOOST_AUTO_TEST_CASE(a_move_spreads_only_priorities_that_were_spread) {
         members[0].priority = 5;
         BOOST_TEST(moved(now, 1, 9, {group}).find(9)->priority == 5);
     }
+}
+
+// (rule: data-decides-alone)
+BOOST_AUTO_TEST_CASE(the_servers_stay_a_majority_without_the_witnesses) {
+    auto const added = edit(report(majority::of(1, 2), 2), {"ADD", "3", "h:3", "WITNESS"});
+    BOOST_TEST(added.error == "");
+    BOOST_TEST(added.find(3)->witness);
+    BOOST_TEST((added.wanted.quorum == majority::of(1, 2, 3)));
+    BOOST_TEST(edit(with_witness(), {"REMOVE", "3"}).error == "");
+    for (auto const& w : {words{"REMOVE", "2"}, {"DEMOTE", "1"}, {"ADD", "4", "h:4", "WITNESS"}})
+        BOOST_TEST(is(edit(with_witness(), w).error, "first add a server"), w[0]);
+}
+
+// (rule: witness-never-leads)
+BOOST_AUTO_TEST_CASE(a_witness_gets_no_priority) {
+    for (auto const& w :
+         {words{"PRIORITY", "3", "1"}, {"ADD", "4", "h:4", "LEARNER", "WITNESS", "PRIORITY", "1"}})
+        BOOST_TEST(is(edit(with_witness(), w).error, "its priority must be 0"), w[0]);
+}
+
+// (rule: role-is-for-life)
+BOOST_AUTO_TEST_CASE(a_role_changes_only_on_request_and_with_another_store) {
+    auto now = with_witness();
+    for (auto const& w : {words{"ADDRESS", "3", "h:9"},
+                          {"DEMOTE", "3"},
+                          {"PRIORITY", "3", "0"},
+                          {"SYSTEM", "majority of (1,2)"},
+                          {"PLAN", "REPLACE", "3", "h:3"}}) {
+        auto const e = edit(now, w);
+        BOOST_TEST((e.error.empty() && e.find(3)->witness && !e.find(2)->witness), w[0]);
+    }
+    BOOST_TEST(moved(now, 3, 4).find(4)->witness);
+    now.members[2].reachable = quorate::reachability::no;
+    BOOST_TEST(is(edit(now, {"REPLACE", "3", "h:3"}).error, "as a witness, with an empty"));
+
+    now.members[2].other_store = quorate::incarnation{5, 5};
+    BOOST_TEST(is(edit(now, {"REPLACE", "3", "h:3"}).error, "keeps that role: append 'server'"));
+    auto const server = edit(now, {"REPLACE", "3", "h:3", "SERVER"});
+    BOOST_TEST((server.error.empty() && !server.find(3)->witness));
+
+    now = report(majority::of(1, 2, 3), 3);
+    now.configuration.current.members[2].priority = 7;
+    now.members[2].other_store = quorate::incarnation{quorate::witness_mark, 5};
+    BOOST_TEST(is(edit(now, {"REPLACE", "3", "h:3"}).error, "append 'witness'"));
+    auto const witness = edit(now, {"REPLACE", "3", "h:3", "WITNESS"});
+    BOOST_TEST((witness.error.empty() && witness.find(3)->witness));
+    BOOST_TEST(witness.find(3)->priority == 0);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

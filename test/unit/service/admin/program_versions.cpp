@@ -37,4 +37,13 @@ BOOST_AUTO_TEST_CASE(an_upgrade_names_what_it_enables) {
     BOOST_TEST(enabled_text(0x002, 0x302) == "sessions");
 }
 
+BOOST_AUTO_TEST_CASE(a_witness_neither_is_old_nor_makes_a_server_old) {
+    for (auto const* const version : {"quorate 0.3", "9.0"}) {
+        std::vector<quorate::service::member_view> const all{
+            {.id = {1}, .program_version = "1.4"},
+            {.id = {3}, .program_version = version, .witness = true}};
+        BOOST_TEST(quorate::service::why_not_upgradable(all) == "");
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -135,4 +135,21 @@ BOOST_AUTO_TEST_CASE(the_page_names_the_program_and_the_members_that_run_an_old_
         BOOST_TEST(has(body, part), "the page lacks " << part);
 }
 
+BOOST_AUTO_TEST_CASE(a_witness_is_marked_and_its_page_says_what_it_is) {
+    auto const v = sample_views::view(sample_views::majority_text(3), 3);
+    auto status = sample_members::status();
+    auto const shows = [&](sample_views::cluster_view const& seen, char const* text) {
+        return quorate::service::status_page(status, seen, {}).body.find(text) != std::string::npos;
+    };
+    BOOST_TEST(shows(v, "<td>Witness</td>"));
+    BOOST_TEST(shows(sample_views::with_down(v, {3}), "Node 3: witness, down."));
+    BOOST_TEST(!shows(v, "This node is a witness"));
+    status.id = {3};
+    status.witness = true;
+    BOOST_TEST(
+        shows(sample_views::as_follower(v), "<title>Witness 3: This witness follows node 2"));
+    BOOST_TEST(shows(sample_views::as_follower(v), "This node is a witness"));
+    BOOST_TEST(!shows(sample_views::as_follower(v), "is protected"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

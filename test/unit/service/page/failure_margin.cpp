@@ -133,4 +133,21 @@ BOOST_AUTO_TEST_CASE(the_search_is_bounded_and_then_gives_a_lower_bound) {
     BOOST_TEST(calls <= service::failure_search::tries_max + 33);
 }
 
+// (rule: witness-keeps-positions)
+BOOST_AUTO_TEST_CASE(a_server_with_the_newest_entries_must_remain) {
+    namespace views = sample_views;
+    auto const five = views::view(views::majority_text(5), 5);
+    for (auto const& all : {five, views::without_gates(five)}) {
+        auto const margin = [](views::cluster_view const& v) {
+            return quorate::service::margin_of(v.quorum, quorate::service::working_now(v));
+        };
+        BOOST_TEST(margin(all).survived == 2U);
+        auto const two = margin(views::exposed(all, {3, 4}));
+        BOOST_TEST(two.survived == 1U);
+        BOOST_TEST(two.fatal.bits() == 0b11U);
+        // Only the leader is certain to have what the witness gets.
+        BOOST_TEST(margin(views::exposed(all, {})).indispensable.bits() == 1U);
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

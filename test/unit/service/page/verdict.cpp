@@ -83,4 +83,63 @@ BOOST_AUTO_TEST_CASE(each_state_of_the_node_has_a_headline) {
     BOOST_TEST(headline({}, status) == "bad: This node has stopped");
 }
 
+BOOST_AUTO_TEST_CASE(copies_count_only_servers) {
+    auto const strength = [](std::string_view system, std::uint64_t first_witness) {
+        auto const text = service::full_strength_text(view(system, first_witness).quorum);
+        return text.substr(text.find("survives"));
+    };
+    BOOST_TEST(strength(majority_text(3), 3) ==
+               "survives any 1 failure while protected; a write is on 2 disks, or on 1 while "
+               "exposed.");
+    BOOST_TEST(strength(majority_text(5), 5).ends_with("on 3 disks, or on 2 while exposed."));
+    BOOST_TEST(strength(majority_text(5), 4).ends_with("on 3 disks, or on 1 while exposed."));
+    BOOST_TEST(strength(majority_text(15), 15) == "survives any 7 failures while protected.");
+}
+
+// (rule: protected-is-proven)
+BOOST_AUTO_TEST_CASE(only_a_leader_claims_protection) {
+    auto const three = view(majority_text(3), 3);
+    BOOST_TEST(headline(three) == "good: Survives any 1 further failure");
+    BOOST_TEST(detail(three).ends_with("The cluster is protected: the servers hold all writes."));
+    BOOST_TEST(service::protection_text(three).starts_with("Protected: "));
+    BOOST_TEST(service::protection_text(as_follower(three)) == "");
+    BOOST_TEST(service::protection_text(view(majority_text(3))) == "");
+    auto const follower = service::verdict_of(sample_members::status(), as_follower(three));
+    BOOST_TEST(follower.detail.find("whether the cluster is exposed") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(an_exposed_cluster_names_the_servers_with_the_newest_writes) {
+    auto const three = view(majority_text(3), 3);
+    std::string const one = "Exposed for 40 s: new writes are only on node 1. Do not restart it.";
+    BOOST_TEST(service::protection_text(exposed(three, {2})) == one);
+    BOOST_TEST(service::protection_text(with_down(exposed(three, {}), {2})) == one);
+    // All members answer, and yet one failure would stop the cluster.
+    BOOST_TEST(detail(exposed(three, {2})) ==
+               "Do not restart it. All voters respond. The quorum is lost if node 1 fails.");
+    BOOST_TEST(headline(exposed(three, {1})) ==  // the leader's disk hangs
+               "warning: Exposed for 40 s: new writes are only on node 2");
+    BOOST_TEST(service::protection_text(exposed(three, {})) ==
+               "Exposed for 40 s: new writes may be on fewer disks than usual. Do not restart a "
+               "server.");
+    BOOST_TEST(service::protection_text(exposed(view(majority_text(5), 5), {2, 4})) ==
+               "Exposed for 40 s: new writes are only on nodes 1 and 3. Do not restart them.");
+    auto const stuck = with_down(exposed(three, {2}), {2, 3});
+    BOOST_TEST(headline(stuck) == "bad: No quorum");
+    BOOST_TEST(detail(stuck).ends_with(one));
+}
+
+BOOST_AUTO_TEST_CASE(a_node_without_a_leader_says_whom_the_cluster_may_wait_for) {
+    auto v = as_follower(view(majority_text(3), 3));
+    v.leader = {};
+    v.last = {{4}, {77}};
+    auto status = sample_members::status();
+    BOOST_TEST(service::verdict_of(status, v).detail.ends_with(
+        "the cluster waits for node 2. This node's log ends at index 77 of term 4; 'quoratectl "
+        "members' compares the logs."));
+    status.id = {3};
+    status.witness = true;
+    BOOST_TEST(service::verdict_of(status, v).detail.find("This witness votes only") !=
+               std::string::npos);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
