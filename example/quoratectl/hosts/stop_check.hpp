@@ -36,9 +36,9 @@ public:
             std::exchange(commits_.try_emplace(id, leader.commit).first->second, leader.commit);
         if (leader.is_changing) return "a membership change is in progress";
         if (!leader.has_voter(server_)) return "";
-        // A server that has caught up may still lack what a witness gets before the commit.
-        bool const may_be_needed =
-            leader.newest_on.empty() || std::ranges::count(leader.newest_on, server_) != 0;
+        // A witness may have entries that only the leader has, even if the others have caught up.
+        bool const may_be_needed = server_ == leader.host || leader.newest_on.empty() ||
+                                   std::ranges::count(leader.newest_on, server_) != 0;
         if (leader.is_exposed && may_be_needed)
             return "the cluster is exposed: wait until the other servers have all writes";
         auto const& system = parsed(leader.system);

@@ -7,6 +7,7 @@
 #include <quoratectl/common/members_table.hpp>
 #include <string>
 #include <support/sample_members.hpp>
+#include <support/sample_views.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_kv_cluster_commands)
 
@@ -100,6 +101,15 @@ BOOST_AUTO_TEST_CASE(what_became_of_a_transfer_that_had_begun_is_not_known) {
                "ERR node 2 is not a voter, so it cannot be the leader: name a voter\r\n");
     BOOST_TEST(
         transfer_error(errc::not_leader, true).starts_with("NOTLEADER node 1 is the leader"));
+}
+
+BOOST_AUTO_TEST_CASE(kv_ctl_learns_the_roles_the_exposure_and_the_end_of_the_log) {
+    auto const v = sample_views::exposed(sample_views::view("majority of (1,2,3)", 3), {2});
+    auto const reply = kv::members_text(v);
+    BOOST_TEST(kv_ctl::read_members(reply).last.index.value == 100U);
+    auto const table = table_of(reply);
+    for (auto const* text : {"10.0.0.3:7479  witness ", "\nExposed for 40 s: new writes are only"})
+        BOOST_TEST(table.find(text) != table.npos, table);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -236,6 +236,8 @@ BOOST_FIXTURE_TEST_CASE(a_stop_waits_for_protection_but_not_for_a_trailing_witne
     at["n3:1"].members->newest_on = {{3}};
     BOOST_TEST(why(3).starts_with("the cluster is exposed"));
     BOOST_TEST(why(2) == "");
+    at["n3:1"].members->newest_on = {{2}};  // the leader's disk is slow
+    BOOST_TEST(why(3).starts_with("the cluster is exposed"));
 }
 
 // (rule: witness-keeps-positions)
