@@ -81,6 +81,7 @@ private:
         return id;
     }
     failure check_configurations() const {
+        if (auto f = driver::check_has_data("rehearse", log_.identity.store, false)) return f;
         if (log_.joined == in_repair || log_.configurations.empty())
             return {errc::configuration_invalid,
                     "this node is still waiting for the cluster's log; rehearse on another member"};
