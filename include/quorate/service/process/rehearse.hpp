@@ -15,6 +15,7 @@
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/type_record.hpp>
