@@ -268,16 +268,23 @@ void wake(state<Rules>& s, effects& out) {
     else wake_follower(s, out);
 }
 
+/// Whether this node could win an election that the asker, whose log ends at `last`, cannot win.
+template <class Rules>
+bool is_better_candidate(state<Rules> const& s, member_id asker, log_id last) {
+    if (last != s.log.last_id()) return !is_up_to_date(s, last);
+    return is_witness(asker.store) && !is_witness(s.self.store);
+}
+
 /// Whether the message wakes this node. A candidate suspects the leader, so a resting follower
-/// checks on it (rule: vote-request-wakes-the-follower). A pre-vote ends a pause only if the asker
-/// has an older log and so cannot win. Otherwise a minority would keep itself awake.
+/// checks on it (rule: vote-request-wakes-the-follower). A pre-vote ends a pause only if this node
+/// is the better candidate. Otherwise a minority would keep itself awake.
 template <class Rules>
 bool is_woken_by(state<Rules> const& s, message const& m) {
     if (auto const* const l = std::get_if<leader>(&s.office))
         return s.rest.phase != rest_phase::awake && !is_expected_answer(s, *l, m) &&
                !is_late_acknowledgement(s, *l, m);
     if (auto const* const ask = std::get_if<messages::pre_vote>(&m.body))
-        return is_resting(s) || !is_up_to_date(s, ask->last);
+        return is_resting(s) || is_better_candidate(s, m.from, ask->last);
     return std::holds_alternative<messages::vote>(m.body) ||
            std::holds_alternative<messages::timeout_now>(m.body);
 }
