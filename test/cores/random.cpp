@@ -11,8 +11,10 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
 #include <scripts/expectations.hpp>
+#include <set>
 #include <string>
 #include <support/any_system.hpp>
+#include <support/lawful_rules.hpp>
 #include <support/seeds.hpp>
 #include <vector>
 
@@ -24,6 +26,9 @@ BOOST_AUTO_TEST_SUITE(cores_random)
 // and one leader must appear, commit, and stay. A copy of the cluster must also recover without a
 // set of nodes that its configuration tolerates; QUORATE_LONG=1 tries every such set. Replay one
 // seed with QUORATE_SEED=n; try more of them with QUORATE_CORE_SEEDS=n.
+//
+// With witnesses, the cluster must also become protected, and then survive the death of a member
+// while writes are in flight.
 
 using namespace quorate;
 
@@ -35,6 +40,7 @@ enum class history : std::uint8_t {
     with_leases,  ///< and clocks that run up to a tenth too fast or too slow
     with_snapshots,
     with_snapshots_and_changes,
+    with_witnesses,  ///< and snapshots, changes, any quorum system, and sometimes leases
 };
 
 template <class Terms>
@@ -42,10 +48,10 @@ class random_cluster {
 public:
     random_cluster(std::uint64_t seed, history what)
         : random_{seed * 2654435761U + 1},
-          world_{small_windows(), what == history::with_leases ? leased(quorum()) : quorum(),
-                 size_},
+          world_{small_windows(), first_quorum(what), size_, witnesses(what)},
           what_{what} {
         world_.print_sends = false;
+        world_.law.sound = world_.silent = has_witnesses();
         if (what == history::with_leases)
             for (auto& [id, n] : world_.nodes)
                 world_.set_clock(n, 900 + static_cast<std::int64_t>(below(201)));
@@ -58,6 +64,8 @@ public:
         for (; steps != 0; --steps) {
             step();
             world_.lines.clear();
+            for (auto const& [id, n] : world_.nodes)
+                has_leaned = has_leaned || (n.core && n.core->has_leaned());
         }
     }
 
@@ -70,6 +78,7 @@ public:
         // A node whose sync took long waits twice as long before it campaigns again, and it may be
         // the only one that can win. Meanwhile the others ask for votes at each heartbeat interval.
         for (int round = 0; round < 4000 && !leader_state().first; ++round) pass_time();
+        if (has_witnesses()) await_protection();
         auto const before = leader_state();
         BOOST_REQUIRE_MESSAGE(before.first, "no leader after 4040 deadlines without faults");
         world_.propose(world_.at(before.first), 2);
@@ -97,12 +106,37 @@ public:
         return outages.size();
     }
 
+    /// Begins some writes, and then kills each member in a copy of this cluster, if the others form
+    /// a quorum. The witnesses get no excuse for an outage. Returns the number of copies. Call it
+    /// after `settle`.
+    std::size_t kill_each_member() {
+        auto& leader = world_.at(leader_state().first);
+        for (auto steps = 5 + below(30); steps != 0; --steps) {
+            auto const what = below(10);
+            if (what < 2) world_.propose(leader, 1);
+            else if (what < 5) sync_some(any());
+            else deliver_one();
+        }
+        BOOST_REQUIRE(!leader.core->exposed_since());
+        std::size_t kills = 0;
+        for (std::size_t slot = 0; slot < size_; ++slot) {
+            model::outage const o{false, slot_set{std::uint64_t{1} << slot}};
+            auto const is_up = [&](member_id who) { return !o.is_down(who.id); };
+            auto const& c = *leader.core->configuration();
+            if (!c.has_witness() || !model::can_go_on(c, false, is_up)) continue;
+            random_cluster{*this}.settle_after(o);
+            ++kills;
+        }
+        return kills;
+    }
+
     std::size_t committed() const { return world_.law.committed.size(); }
     std::uint64_t crashes = 0;
     std::uint64_t elections = 0;
     std::uint64_t compactions = 0;
     std::uint64_t installs = 0;
     std::uint64_t changes = 0;
+    bool has_leaned = false;
     /// Reads that were asked for and got an index.
     std::uint64_t reads() const {
         auto const found = [](auto const& r) {
@@ -113,6 +147,18 @@ public:
 
 private:
     using world = model::core_world<Terms>;
+
+    bool has_witnesses() const { return what_ == history::with_witnesses; }
+
+    void await_protection() {
+        for (int round = 0; round < 4000; ++round) {
+            bool const is_settled = script::unsettled(world_).empty();
+            if (is_settled && !world_.at(leader_state().first).core->exposed_since()) return;
+            pass_time();
+        }
+        BOOST_FAIL("not protected after 4000 deadlines without faults; "
+                   << script::unsettled(world_));
+    }
 
     void settle_after(model::outage const& o) {
         std::vector<std::string> commands;
@@ -154,6 +200,36 @@ private:
         }
     }
 
+    quorate_test::any_system first_quorum(history what) {
+        if (what == history::with_leases) return leased(quorum());
+        auto q = quorum();
+        if (what != history::with_witnesses) return q;
+        if (below(3) == 0) {
+            size_ = 4;
+            q = rule_with_witness();
+        }
+        return below(5) == 0 ? leased(q) : q;
+    }
+    /// Any system of four nodes that may have node 4 as a witness, and commits with its help.
+    quorate_test::any_rule rule_with_witness() {
+        static auto const rules = [] {
+            auto all = quorate_test::lawful_rules<Terms>(4);
+            std::erase_if(all, [](quorate_test::any_rule const& q) {
+                auto const servers = slot_set::first(3);
+                return !q.commits(servers) || !q.elects(servers) ||
+                       !quorate_test::matters(q.commit, 4, 0b1000);
+            });
+            return all;
+        }();
+        return rules[below(rules.size())];
+    }
+    std::vector<std::uint64_t> witnesses(history what) {
+        if (what != history::with_witnesses) return {};
+        if (size_ == 4) return {4};
+        if (size_ == 5 && below(2) == 0) return {2, 5};
+        return {2 + below(size_ - 1)};
+    }
+
     /// Of 1.5 or 3 election timeouts.
     quorate_test::any_system leased(quorate_test::any_system const& q) {
         auto const timeout = core_options{}.election_timeout;
@@ -185,9 +261,19 @@ private:
         else if (what < 94 && n.core) world_.read(n, ++token_);
         else if (what < 95 && n.core) world_.transfer(n, {1 + below(size_)});
         else if (what < 96 && n.core) break_link(n, any());
-        else if (what < 98 && n.core && below(frailty_) == 0)
-            ++crashes, world_.crash(n, below(n.staged.size() + 1));
+        else if (what < 98 && n.core && below(frailty_) == 0) crash(n);
         else if (!n.core) world_.restart(n);
+    }
+
+    /// With witnesses, a crash also takes the messages that were still waiting for the slower links.
+    /// Otherwise the servers would always get whatever a witness has got.
+    void crash(typename world::node& n) {
+        ++crashes;
+        world_.crash(n, below(n.staged.size() + 1));
+        if (!has_witnesses()) return;
+        std::erase_if(world_.transit, [&](model::packet const& p) {
+            return p.message.from == n.self && !is_witness(p.message.to.store);
+        });
     }
 
     /// Whatever the transport reports, true or not.
@@ -207,7 +293,7 @@ private:
         else if (what < 7 && n.wanted) install(n);
         else if (what < 8 && n.wanted) n.core->fetched(below(900), 900, world_.time_of(n));
         else if (what < 9 && world_.law.committed.size() != 0) tell_sent(n);
-        else if (what_ == history::with_snapshots_and_changes) change(n);
+        else if (history::with_snapshots_and_changes <= what_) change(n);
     }
     void compact(typename world::node& n) {
         auto const before = n.written.base.at;
@@ -230,13 +316,30 @@ private:
         std::vector<node_id> voters;
         for (std::uint64_t id = 1; id <= size_; ++id)
             if (below(3) != 0) voters.push_back({id});
-        if (!voters.empty() && !world_.change(n, world_.electorate(majority{voters}))) ++changes;
+        if (voters.empty()) return;
+        quorate_test::any_system q{majority{voters}};
+        std::multiset<node_id> learners;
+        if (has_witnesses()) {
+            if (size_ == 4 && below(2) == 0) q = rule_with_witness();
+            for (auto const& [id, other] : world_.nodes)
+                if (std::ranges::count(q.members(), id) == 0 && below(2) == 0) learners.insert(id);
+        }
+        if (!world_.change(n, world_.electorate(q, learners))) ++changes;
+    }
+
+    /// The position of the packet that arrives next. The witnesses have the fastest links.
+    std::ptrdiff_t next_packet() {
+        auto const& all = world_.transit;
+        auto const fast = std::ranges::find_if(all, [](model::packet const& p) {
+            return is_witness(p.message.from.store) || is_witness(p.message.to.store);
+        });
+        if (fast != all.end() && below(2) == 0) return fast - all.begin();
+        return static_cast<std::ptrdiff_t>(below(3) == 0 ? below(all.size()) : 0);
     }
 
     void deliver_one() {
         if (world_.transit.empty()) return;
-        auto const at =
-            static_cast<std::ptrdiff_t>(below(3) == 0 ? below(world_.transit.size()) : 0);
+        auto const at = next_packet();
         auto const p = world_.transit[static_cast<std::size_t>(at)];
         auto const fate = below(20);
         // Else it will come again.
@@ -300,9 +403,10 @@ void run_seeds(history what = history::plain) {
     auto const* only = std::getenv("QUORATE_SEED");
     std::uint64_t const first = only ? std::strtoull(only, nullptr, 10) : 1;
     auto const* count = std::getenv("QUORATE_CORE_SEEDS");
+    auto const by_default = test::seeds_by_default / (what == history::with_witnesses ? 5 : 2);
     std::uint64_t const last = only    ? first
                                : count ? std::strtoull(count, nullptr, 10)
-                                       : test::seeds_by_default / 2;
+                                       : by_default;
     std::uint64_t crashes = 0;
     std::uint64_t elections = 0;
     std::uint64_t committed = 0;
@@ -311,6 +415,8 @@ void run_seeds(history what = history::plain) {
     std::uint64_t installs = 0;
     std::uint64_t changes = 0;
     std::uint64_t outages = 0;
+    std::uint64_t leaned = 0;
+    std::uint64_t kills = 0;
     for (auto seed = first; seed <= last; ++seed) {
         BOOST_TEST_CONTEXT("replay with QUORATE_SEED=" << seed) {
             try {
@@ -318,6 +424,8 @@ void run_seeds(history what = history::plain) {
                 cluster.disturb(1500);
                 outages += cluster.settle_without_some(seed);
                 cluster.settle();
+                if (what == history::with_witnesses) kills += cluster.kill_each_member();
+                leaned += cluster.has_leaned;
                 crashes += cluster.crashes;
                 elections += cluster.elections;
                 committed += cluster.committed();
@@ -330,10 +438,12 @@ void run_seeds(history what = history::plain) {
             }
         }
     }
-    BOOST_TEST_MESSAGE(last - first + 1 << " seeds: " << elections << " campaigns, " << crashes
-                                        << " crashes, " << committed << " entries committed, "
-                                        << reads << " reads, " << compactions << " compactions, "
-                                        << installs << " installs, " << changes << " changes");
+    BOOST_TEST_MESSAGE(last - first + 1
+                       << " seeds: " << elections << " campaigns, " << crashes << " crashes, "
+                       << committed << " entries committed, " << reads << " reads, " << compactions
+                       << " compactions, " << installs << " installs, " << changes << " changes, "
+                       << outages << " outages, " << leaned << " runs that leaned, " << kills
+                       << " final kills");
     if (only) return;
     BOOST_TEST(crashes > 4 * last);
     BOOST_TEST(elections > 10 * last);
@@ -342,6 +452,8 @@ void run_seeds(history what = history::plain) {
     BOOST_TEST(2 * outages > last);
     if (history::with_snapshots <= what) BOOST_TEST(compactions > 10 * last);
     if (history::with_snapshots <= what) BOOST_TEST(installs > last);
+    if (what == history::with_witnesses) BOOST_TEST(2 * leaned > last);
+    if (what == history::with_witnesses) BOOST_TEST(kills > last);
 }
 
 }  // namespace
@@ -367,6 +479,13 @@ BOOST_AUTO_TEST_CASE(nor_where_logs_are_cut_and_snapshots_installed) {
 
 BOOST_AUTO_TEST_CASE(nor_where_the_membership_changes_meanwhile) {
     run_seeds<sequential_terms>(history::with_snapshots_and_changes);
+}
+
+// (rule: witness-trails)
+// (rule: protected-is-proven)
+BOOST_AUTO_TEST_CASE(a_cluster_with_witnesses_becomes_protected_and_then_survives_a_failure) {
+    run_seeds<sequential_terms>(history::with_witnesses);
+    run_seeds<distinct_terms>(history::with_witnesses);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

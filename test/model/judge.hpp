@@ -34,7 +34,6 @@ namespace model {
 struct laws_left_out {
     static inline bool of_each_change = false;  ///< what a change owes as it begins
     static inline bool of_loss = false;         ///< O3, and O4 among leaders
-    static inline bool of_protection = false;   ///< that a leader's report of protection is true
 };
 
 /// What a law says of this node, if it says anything.
@@ -113,7 +112,7 @@ public:
         auto const* const leader = leaders_.empty() ? nullptr : find(all, newest_leader().id);
         if (!leader || !leads(*leader) || leader->core->exposed_since()) return;
         auto const& c = *leader->core->configuration();
-        if (!c.has_witness() || laws_left_out::of_protection) return;
+        if (!c.has_witness()) return;
         std::vector<laws::voter_log> voters;
         for (auto const* n : all)
             if (c.is_voter(n->self) && n->durable.joined != quorate::in_repair)

@@ -109,6 +109,9 @@ BOOST_AUTO_TEST_CASE(every_law_holds) {
                                {.campaigns = 4, .proposals = 0, .crashes = 1});
     all_lawful(broken, "nodes 2", two, {.campaigns = 1, .proposals = 0, .duplicates = 1});
     changes_lawful(broken);
+    search::scope<> witnessed{"cluster 3", three};
+    witnessed.witness = 3;
+    all_lawful(broken, witnessed, {.campaigns = 1, .proposals = 1});
     BOOST_TEST(!broken);
 }
 

@@ -424,6 +424,7 @@ private:
         bool const stalls = !without_.beats && s.disk && s.disk->since + hangs <= beat_at;
         add(stalls);
         if (stalls) add(s.disk->last);
+        if (l.leaning) add_leaning(s, l, beat_at);
         add(l.change_asked);
         add(static_cast<std::uint64_t>(l.change_result.why));
         add(l.catching_up.has_value());
@@ -447,6 +448,19 @@ private:
             add_peer(l.peers[at]);
             add(is_receiving(s, l.peers[at]));
         });
+    }
+    template <class State>
+    void add_leaning(State const& s, quorate::core::leader const& l, quorate::instant beat_at) {
+        auto const& k = *l.leaning;
+        add(k.is_on);
+        add(k.sent);
+        add(k.exposed_since.has_value());
+        add(l.commit_before);
+        add_by_member(s, [&](std::size_t at) { add(l.peers[at].is_down); });
+        if (without_.beats) return;
+        add(k.goal);
+        auto const took = std::min(beat_at - k.began, s.options.election_timeout);
+        add(static_cast<std::uint64_t>(took.count()));
     }
     /// In the order of the new names.
     template <class State, class F>

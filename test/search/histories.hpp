@@ -237,7 +237,9 @@ std::vector<renaming> symmetries(core_world<Terms> const& w) {
     auto const& now = w.configuration()->current;
     while (std::next_permutation(names.begin() + 1, names.end())) {
         bool const stores = std::ranges::all_of(w.nodes, [&](auto const& n) {
-            return n.second.self.store.low == w.nodes.at({names[n.first.value]}).self.store.low;
+            auto const own = n.second.self.store;
+            auto const other = w.nodes.at({names[n.first.value]}).self.store;
+            return own.low == other.low && quorate::is_witness(own) == quorate::is_witness(other);
         });
         bool const same = stores && is_renamed(now, now, names) &&
                           std::ranges::all_of(w.targets, [&](auto const& t) {

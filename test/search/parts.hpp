@@ -377,6 +377,8 @@ private:
         if (before.written.log != after.written.log || before.durable.log != after.durable.log)
             out |= outcome::logs;
         if (before.durable.ballot != after.durable.ballot) out |= outcome::logs;
+        if (same_office && before.core->exposed_since() && !after.core->exposed_since())
+            out |= outcome::logs;
         for (std::size_t i = 0; same_office && i < is->peers.size(); ++i)
             if (was->peers[i].match != is->peers[i].match) out |= outcome::logs;
         return out;

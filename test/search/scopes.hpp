@@ -52,9 +52,14 @@ struct scope {
     bool is_promoting = false;
     /// Selects which nodes the liveness check leaves down (peace_check); none: it tries all sets.
     std::optional<std::uint64_t> outage_seed = {};
+    std::uint64_t witness = 0;  ///< the id of the node that is a witness; 0: none is
 
+    /// The command that sets up the cluster in a script.
+    std::string first_line() const {
+        return witness == 0 ? begin : begin + " witnesses " + text(witness);
+    }
     std::string name() const {
-        std::string out = begin;
+        std::string out = first_line();
         if (targets.size() > 3) out += " -> any of " + text(targets.size());
         else
             for (auto const& t : targets)
@@ -110,7 +115,7 @@ void begin_promotion(core_world<Terms>& w, std::uint64_t leader,
 
 template <class Terms>
 search<Terms> search_of(scope<Terms> const& sc, bounds const& b, bool reduced = true) {
-    core_world<Terms> start{{}, sc.quorum, std::ranges::size(sc.quorum.members())};
+    core_world<Terms> start{{}, sc.quorum, std::ranges::size(sc.quorum.members()), {sc.witness}};
     std::vector<std::string> begin;
     if (sc.entries_one_by_one) {
         start.options.message_entries_max = 1;
@@ -122,7 +127,7 @@ search<Terms> search_of(scope<Terms> const& sc, bounds const& b, bool reduced = 
         begin.insert(begin.end(),
                      {"option heartbeat_interval 20ms", "option election_timeout 100ms"});
     }
-    begin.push_back(sc.begin);
+    begin.push_back(sc.first_line());
     if (sc.begin.starts_with("nodes")) {
         start.bootstrap_by_first();
         begin.emplace_back("bootstrap 1");
@@ -178,7 +183,8 @@ template <class Terms>
 search_result explore(scope<Terms> const& sc, bounds const& b, bool reduced = true) {
     auto const at = std::clock();
     auto s = search_of(sc, b, reduced);
-    if (b.changes != 0) s.check_peace(sc.outage_seed);
+    bool const checks_peace = b.changes != 0 || sc.witness != 0;
+    if (checks_peace) s.check_peace(sc.outage_seed);
     auto r = s.run(bytes_most, sc.states_most);
     auto const took = static_cast<double>(std::clock() - at) / CLOCKS_PER_SEC;
     std::cout << sc.name() << told(b) << ": " << r.states << " states, " << r.transitions
@@ -186,7 +192,7 @@ search_result explore(scope<Terms> const& sc, bounds const& b, bool reduced = tr
               << took << " s, "
               << static_cast<std::uint64_t>(static_cast<double>(r.states) / std::max(took, 1e-3))
               << " states/s; " << s.sizes()
-              << (b.changes != 0 ? ", " + text(s.runs_in_peace()) + " runs in peace" : "")
+              << (checks_peace ? ", " + text(s.runs_in_peace()) + " runs in peace" : "")
               << (r.exhausted                  ? ""
                   : !r.broken.empty()          ? "; " + r.broken
                   : r.states >= sc.states_most ? "; and more"

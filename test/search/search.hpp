@@ -60,8 +60,10 @@ public:
         start_.law.sound = true;
         root_.left = b;
         root_.came = none;
-        for (auto const& [id, n] : start_.nodes)
+        for (auto const& [id, n] : start_.nodes) {
             root_.nodes[id.value - 1] = parts_.keep(n, start_.now);
+            has_witness_ = has_witness_ || quorate::is_witness(n.self.store);
+        }
         root_.past = parts_.keep(history<Terms>{start_.law, {}});
     }
 
@@ -344,6 +346,7 @@ private:
                 for (auto const& r : rare->reads) answer(h, n, r);
             q.past = parts_.keep(h);
         }
+        if (has_witness_ && (o.news & outcome::logs)) check_protection(q, all);
         if (o.news & outcome::acks)
             for (auto sent : parts_.sent(o))
                 judge<Terms>::check_ack(all, n, parts_.packet_at(sent).message);
@@ -359,6 +362,11 @@ private:
             if (low == high || !pairs_.insert(std::uint64_t{high} << 32U | low).second) continue;
             law.check_logs({&parts_.node_at(w.nodes[i]).state}, parts_.node_at(of).state);
         }
+    }
+    /// Once for each history and set of nodes.
+    void check_protection(flat_world const& w, typename judge<Terms>::nodes const& all) {
+        if (protections_.insert(office_of(w, w, 1)))
+            parts_.history_at(w.past).law.check_protection(all);
     }
     /// What the laws see when somebody takes an office or commits, and the history that this ends.
     digest office_of(flat_world const& before, flat_world const& w, std::uint8_t actor) const {
@@ -414,10 +422,12 @@ private:
     canonical_digests<Terms> canonical_;
     flat_world root_;
     bool reduced_ = true;
+    bool has_witness_ = false;
     digest_set* facts_ = nullptr;
     std::optional<peace_check<Terms>> peace_;
     boost::unordered_flat_set<std::uint64_t> pairs_;  // of nodes whose logs are compared
     boost::unordered_flat_map<digest, part, digest_hash> offices_;
+    digest_set protections_;  // the worlds in which a report of protection was checked
     digest_set seen_;
     std::vector<pending> pending_;
     std::deque<taken> steps_;
