@@ -60,7 +60,7 @@ set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
     unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
     unit/service/stream/conversation.cpp unit/json.cpp)
 set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
-    unit/core/rest.cpp unit/driver/apply_lag.cpp
+    unit/core/rest.cpp unit/core/witness.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp
@@ -70,6 +70,7 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/log_stores/direct_batch.cpp unit/log_stores/linux_uring.cpp unit/log_stores/log_repair.cpp
     unit/log_stores/recovery.cpp unit/log_stores/spare_segment.cpp
     unit/log_stores/store_directory.cpp unit/machines/sessions.cpp unit/membership/laws.cpp
+    unit/membership/configuration.cpp unit/membership/wanted.cpp
     unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
     unit/machines/session_records.cpp unit/node/session_window.cpp
     unit/service/admin/group_removal.cpp unit/service/admin/status_page.cpp

@@ -40,6 +40,7 @@ public:
         id preferred = 0;
         duration lease{};
         std::uint64_t seed = 1;
+        id witness = 0;
     };
     struct node {
         std::optional<core_type> core;
@@ -77,7 +78,9 @@ public:
             for (id b = a + 1; b <= size(); ++b) tell_link(a, b, true);
     }
 
-    static quorate::member_id who(id n) { return {{n}, {n, 1}}; }
+    quorate::member_id who(id n) const {
+        return {{n}, {n == shape_.witness ? quorate::witness_mark : n, 1}};
+    }
     id size() const { return nodes_.size(); }
     node& at(id n) { return nodes_[n - 1]; }
     core_type& operator[](id n) { return *at(n).core; }
