@@ -29,6 +29,13 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is cut off from its cluster; run quoratectl status"
+      # A planned restart of a server exposes the cluster too, but not for so long.
+      - alert: QuorateExposed
+        expr: quorate_exposed == 1 or quorate_host_groups_exposed > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} relies on a witness, so new writes are on fewer disks; do not restart it"
       - alert: QuorateStalled
         expr: quorate_stalled == 1
         for: 1m

@@ -39,6 +39,7 @@ tests:
       - {series: 'quorate_commit_index{job="quorate", instance="a"}', values: '0+60000x30'}
       - {series: 'quorate_applied_index{job="quorate", instance="b"}', values: '0+59000x30'}
       - {series: 'quorate_repairs{job="quorate", instance="a"}', values: '1x9 0x20'}
+      - {series: 'quorate_exposed{job="quorate", instance="a"}', values: '0x27 1x2'}
       - {series: 'quorate_states_differ_total{job="quorate", instance="a"}', values: '3x30'}
       - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="a"}', values: '0x30'}
       - series: 'quorate_kv_certificate_needs_renewal{job="quorate", instance="a"}'
@@ -83,6 +84,7 @@ tests:
       - {eval_time: 29m, alertname: QuorateSlowDisk}
       - {eval_time: 29m, alertname: QuorateNodeLags}
       - {eval_time: 29m, alertname: QuorateRepairs}
+      - {eval_time: 29m, alertname: QuorateExposed}
       - {eval_time: 29m, alertname: QuorateCertificateExpires}
       - {eval_time: 29m, alertname: QuorateSnapshotFails}
       - {eval_time: 29m, alertname: QuorateClientsRefused}
@@ -112,11 +114,13 @@ tests:
       - {series: 'quorate_host_log_syncs_total{instance="u"}', values: '0+6000x30'}
       - {series: 'quorate_host_log_slow_syncs_total{instance="u"}', values: '0+70x30'}
       - {series: 'quorate_host_groups_repairing{instance="u"}', values: '2x30'}
+      - {series: 'quorate_host_groups_exposed{instance="u"}', values: '2x30'}
       - {series: 'quorate_host_groups_snapshot_failing{instance="u"}', values: '2x30'}
       - {series: 'quorate_host_state_differences{instance="u"}', values: '3x5 0x3 1x20'}
       - {series: 'quorate_commit_index{job="quorate", instance="j"}', values: '200005x30'}
       - {series: 'quorate_applied_index{job="quorate", instance="k"}', values: '5x30'}
       - {series: 'quorate_repairs{job="quorate", instance="l"}', values: '1x30'}
+      - {series: 'quorate_exposed{job="quorate", instance="l"}', values: '1x30'}
       - {series: 'quorate_states_differ_total{job="quorate", instance="l"}', values: '0x9 1x20'}
       - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="o"}', values: '1x30'}
       - series: 'quorate_kv_certificate_needs_renewal{job="quorate", instance="p"}'
@@ -214,6 +218,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: quorate, instance: k, severity: ticket}
             exp_annotations: {summary: "k is 200000 log entries behind; check its disk and network"}
+      - eval_time: 29m
+        alertname: QuorateExposed
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: l, severity: page}
+            exp_annotations:
+              summary: "l relies on a witness, so new writes are on fewer disks; do not restart it"
+          - exp_labels: {instance: u, severity: page}
+            exp_annotations:
+              summary: "u relies on a witness, so new writes are on fewer disks; do not restart it"
       - eval_time: 29m
         alertname: QuorateRepairs
         exp_alerts:

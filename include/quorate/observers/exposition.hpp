@@ -43,6 +43,12 @@ public:
         begin("counter", name, help);
         sample(value);
     }
+    /// In seconds.
+    void sample(stopwatch const& w) {
+        text_.append(name_).append(" ");
+        append_seconds(text_, w.total());
+        text_ += '\n';
+    }
     /// Of a metric of the type histogram.
     void sample(time_histogram const& h, labels of = {}) {
         // The last bucket and the count must be equal. So both are the sum of what is read here

@@ -55,6 +55,7 @@ public:
         counter rejected;
         counter direct_writes_done;
         counter direct_writes_refused;
+        stopwatch exposed;
     };
 
     /// Counts nothing.
@@ -99,6 +100,9 @@ public:
         if (numbers_ && e.now.disk && !stalled_.disk) numbers_->disk_stalls.add();
         if (numbers_ && e.now.machine && !stalled_.machine) numbers_->machine_stalls.add();
         stalled_ = e.now;
+    }
+    void on(events::exposure_changed const& e) {
+        if (numbers_) numbers_->exposed.run(e.exposed);
     }
     void on(events::snapshot_made const& e) {
         if (!numbers_) return;
@@ -166,6 +170,9 @@ inline void put_node(exposition& out, node_status const& now) {
     out.begin("gauge", "quorate_role", "1 for the current role of a running node, otherwise 0.");
     for (auto const r : {role::follower, role::pre_candidate, role::candidate, role::leader})
         out.sample(now.state == run_state::running && r == now.role, {{"role", to_string(r)}});
+    out.gauge("quorate_witness", "1 if the node is a witness.", now.witness);
+    out.gauge("quorate_exposed", "1 if the node leads, and relies on a witness for its writes.",
+              now.exposed);
     out.gauge("quorate_failed", "1 if the node stopped because of an error.", bool{now.failure});
     out.gauge("quorate_removed", "1 if the node was removed from its cluster.", now.removed);
     out.gauge("quorate_repairs", "1 while the node repairs its damaged log and cannot vote.",
@@ -224,6 +231,9 @@ inline void put_cluster_counts(exposition& out, metrics::numbers const& n) {
          {std::pair{silent, "silent"}, std::pair{newer_term, "newer_term"},
           std::pair{no_quorum, "no_quorum"}, std::pair{removed, "removed"}})
         out.sample(n.leader_losses[static_cast<std::size_t>(why)].value(), {{"reason", name}});
+    out.begin("counter", "quorate_exposed_seconds_total",
+              "Time for which this node, as the leader, has relied on a witness for its writes.");
+    out.sample(n.exposed);
     out.counter("quorate_configurations_total",
                 "Number of times the membership configuration in the node's log changed.",
                 n.configuration_changes.value());

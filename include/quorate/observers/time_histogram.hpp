@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <mutex>
 #include <quorate/time.hpp>
 
 // Hides macros of other libraries from this header.
@@ -25,6 +26,29 @@ public:
 
 private:
     std::atomic<std::uint64_t> value_{0};
+};
+
+/// Sums the time for which it has run, by the steady clock. Thread-safe. The clock is read under
+/// the lock, because Prometheus would treat a total that falls as a restart.
+class stopwatch {
+public:
+    void run(bool is_running) {
+        std::lock_guard const lock{guard_};
+        auto const now = std::chrono::steady_clock::now();
+        if (is_running_) total_ += now - since_;
+        since_ = now;
+        is_running_ = is_running;
+    }
+    duration total() const {
+        std::lock_guard const lock{guard_};
+        return is_running_ ? total_ + (std::chrono::steady_clock::now() - since_) : total_;
+    }
+
+private:
+    mutable std::mutex guard_;
+    duration total_{};
+    std::chrono::steady_clock::time_point since_;
+    bool is_running_ = false;
 };
 
 /// Counts durations by their length. One thread at a time may add; any thread may read at any time.

@@ -128,6 +128,9 @@ public:
             line_.flag("machine", e.now.machine);
         });
     }
+    void on(events::exposure_changed const& e) {
+        tell("exposure_changed", [&] { line_.flag("exposed", e.exposed); });
+    }
     void on(events::snapshot_made const& e) {
         tell("snapshot_made", [&] {
             put(e.report.at);

@@ -218,6 +218,25 @@ quorate_stalls_total{work="machine"} 1
 )");
 }
 
+BOOST_AUTO_TEST_CASE(the_exposed_time_grows_only_while_the_cluster_is_exposed) {
+    observers::metrics::numbers numbers;
+    observers::metrics observer{numbers};
+    auto const grows = [&] {
+        auto const before = numbers.exposed.total();
+        auto const now = std::chrono::steady_clock::now();
+        while (std::chrono::steady_clock::now() == now) continue;
+        return before < numbers.exposed.total();
+    };
+    BOOST_TEST(samples(to_prometheus(numbers, node_status{}), "quorate_exposed_seconds_total") ==
+               "quorate_exposed_seconds_total 0\n");
+    for (bool const exposed : {true, false, true, true, false}) {
+        auto const before = numbers.exposed.total();
+        observer.on(events::exposure_changed{exposed});
+        BOOST_TEST((before <= numbers.exposed.total()));
+        BOOST_TEST(grows() == exposed);
+    }
+}
+
 BOOST_AUTO_TEST_CASE(it_tells_the_status) {
     node_status now;
     now.id = {3};
