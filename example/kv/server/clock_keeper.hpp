@@ -54,7 +54,7 @@ public:
         if (clock_.is_saved.exchange(false)) clock_.estimate.repeat();
         if (is_busy_) return;
         auto const status = node_.status();
-        if (status.state != quorate::run_state::running || !status.leader) return;
+        if (status.state != quorate::run_state::running || !status.leader || status.witness) return;
         std::vector<std::uint64_t> members;
         members.reserve(status.members.size());
         for (auto const& m : status.members) members.push_back(m.who.id.value);

@@ -34,7 +34,7 @@ public:
         if (call.route.is == cluster_request) return change(node, call);
         if (call.route.is == snapshot) return take_snapshot(node, call);
         auto const now = showing_stop(node.status(), call.is_stopping);
-        call.respond(call.route.is == ready ? readiness_response(why_not_ready(now))
+        call.respond(call.route.is == ready ? readiness_response(why_not_serving(now))
                                             : status_response(now, bool{call.route.group}));
     }
 

@@ -17,8 +17,8 @@ inline bool is_removed(node_status const& status) {
     return status.state == run_state::running && status.removed;
 }
 
-/// Why a client should use another node: requests would fail or wait long at this one. Empty if the
-/// node is ready.
+/// Why the node does not do its part, so that requests would fail or wait long there. Empty if the
+/// node is ready, as a working witness is.
 inline std::string why_not_ready(node_status const& status) {
     switch (status.state) {
         case run_state::idle:
@@ -41,7 +41,14 @@ inline std::string why_not_ready(node_status const& status) {
     return status.behind ? "this node is far behind in applying the log" : "";
 }
 
-/// The same for a host, which stays ready once it has caught up, even if groups are in trouble.
+/// Why a client or a load balancer should use another node; empty if this one serves clients.
+inline std::string why_not_serving(node_status const& status) {
+    auto why = why_not_ready(status);
+    if (!why.empty() || !status.witness) return why;
+    return "this node is a working witness, which serves no clients: use a server";
+}
+
+/// Why a host is not ready. It stays ready once it has caught up, even if groups are in trouble.
 inline std::string why_not_ready(host_status const& status) {
     if (status.failure) return "this host has stopped: " + status.failure.text;
     if (status.state == run_state::running) {

@@ -20,10 +20,11 @@ namespace quorate::inline v1::service {
 
 inline view_message client_view(node_status const& status, std::optional<cluster_view> cluster,
                                 bool is_local_client) {
-    view_message view{status.id, status.cluster, status.leader, why_not_ready(status).empty()};
+    view_message view{status.id, status.cluster, status.leader, why_not_serving(status).empty()};
     if (!cluster) return view;
     hide_unreachable_addresses(*cluster, is_local_client);
-    for (auto const& m : cluster->members) view.members.push_back({m.id, m.client_address});
+    for (auto const& m : cluster->members)
+        if (!is_witness(m.store)) view.members.push_back({m.id, m.client_address});
     return view;
 }
 
@@ -33,7 +34,8 @@ inline view_message replica_view(node_status const& s, std::optional<cluster_vie
                                  bool is_local_client) {
     auto view = client_view(s, std::move(cluster), is_local_client);
     bool const pauses = s.state == run_state::running && s.role == role::follower && !s.leader;
-    if (pauses && !s.removed && !s.stalled.disk && !s.stalled.machine) view.is_ready = true;
+    if (pauses && !s.removed && !s.witness && !s.stalled.disk && !s.stalled.machine)
+        view.is_ready = true;
     return view;
 }
 

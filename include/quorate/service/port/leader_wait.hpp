@@ -19,10 +19,10 @@ inline bool lacks_leader(boost::system::error_code const& ec) {
 }
 
 /// Whether the cause of a rejection may end soon: an election, or the start of this node. An
-/// election changes nothing for a node that was removed.
+/// election changes nothing for a witness, or for a node that was removed.
 inline bool may_pass(boost::system::error_code const& ec, node_status const& now) {
     bool const is_starting = ec == errc::not_running && now.state == run_state::starting;
-    return is_starting || (lacks_leader(ec) && !is_removed(now));
+    return !now.witness && (is_starting || (lacks_leader(ec) && !is_removed(now)));
 }
 
 }  // namespace quorate::inline v1::service

@@ -42,7 +42,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     n.store.directory = o.directory;
     n.store.direct_writes = o.direct_writes;
     n.witness = o.witness;
-    // A segment takes its whole space at once, and 1 MiB holds about 30,000 entries of a witness.
+    // Compaction frees only whole segments, and 1 MiB holds about 30,000 entries of a witness.
     if constexpr (requires { n.store.segment_bytes; })
         if (o.witness) n.store.segment_bytes = 1U << 20U;
     n.transport.listen = place.listen;
@@ -68,6 +68,7 @@ struct node_controls {
     std::function<void(callback<error_code>)> stop;
     std::function<std::string()> local_address;
     std::function<failure(std::string)> announce_client_address;
+    std::function<bool()> is_exposed{};  ///< optional; see `node_status::exposed`
 };
 
 /// The node must outlive the calls of the table.
@@ -101,7 +102,8 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
             if (!bad)
                 engine->ask(requests::announce{&announced_addresses::client, std::move(address)});
             return bad;
-        }};
+        },
+        [engine] { return engine->status().exposed; }};
 }
 template <class Machine, class Policies>
 node_controls controls_of(node<Machine, Policies> const& n) {

@@ -70,7 +70,7 @@ public:
         };
         auto const why_unfit = [&process, status] {
             auto const& stopped = process.why_stopped();
-            return stopped.empty() ? why_not_ready(status()) : stopped;
+            return stopped.empty() ? why_not_serving(status()) : stopped;
         };
         auto bad =
             open_metrics_port(executor, "--metrics", address, {metrics, why_unfit}, monitors_);

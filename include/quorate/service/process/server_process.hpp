@@ -31,7 +31,9 @@ inline std::string start_error(process_options const& o, boost::system::error_co
     if (ec) {
         auto const text = report.text.empty() ? message_of(ec) : report.text;
         bool const is_new = ec == errc::store_not_found;
-        return is_new ? text + "; to start a new one, give --bootstrap or --join" : text;
+        if (!is_new) return text;
+        return text + "; to start a new one, give " + (o.witness ? "" : "--bootstrap or ") +
+               "--join";
     }
     // A start command that keeps --bootstrap would begin a second cluster when the disk is lost
     // (Z79).
@@ -53,7 +55,7 @@ inline std::string early_stop_error(process_options const& o, program_names cons
 
 /// What a server does for its clients in the life of the process. All functions must be set.
 struct client_hooks {
-    std::string address;           ///< where clients connect, with the real port
+    std::string address;           ///< where clients connect, with the real port; empty if nowhere
     std::string rejection;         ///< what they get from a node that has stopped, for the log
     std::function<void()> tick;    ///< called twice a second
     std::function<void()> close;   ///< the ports are drained, and the node stops next
@@ -132,6 +134,8 @@ public:
     node_records records;
 
 private:
+    bool has_clients() const { return !clients_.address.empty(); }
+
     void announce_stop() {
         manager_.notify("STOPPING=1");
         if (!why_stopped_.empty()) return stop_node();  // it has accepted no request
@@ -148,6 +152,11 @@ private:
     void stop_node() {
         if (std::exchange(is_stopping_, true)) return;
         stop_->cancel();
+        if (node_.is_exposed && node_.is_exposed())
+            log_.warn(
+                "stopping while the cluster is exposed: this server may be the only one with the "
+                "newest writes, and then the cluster waits for it; keep its data, and start it "
+                "again soon");
         clients_.close();
         timer_.cancel();
         files.cancel();
@@ -160,8 +169,12 @@ private:
     void started(std::string const& error) {
         if (!error.empty()) return give_up(error);
         why_stopped_.clear();
-        auto text = "clients at " + clients_.address + ", peers at " + node_.local_address();
+        auto text = "peers at " + node_.local_address();
         if (!place_.advertise.empty()) text += " (listens at " + place_.listen + ")";
+        if (has_clients()) text.insert(0, "clients at " + clients_.address + ", ");
+        if (options_.witness)
+            text += has_clients() ? "; this node is a witness, so it refuses reads and writes"
+                                  : "; this node is a witness";
         log_.info(text);
         manager_.notify("READY=1\nSTATUS=" + text);
         node_.when_stopped([this](error_code, node_status const& status) {
@@ -173,7 +186,10 @@ private:
         if (!status.cluster) return give_up(early_stop_error(options_, names_, status.failure));
         exit_code_ = 1;
         why_stopped_ = "this node has stopped: " + status.failure.text;
-        log_.error(why_stopped_ + "; clients get " + clients_.rejection + " until it is restarted");
+        log_.error(
+            why_stopped_ +
+            (options_.witness ? "; it does not vote" : "; clients get " + clients_.rejection) +
+            " until it is restarted");
         manager_.notify("STATUS=" + why_stopped_);
     }
     void give_up(std::string const& reason) {

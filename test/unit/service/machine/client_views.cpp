@@ -38,4 +38,21 @@ BOOST_AUTO_TEST_CASE(a_replica_between_elections_is_ready_unless_it_has_another_
     BOOST_TEST(!is_ready([](auto& s) { s.state = run_state::waiting; }));
 }
 
+// (rule: witness-serves-nothing)
+BOOST_AUTO_TEST_CASE(clients_are_not_led_to_a_witness) {
+    quorate::node_status s;
+    s.state = run_state::running;
+    s.witness = true;
+    BOOST_TEST(!replica_view(s, {}, true).is_ready);
+    s.leader = {1};
+    BOOST_TEST(why_not_ready(s) == "");
+    cluster_view cluster{};
+    cluster.members.push_back({.id = {1}, .store = {1, 1}, .client_address = "a:1"});
+    cluster.members.push_back(
+        {.id = {3}, .store = {quorate::witness_mark, 1}, .client_address = "c:1"});
+    auto const view = client_view(s, cluster, true);
+    std::vector<view_message::member> const expected{{{1}, "a:1"}};
+    BOOST_TEST((view.members == expected && !view.is_ready));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -198,4 +198,47 @@ BOOST_AUTO_TEST_CASE(the_admin_port_is_no_way_around_the_checks_on_clients) {
                "");
 }
 
+BOOST_AUTO_TEST_CASE(a_list_of_members_marks_its_witnesses) {
+    process_options o;
+    BOOST_TEST(parse({"--id=1", "--dir=d", "--bootstrap=1=h:1,2=[::1]:2/witness"}, o) == "");
+    BOOST_REQUIRE(o.members.size() == 2U);
+    BOOST_TEST((!o.members[0].witness && o.members[1].witness));
+    BOOST_TEST(o.members[1].address == "[::1]:2");
+    for (std::string const item : {"2=h:2/witnes", "2=h:2/", "2=h:2/witness/witness"})
+        BOOST_TEST(advertised({"--bootstrap", "1=h:1," + item}) ==
+                   "--bootstrap: '" + item +
+                       "' has an unknown suffix: give id=host:port for a server, or "
+                       "id=host:port/witness");
+    BOOST_TEST(advertised({"--bootstrap=1=h:1,2=h/witness"}) ==
+               "--bootstrap: 'h' lacks the port: give host:port");
+    BOOST_TEST(advertised({"--bootstrap=1=http://h:1"})
+                   .starts_with("--bootstrap: 'http://h:1' is not an address"));
+    BOOST_TEST(advertised({"--bootstrap=1=h:1,2=h:1/witness"}).ends_with("the same address, h:1"));
+}
+
+// (rule: witness-serves-nothing)
+BOOST_AUTO_TEST_CASE(a_witness_refuses_the_flags_of_servers) {
+    BOOST_TEST(advertised({"--witness", "--join"}) == "");
+    BOOST_TEST(advertised({"--witness", "--found=1=h:1/witness,2=h:2"}) == "");
+    BOOST_TEST(advertised({"--found=1=h:1/witness,2=h:2"}).ends_with("or remove /witness"));
+    BOOST_TEST(advertised({"--witness", "--found=1=h:1,2=h:2"}).ends_with("or omit --witness"));
+    BOOST_TEST(advertised({"--witness", "--bootstrap=1=h:1/witness,2=h:2"})
+                   .starts_with("--bootstrap: a witness cannot create a cluster"));
+    BOOST_TEST(advertised({"--witness", "--restore=f"}).starts_with("--restore is not for a wit"));
+    BOOST_TEST(advertised({"--witness", "--recover-lost-quorum"})
+                   .starts_with("--recover-lost-quorum is not for a witness"));
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_has_a_smaller_disk_reserve_unless_one_is_given) {
+    auto const reserve = [](std::vector<std::string> words) {
+        process_options o;
+        words.insert(words.end(), {"--id=1", "--dir=d"});
+        BOOST_TEST(parse(words, o) == "");
+        return o.disk_reserve;
+    };
+    BOOST_TEST(reserve({}) == 256U);
+    BOOST_TEST(reserve({"--witness"}) == 16U);
+    BOOST_TEST(reserve({"--disk-reserve=256", "--witness"}) == 256U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
