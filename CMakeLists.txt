@@ -12,7 +12,7 @@ include(GNUInstallDirs)
 option(QUORATE_BUILD_TESTS "Build the tests" ${PROJECT_IS_TOP_LEVEL})
 option(QUORATE_BUILD_EXAMPLES "Build the example programs" ${PROJECT_IS_TOP_LEVEL})
 option(QUORATE_BUILD_TOOLS
-    "Build quoratectl, quorate_inspect and quorum_lab, also without the other examples" OFF)
+    "Build quoratectl, quorate_inspect, quorate_witness and quorum_lab, even without examples" OFF)
 option(QUORATE_INSTALL "Install the headers and the CMake package" ${PROJECT_IS_TOP_LEVEL})
 
 # --- Boost's headers ------------------------------------------------------------------------------

@@ -11,15 +11,16 @@ quorate_program(inspect inspect LINK ${json})
 set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
 quorate_program(quorum_lab quorum_lab)
 set(tools inspect quorum_lab)
-if(NOT WIN32)  # it uses the terminal of POSIX
+if(NOT WIN32)  # quoratectl uses the terminal of POSIX
     quorate_program(quoratectl quoratectl/main.cpp LINK quoratectl_common ${json} OpenSSL::SSL)
-    list(APPEND tools quoratectl)
+    quorate_program(quorate_witness witness LINK quorate::service OpenSSL::SSL)
+    list(APPEND tools quoratectl quorate_witness)
 endif()
 
 # These are rarely the bottleneck, and would take half as long again to compile with -O3.
 set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp locks/elect.cpp quoratectl/main.cpp
-    quoratectl/common/commands.cpp shards/server.cpp sqlite/main.cpp stock/client.cpp PROPERTIES
-    COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
+    quoratectl/common/commands.cpp shards/server.cpp sqlite/main.cpp stock/client.cpp
+    witness/main.cpp PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # Unless the tools were asked for, they are installed only if they were built, so that the library
 # can be installed without a build.

@@ -45,10 +45,28 @@ private:
     bool more_ = false;
 };
 
+/// The name of a type that decodes every built-in kind without a lease, however its parts nest.
+/// `quorate_witness` has such a type.
+inline constexpr std::string_view built_in_name = "any_built_in";
+
+/// Whether a type with that name decodes this kind. `depth` is as in `kind_fits`.
+constexpr bool is_built_in(std::string_view kind, std::size_t depth) {
+    if (depth == 0) return false;
+    kind_parts parts{kind};
+    if (!parts.more())
+        return kind == "majority" || kind == "flexible" || kind == "weighted" ||
+               kind == "tie_break" || kind == "sets" || kind == "threshold_tree";
+    auto const head = kind.substr(0, kind.find('('));
+    bool fits = head == "joint" || head == "any_of" || head == "hierarchical";
+    while (fits && parts.more()) fits = is_built_in(parts.next(), depth - 1);
+    return fits;
+}
+
 /// Can a node with this quorum type decode a system of this kind? Total on any text, which may come
 /// from a peer. `depth` bounds how deep names may nest; otherwise a peer could exhaust the stack.
 constexpr bool kind_fits(std::string_view type, std::string_view kind, std::size_t depth = 8) {
     if (depth == 0) return false;
+    if (type == built_in_name) return is_built_in(kind, depth);
     auto const head = type.substr(0, type.find('('));
     kind_parts types{type};
     if (head == "one_of") {

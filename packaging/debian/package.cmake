@@ -32,7 +32,8 @@ set(CPACK_DEBIAN_LIBRARY_PACKAGE_SUGGESTS "libssl-dev, librocksdb-dev, quorate-t
 set(CPACK_DEBIAN_TOOLS_PACKAGE_NAME quorate-tools)
 set(CPACK_DEBIAN_TOOLS_DESCRIPTION "tools for programs that use the Raft library quorate
 quoratectl operates a running cluster, quorate_inspect shows what a data
-directory or a backup holds, and quorum_lab compares quorum systems.")
+directory or a backup holds, quorum_lab compares quorum systems, and
+quorate_witness is a tie-breaker that stores no data.")
 set(CPACK_DEBIAN_TOOLS_PACKAGE_SECTION admin)
 set(CPACK_DEBIAN_TOOLS_PACKAGE_SHLIBDEPS ON)
 set(CPACK_STRIP_FILES ON)

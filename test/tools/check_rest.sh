@@ -96,7 +96,7 @@ rest() {
     built mutants scripts && check test/mutants/run build/mutants --scripts
     finish
     check process_test process_slow_links # alone, because it measures the times of the links
-    check has_engines 9 clang rest
+    check has_engines 10 clang rest
     check has_engines 8 demo servers optimized
     check has_engines 12 clang-asan-ubsan quick rest optimized
     check has_engines 4 clang-tsan quick rest

@@ -36,9 +36,10 @@ replaced may cause a deprecation warning. If an example uses an internal header,
 the rest of the header supported.
 
 **The large programs keep their flags, exit codes and JSON output.** These programs are `kv`,
-`kv_rocksdb`, `kv_ctl`, `kv_client`, `quoratectl`, `quorate_inspect`, `quorum_lab`, `simulate` and
-`check_history`. A later release may add commands, flags and JSON fields. Their sources use internal
-headers, so whether those keep compiling depends on [the release](upgrading.md#releases-of-quorate):
+`kv_rocksdb`, `kv_ctl`, `kv_client`, `quoratectl`, `quorate_inspect`, `quorate_witness`,
+`quorum_lab`, `simulate` and `check_history`. A later release may add commands, flags and JSON
+fields. Their sources use internal headers, so whether those keep compiling depends on
+[the release](upgrading.md#releases-of-quorate):
 
 - Sources from 0.2 (7400c5e0) or earlier compile with every later release, as all examples do.
 - Sources from a release after 7400c5e0 may need the headers of that same release. If you copy one

@@ -183,7 +183,10 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
         return {errc::wrong_policies,
                 codecs::concat({both, ": built with different term policies, \"",
                                 printable(other.sender.terms), "\" and \"", self.terms,
-                                "\"; build both with the same policy"})};
+                                "\"; build both with the same policy",
+                                is_witness(self.self.store) || is_witness(other.sender.self.store)
+                                    ? ", or give quorate_witness that of the servers with --terms"
+                                    : ""})};
     if (auto bad = check_decodes(self, other.sender)) return bad;
     return check_decodes(other.sender, self);
 }

@@ -102,6 +102,11 @@ public:
         else *known = std::move(f);
     }
 
+    /// Removes the flag with this name, if there is one.
+    void remove(std::string_view name) {
+        std::erase_if(flags_, [name](flag const& f) { return f.name == name; });
+    }
+
     /// Accepts positional words: the arguments that are neither flags nor their values, and all
     /// after `--`. The reader gets each with the name of the flag just before it, or an empty name.
     void add_words(flag_reader read) { read_word_ = std::move(read); }

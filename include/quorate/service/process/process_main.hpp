@@ -67,12 +67,11 @@ struct server_program {
     offline_machine_maker make_machine{};
 };
 
-/// The `main` of a server. It takes over the signals and standard streams, parses the arguments
-/// into `options`, and prints the help, restores, recovers or runs. Returns the exit code that
-/// `usage_text` describes; an exception becomes one line and the code 1.
-template <class Policies>
-int process_main(int argc, char** argv, process_options& options, server_program const& program,
-                 quorum_choice<quorum_of<Policies>> const& choice = {}) {
+/// The `main` of a program that cannot restore or recover. It takes over the signals and standard
+/// streams, parses the arguments into `options`, and prints the help or runs. Returns the exit code
+/// that `usage_text` describes; an exception becomes one line and the code 1.
+inline int run_program(int argc, char** argv, process_options& options,
+                       server_program const& program) {
     keep_standard_streams();
     outlive_signals();
     server_log log{program.names.program};
@@ -89,21 +88,34 @@ int process_main(int argc, char** argv, process_options& options, server_program
         return 2;
     }
     try {
-        if (options.mode != start_mode::recover && options.mode != start_mode::restore)
-            return program.run(log);
-        auto const alone = service::first_quorum({{options.id, options.peer}}, choice);
-        if (!alone) log.error(no_first_quorum);
-        else if (options.mode == start_mode::recover)
-            return recover_command<Policies>(options, program.names, *alone);
-        else
-            return restore_command<Policies>(options, program.names, program.versions, *alone,
-                                             program.make_machine);
+        return program.run(log);
     } catch (std::bad_alloc const&) {
         log.error("the process is out of memory: raise ulimit -v, or the container's memory limit");
     } catch (std::exception const& e) {
         log.error(e.what());
     }
     return 1;
+}
+
+/// The `main` of a server: `run_program`, which restores or recovers if the options say so.
+template <class Policies>
+int process_main(int argc, char** argv, process_options& options, server_program const& program,
+                 quorum_choice<quorum_of<Policies>> const& choice = {}) {
+    auto whole = program;
+    whole.run = [&](server_log& log) {
+        if (options.mode != start_mode::recover && options.mode != start_mode::restore)
+            return program.run(log);
+        auto const alone = service::first_quorum({{options.id, options.peer}}, choice);
+        if (!alone) {
+            log.error(no_first_quorum);
+            return 1;
+        }
+        if (options.mode == start_mode::recover)
+            return recover_command<Policies>(options, program.names, *alone);
+        return restore_command<Policies>(options, program.names, program.versions, *alone,
+                                         program.make_machine);
+    };
+    return run_program(argc, argv, options, whole);
 }
 
 }  // namespace quorate::inline v1::service
