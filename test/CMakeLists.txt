@@ -35,7 +35,7 @@ quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/command_guards.cpp unit/
     unit/deadlines.cpp unit/timing)
 quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/service
     unit/transports)
-quorate_unit(quorums unit/analysis unit/bench unit/quorums)
+quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
     node/released.cpp node/rolling.cpp node/slow_snapshots.cpp)
@@ -163,6 +163,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
 
     quorate_check(locks 600 "${here}/locks/run" <locks> <locks_elect> <preloaded>)
+    quorate_check(witness 600 "${here}/witness/run"
+        <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)
@@ -234,6 +236,7 @@ quorate_program(fuzz_record fuzz/record.cpp EXCLUDE_FROM_ALL LINK quorate::servi
 quorate_program(json_samples json_schema EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quorate::compiled)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)
+quorate_program(leased_server witness/leased_server.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(locks_guard locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
 quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL
     LINK quorate::hosted quorate::service)

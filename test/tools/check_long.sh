@@ -142,6 +142,16 @@ run_locks() { # measures when leases end, while leaders are killed and wall cloc
             build/clang/test/libpreloaded.so
 }
 
+start_witnesses() { # CI runs the short form
+    clang++-16 -std=c++20 -fsyntax-only -Iinclude -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} \
+        test/witness/leased_server.cpp
+}
+run_witnesses() { # measures the pauses, the throughput and the bytes of two servers and a witness
+    built demo servers quorate_witness && built clang leased_server &&
+        check test/witness/run --long --leased-server $clang/leased_server \
+            $demo/{quorate_witness,stock,stock_client,quoratectl,kv}
+}
+
 start_policies() {
     clang++-16 -std=c++20 -fsyntax-only -Iinclude -DOWN_POLICIES \
         -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/serve/sample.cpp
