@@ -265,7 +265,7 @@ private:
         else if (!n.core) world_.restart(n);
     }
 
-    /// With witnesses, a crash also takes the messages that were still waiting for the slower links.
+    /// With witnesses, a crash also takes the messages that still wait for the slower links.
     /// Otherwise the servers would always get whatever a witness has got.
     void crash(typename world::node& n) {
         ++crashes;

@@ -9,8 +9,6 @@
 
 BOOST_AUTO_TEST_SUITE(core_witness)
 
-namespace {
-
 /// Two servers and a witness, which have rested for a while.
 struct witnessed_group : ::test::resting_group {
     static constexpr id witness = 3;
@@ -26,8 +24,6 @@ struct witnessed_group : ::test::resting_group {
     bool is_exposed() { return (*this)[head].exposed_since().has_value(); }
     bool rests_protected() { return rests() && !is_exposed(); }
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(a_write_after_a_long_rest_exposes_nothing, witnessed_group) {
     propose(head);
