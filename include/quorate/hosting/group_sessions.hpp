@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/match.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/hosting/introduction.hpp>
 #include <quorate/hosting/link_table.hpp>
 #include <quorate/transport.hpp>
@@ -131,7 +132,7 @@ public:
     void ask(node_id id, std::string const& address, session_context& c) {
         if (id == self_.self.id) return answer(id, transports::to_peer(self_, address), {}, c);
         auto& p = at(id, c);
-        p.question = address;
+        p.question.get_or_make() = address;
         p.is_question_due = true;
     }
     /// The replica stops. Its host goes on sending pulses, so the peers must be told
@@ -150,7 +151,7 @@ public:
             auto const* const l = c.links.find(p.id);
             if (auto const epoch = l ? l->epoch : 0; epoch != p.epoch) {
                 p.may_be_dead = epoch == 0 && (p.is_reached || p.cluster);
-                p.is_question_due = !p.question.empty();
+                p.is_question_due = static_cast<bool>(p.question);
                 end_session(p, c);
                 p.epoch = epoch;
                 p.pause = p.retry_at = {};
@@ -163,7 +164,7 @@ public:
                 say(p.id, transports::hello{{}, group_.value, p.id, self_, true}, c);
         }
         std::erase_if(peers_, [](peer const& p) {
-            return p.address.empty() && p.question.empty() && !p.who && !p.may_be_dead;
+            return p.address.empty() && !p.question && !p.who && !p.may_be_dead;
         });
     }
 
@@ -182,8 +183,9 @@ private:
         node_id id;
         std::uint64_t epoch = 0;  ///< of the link, as the node knows it
         std::string address{};    ///< where the node dials it; empty if it does not
-        std::string question{};   ///< the address of a question without an answer
-        member_id who{};          ///< of the session; none if there is none
+        /// The address of a question without an answer.
+        core::on_demand<std::string> question{};
+        member_id who{};  ///< of the session; none if there is none
         start_number start{};
         cluster_id cluster{};
         duration retry_at{};
@@ -210,20 +212,20 @@ private:
         else begin_session(p, r.identity.sender, c);
     }
     void take(peer& p, introduction::answer const& a, session_context& c) {
-        if (p.question.empty()) return;
-        answer(p.id, transports::to_peer(a.reply.identity.sender, std::exchange(p.question, {})),
+        if (!p.question) return;
+        answer(p.id, transports::to_peer(a.reply.identity.sender, *std::exchange(p.question, {})),
                transports::judge_reply(self_, group_.value, p.id, a.reply), c);
     }
     void take(peer& p, introduction::absent, session_context& c) {
         c.out.presences.push_back({p.id, false});
         end_and_retry(p, c);
-        if (p.question.empty()) return;
+        if (!p.question) return;
         auto why = refuse_replica(p.id, c.links.limits_of(p.id));
         if (!why)
             why = {errc::wrong_group,
                    codecs::concat({"host ", p.id.value, " runs no replica of group ", group_.value,
                                    ": see that host's status"})};
-        answer(p.id, transports::peer_at(std::exchange(p.question, {})), std::move(why), c);
+        answer(p.id, transports::peer_at(*std::exchange(p.question, {})), std::move(why), c);
     }
     /// It may have been sent before a hello arrived, so the reply to that hello still counts.
     static void take(peer& p, introduction::ended, session_context& c) {
