@@ -112,7 +112,9 @@ struct work_stalled {
     stalled_work now;
 };
 /// This leader has begun to rely on a witness, so that its cluster is exposed (doc/witnesses.md).
-/// With `exposed` false, the cluster is protected again, or this node no longer leads.
+/// With `exposed` false, the cluster is protected again, or this node no longer leads. A host
+/// reports once for all the groups that it leads: with true while any of them is exposed, and an
+/// election timeout late.
 struct exposure_changed {
     bool exposed = false;
 };

@@ -106,18 +106,16 @@ BOOST_FIXTURE_TEST_CASE(resting_groups_become_exposed_and_protected_without_a_ca
     open_all(3);
     for (std::uint64_t g = 1; g <= groups; ++g) create_led_by_1({g});
     BOOST_REQUIRE(settles(1, groups, 0));
-    auto const before = lines.load();
 
     hosts.erase(2);
     BOOST_REQUIRE(settles(1, groups, groups));
     for (std::uint64_t g = 1; g <= groups; ++g) BOOST_REQUIRE(write(1, {g}, g));
     BOOST_REQUIRE(settles(1, groups, groups));
-    BOOST_TEST(eventually([&] { return groups * 1s < at(1).status().exposed_time; }));
+    BOOST_TEST(eventually([&] { return groups * 1s < at(1).status().exposed_time && lines != 0; }));
 
     BOOST_REQUIRE(!open(2));
     BOOST_REQUIRE(settles(1, groups, 0));
-    BOOST_TEST(before < lines);
-    BOOST_TEST(lines - before < static_cast<int>(groups));
+    BOOST_TEST(lines < static_cast<int>(groups));
 
     hosts.erase(1);
     BOOST_REQUIRE(settles(2, groups, groups));
@@ -149,6 +147,17 @@ BOOST_FIXTURE_TEST_CASE(a_witness_moves_by_the_head_of_a_snapshot_and_restarts_f
     // A server that moves in gets the whole state.
     BOOST_REQUIRE(change({7}, {1, 4, 5}));
     BOOST_TEST(read(4, {7}).all.size() == written);
+
+    // A program with other types takes over the witness's directory, and its vote is needed.
+    BOOST_REQUIRE(!stop(5) && !stop(4));
+    auto options = options_of(5);
+    options.witness = true;
+    options.node.core = {.election_timeout = 500ms, .heartbeat_interval = 50ms};
+    options.addresses[{1}] = at(1).local_address();
+    host<served_test::leases> other{context.get_executor(), options};
+    BOOST_REQUIRE(!completed([&](auto h) { other.async_open(std::move(h)); }));
+    BOOST_TEST(write(1, {7}, 0));
+    BOOST_TEST(!completed([&](auto h) { other.async_stop(std::move(h)); }));
 }
 
 // (rule: role-is-for-life; rule: data-decides-alone)

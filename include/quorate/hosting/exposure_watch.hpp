@@ -16,21 +16,24 @@ namespace quorate::inline v1::hosting {
 /// One lost server exposes thousands of groups, so there is one notice for all of them. Pure.
 class exposure_watch {
 public:
-    /// The end is reported once no group has been exposed for `quiet_time`.
-    explicit exposure_watch(duration quiet_time) : quiet_time_{quiet_time} {}
+    /// A change is reported once it has lasted for `delay`: an election exposes a group briefly.
+    explicit exposure_watch(duration delay) : delay_{delay} {}
 
     /// The sum over all groups. In nanoseconds, 100,000 groups would overflow it in a day.
     std::chrono::milliseconds total() const { return total_; }
+    /// Whether the last notice said that groups are exposed.
+    bool is_reported() const { return is_reported_; }
 
     /// `groups` are exposed at `now`. Returns the notice that is due, if any.
     std::optional<events::notice> step(std::size_t groups, instant now) {
         using std::chrono::milliseconds;
         auto const passed = std::chrono::floor<milliseconds>(now - stepped_at_);
         stepped_at_ += passed;
-        total_ += passed * static_cast<milliseconds::rep>(std::exchange(groups_, groups));
-        if (groups != 0) exposed_at_ = now;
-        bool const is_exposed = groups != 0 || (was_reported_ && now - exposed_at_ < quiet_time_);
-        if (std::exchange(was_reported_, is_exposed) == is_exposed) return std::nullopt;
+        total_ += passed * static_cast<milliseconds::rep>(groups_);
+        bool const is_exposed = groups != 0;
+        if ((std::exchange(groups_, groups) != 0) != is_exposed) changed_at_ = now;
+        if (is_exposed == is_reported_ || now - changed_at_ < delay_) return std::nullopt;
+        is_reported_ = is_exposed;
         if (!is_exposed)
             return events::notice{"no group that this host leads is exposed any more",
                                   events::severity::info};
@@ -40,12 +43,12 @@ public:
     }
 
 private:
-    duration quiet_time_;
+    duration delay_;
     std::chrono::milliseconds total_{};
     instant stepped_at_{};
-    instant exposed_at_{};    ///< the last step with an exposed group
+    instant changed_at_{};    ///< when `groups_` last left or reached zero
     std::size_t groups_ = 0;  ///< exposed at the last step
-    bool was_reported_ = false;
+    bool is_reported_ = false;
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -286,8 +286,8 @@ private:
         auto const news = exposure_.step(links_->exposed_groups(), now);
         board_.update([&](host_status& s) { s.exposed_time = exposure_.total(); });
         if (!news) return;
-        // The default observer hears no notices.
-        if (news->level == events::severity::warning)
+        events::notify(options_.observer, events::exposure_changed{exposure_.is_reported()});
+        if (exposure_.is_reported())  // the default observer hears no notices
             events::notify(options_.observer, events::waiting{options_.id, news->text});
         events::notify(options_.observer, *news);
     }
@@ -351,6 +351,8 @@ private:
         hand_over_timer_.reset();
         if (state_ != run_state::stopping) enter(run_state::stopping);
         links_->close();
+        if (exposure_.is_reported())
+            events::notify(options_.observer, events::exposure_changed{false});
         if (replicas_) replicas_->stop_all();
         if (log_) log_->stop_retrying();
         on_progress();

@@ -43,7 +43,8 @@ struct group_observer {
     template <class Event>
     static constexpr bool is_of_host =
         std::is_same_v<Event, events::waiting> || std::is_same_v<Event, events::opening> ||
-        std::is_same_v<Event, events::disk_used> || std::is_same_v<Event, events::state_changed>;
+        std::is_same_v<Event, events::disk_used> || std::is_same_v<Event, events::state_changed> ||
+        std::is_same_v<Event, events::exposure_changed>;
 
     template <class Event>
         requires(events::heard_by<Observer, Event> && !is_of_host<Event>)

@@ -18,16 +18,17 @@ struct fixture {
     quorate::hosting::exposure_watch watch{milliseconds{1000}};
 };
 
-BOOST_FIXTURE_TEST_CASE(one_notice_covers_all_groups_and_short_pauses, fixture) {
-    BOOST_TEST(step(0, 5000) == '-');
-    BOOST_TEST(step(1, 5100) == 'w');
-    BOOST_TEST(step(900, 5200) == '-');
-    BOOST_TEST(step(0, 5300) == '-');
-    BOOST_TEST(step(2, 6000) == '-');
-    BOOST_TEST(step(0, 6999) == '-');
-    BOOST_TEST(step(0, 7000) == 'i');
-    BOOST_TEST(step(0, 9000) == '-');
-    BOOST_TEST(watch.total().count() == 100 + 900 * 100 + 2 * 999);
+BOOST_FIXTURE_TEST_CASE(one_notice_covers_all_groups_and_short_changes_get_none, fixture) {
+    BOOST_TEST(step(5, 4000) == '-');
+    BOOST_TEST(step(0, 4100) == '-');
+    BOOST_TEST(step(1, 5000) == '-');
+    BOOST_TEST(step(900, 6000) == 'w');
+    BOOST_TEST(step(0, 6100) == '-');
+    BOOST_TEST(step(2, 7000) == '-');
+    BOOST_TEST(step(0, 8000) == '-');
+    BOOST_TEST(step(0, 9000) == 'i');
+    BOOST_TEST(step(0, 11000) == '-');
+    BOOST_TEST(watch.total().count() == 5 * 100 + 1000 + 900 * 100 + 2 * 1000);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

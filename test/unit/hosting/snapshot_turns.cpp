@@ -59,6 +59,13 @@ BOOST_AUTO_TEST_CASE(the_last_chunks_arrival_or_an_error_gives_the_turn_to_the_f
     BOOST_TEST(released(t) == numbers{3});
 }
 
+BOOST_AUTO_TEST_CASE(the_head_ends_the_turn_of_a_witness) {
+    snapshot_turns t{1, 1s};
+    BOOST_TEST((admit(t, 1, {}, 3) && !admit(t, 2)));
+    t.on_reply(1, {2}, one_of_three(3), {}, true);
+    BOOST_TEST(released(t) == numbers{2});
+}
+
 BOOST_AUTO_TEST_CASE(a_transfer_that_stands_still_loses_its_turn) {
     snapshot_turns t{1, 1s};
     BOOST_TEST((admit(t, 1) && !admit(t, 2)));
