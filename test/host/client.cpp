@@ -135,6 +135,20 @@ BOOST_FIXTURE_TEST_CASE(counted_writes_run_once_and_in_order_while_groups_move, 
     load.finish();
 }
 
+// (rule: witness-serves-nothing)
+BOOST_FIXTURE_TEST_CASE(a_client_that_knows_only_a_witness_finds_the_servers, served_hosts) {
+    constexpr std::uint64_t groups = 6;
+    configure = [](auto& o) { o.witness = o.id.value == 3; };
+    for (std::uint64_t id = 1; id <= 3; ++id) start(id);
+    for (std::uint64_t g = 1; g <= groups; ++g) BOOST_REQUIRE(!create(1, {g}, members()));
+    counted_groups load{options_for(3), groups};
+    load.begin();
+    load.advance();
+    BOOST_REQUIRE(!stop(1));
+    load.advance();
+    load.finish();
+}
+
 BOOST_FIXTURE_TEST_CASE(a_group_is_served_until_it_is_destroyed, served_hosts) {
     using boost::asio::use_future;
     for (std::uint64_t id = 1; id <= 2; ++id) start(id);
