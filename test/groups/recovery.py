@@ -3,7 +3,9 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Follows the recovery steps of doc/groups.md: hosts 3 and 4 are lost, and 1 and 2 survive.
 
-Groups 1 and 2 are on all four hosts, and each survivor recovers one. Group 3 keeps its quorum."""
+Groups 1 and 2 are on all four hosts, and each survivor recovers one. Group 3 keeps its quorum.
+
+Then two servers and a witness lose a server while their groups are exposed."""
 import argparse
 import re
 import signal
@@ -64,13 +66,54 @@ def run(trial: Trial) -> None:
         in_parallel([server], writes, check)
 
 
+def run_with_witness(trial: Trial) -> None:
+    """Host 3 is the witness. Nobody tells quoratectl so."""
+    first, second, witness, _ = trial.servers.values()
+    witness.command.append("--witness")
+    for number in (1, 2, 3):
+        trial.start(number)
+    trial.ctl("create 1-2", [1, 2, 3], 0, "created 2 groups")
+    trial.ctl("create 3 on 1", [1])
+    trial.ctl("add 3 3,2", [1])
+    trial.ctl("hosts", [1], 0, "running, witness")
+    expect([g["witnesses"] for g in trial.json("groups", [3])["groups"]] == [[3]] * 3, "the roles")
+    writes = [(group, "first") for group in (1, 2, 3)]
+    in_parallel(trial.running, writes, put)
+    in_parallel([second], writes, check)
+    trial.ctl("backup today", [3], 0, "3 groups")
+
+    second.end()
+    in_parallel([first, witness], [(group, "late") for group, _ in writes], put)
+    trial.ctl("groups trouble", [1], 0, "exposed: host 2 is missing")
+    expect(first.status()["exposed"] == 3, first.status())
+    first.end()
+    second.start()
+    wait_until(lambda: "waits for the server with its newest writes" in str(second.status()),
+               "host 2 to say why it has no leader")
+
+    second.end()
+    witness.end()
+    refused = witness.run("--lost 1 --lost 2 --recover")
+    expect("is a witness" in refused.stderr and refused.stdout.count("ends at") == 3, refused)
+    done = second.run("--lost 1 --lost 3 --recover")
+    expect(done.stdout.endswith("\n3 groups recovered\n"), done)
+    for number in (2, 3, 4):
+        trial.start(number)
+    for group, _ in writes:
+        trial.ctl(f"drop {group} on 3 force", [2, 3])
+    trial.ctl("add 1-3 3,4", [2, 3, 4])
+    trial.expect_all_on(2, 3, 4)
+    in_parallel([trial.servers[4]], writes, check)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")
     given = parser.parse_args()
-    with new_trial(given.server, given.quoratectl, hosts=4, groups=3) as trial:
-        run(trial)
+    for scenario in (run, run_with_witness):
+        with new_trial(given.server, given.quoratectl, hosts=4, groups=3) as trial:
+            scenario(trial)
 
 
 if __name__ == "__main__":

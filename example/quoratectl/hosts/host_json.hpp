@@ -32,7 +32,9 @@ inline std::optional<seen_host> read_host(json_tokens body) {
                     m->stopped + m->orphans + m->stalled + m->leaderless + m->degraded + m->lagging,
                 .program_version = m->program_version.value_or(service::unreported_version),
                 .why_not_ready = m->why_not_ready.value_or(""),
-                .is_disk_hung = m->disk_hung};
+                .is_disk_hung = m->disk_hung,
+                .is_witness = m->witness,
+                .exposed = m->exposed};
     for (auto const& l : m->links)
         if (l.id != 0)
             h.links.push_back({{l.id}, l.up, l.admin_address.value_or(""), l.address.value_or("")});
@@ -54,12 +56,14 @@ inline seen_replica read_replica(payloads::replica const& m, node_id host) {
                    .trouble = m.trouble.value_or(""),
                    .text = m.text.value_or(""),
                    .applied = m.applied.value_or(0),
-                   .system = m.system.value_or("")};
+                   .system = m.system.value_or(""),
+                   .is_exposed = m.exposed.value_or(false)};
     if (!m.members) return r;
     for (auto const& each : *m.members) {
         auto const id = r.members.emplace_back(node_id{each.id});
         r.addresses[id] = each.address;
         if (!each.votes.value_or(false)) r.learners.push_back(id);
+        if (each.witness) r.witnesses.push_back(id);
         if (each.priority != 0) r.priorities[id] = each.priority;
     }
     return r;
@@ -78,17 +82,27 @@ inline char const* path_of(step_kind kind) {
 /// Precondition: the step was planned from `seen`.
 inline std::string body_of(step const& s, survey const& seen, bool is_dry_run) {
     payloads::request m;
-    if (s.kind == step_kind::create) {
-        auto& members = m.members.emplace();
-        for (auto const id : s.to) members.push_back({id.value, seen.hosts.at(id).address, 0});
-    } else if (s.kind == step_kind::move || s.kind == step_kind::address) {
+    if (s.kind == step_kind::move || s.kind == step_kind::address) {
         m.id = (s.kind == step_kind::move ? s.from : s.to.front()).value;
         if (s.kind == step_kind::move) m.to = s.to.front().value;
         m.address = seen.hosts.at(s.to.front()).address;
+        m.witness = s.new_role_is_witness;
     }
     if (s.force) m.force = true;
     if (is_dry_run) m.plan = true;
-    return body_of(m);
+    service::json_writer out;
+    out.begin_object();
+    if (s.kind == step_kind::create) {
+        // Earlier releases refuse the field `witness`, even if it is null.
+        out.key("members").begin_array();
+        for (auto const id : s.to) {
+            payloads::first_member each{id.value, seen.hosts.at(id).address, 0};
+            if (seen.is_witness(id)) each.witness = true;
+            service::write_fields(out.begin_object(), each, service::omit_nulls).end_object();
+        }
+        out.end_array();
+    }
+    return service::write_fields(out, m, service::omit_nulls).end_object().take();
 }
 
 }  // namespace quoratectl

@@ -7,11 +7,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 #include "request.hpp"
@@ -38,6 +40,8 @@ struct step {
     std::map<node_id, std::uint64_t> outdated{};
     std::string enables{};        ///< for `upgrade`, in words
     bool is_preparation = false;  ///< the group needs another step after this one
+    /// For a `move` that changes the role: whether the new host is a witness.
+    std::optional<bool> new_role_is_witness{};
     friend bool operator==(step const&, step const&) = default;
 };
 
@@ -190,7 +194,7 @@ private:
     // ---- placement
 
     /// Adds the least loaded of `candidates` to the step's new hosts, until there are `count`.
-    /// False if too few have room.
+    /// Servers come before witnesses. False if too few have room.
     bool place(std::vector<node_id> candidates, std::size_t count, step& s) {
         auto& chosen = s.to;
         std::erase_if(candidates, [&](node_id id) {
@@ -201,7 +205,7 @@ private:
         // no link by which a later command could discover the other set.
         std::ranges::sort(candidates, {}, [&](node_id id) {
             auto state = (s.group.value << 16U) + id.value;
-            return std::pair{load_[id], quorate::codecs::splitmix64(state)};
+            return std::tuple{seen_.is_witness(id), load_[id], quorate::codecs::splitmix64(state)};
         });
         for (std::size_t i = 0; chosen.size() < count; ++i) {
             chosen.push_back(candidates[i]);
@@ -231,6 +235,10 @@ private:
             for (auto const& each : seen_.hosts) ids.push_back(each.first);
         return ids;
     }
+    std::vector<node_id> in_role(std::vector<node_id> ids, bool is_witness) const {
+        std::erase_if(ids, [&](node_id id) { return seen_.is_witness(id) != is_witness; });
+        return ids;
+    }
     void report_no_room(group_id g, std::vector<node_id> const& candidates, std::string why) {
         for (auto const id : candidates)
             if (auto unfit = why_unfit(id); !unfit.empty()) why = std::move(unfit);
@@ -251,7 +259,16 @@ private:
     }
     void add_placed(step s) {
         // Creating a group at its preferred leader saves a transfer of leadership.
-        if (s.kind == step_kind::create) s.at = {preferred_leader(s.group, s.to)};
+        if (s.kind == step_kind::create) {
+            auto const servers = in_role(s.to, false);
+            if (2 * servers.size() <= s.to.size())  // (rule: data-decides-alone)
+                return refuse(s.group, "the servers would not be a majority of " +
+                                           hosts_name(s.to) + ": use more servers than witnesses");
+            s.at = {preferred_leader(s.group, servers)};
+        } else if (bool const is_witness = seen_.is_witness(s.to.front());
+                   is_witness != seen_.groups.at(s.group).guide().has_witness(s.from)) {
+            s.new_role_is_witness = is_witness;
+        }
         plan_.steps.push_back(std::move(s));
     }
 
@@ -272,9 +289,12 @@ private:
             return refuse(g, "an earlier 'create' has begun it on " + hosts_name(s.to) +
                                  ": list those after 'on' too, or first run 'drop " +
                                  std::to_string(g.value) + "'");
-        if (place(allowed_hosts(), named.empty() ? replicas_default : named.size(), s))
+        // A witness must not take the place of a server that is only full.
+        auto candidates = in_role(allowed_hosts(), false);
+        if (!named.empty() || candidates.size() < replicas_default) candidates = allowed_hosts();
+        if (place(candidates, named.empty() ? replicas_default : named.size(), s))
             return add_placed(std::move(s));
-        report_no_room(g, allowed_hosts(),
+        report_no_room(g, candidates,
                        "fewer than three hosts were found: add more to --at, or name the hosts, as "
                        "in 'create GROUPS on 1,2'");
     }
@@ -333,7 +353,8 @@ private:
             plan_.unchanged += guide.has_member(request_.hosts.front()) ? 1U : 0U;
             return;
         }
-        if (!guide.runs() || guide.is_abandoned()) return wait(g, why_leaderless(group));
+        if (!guide.runs() || guide.is_abandoned() || guide.has_witness(guide.host))
+            return wait(g, why_leaderless(group));
         // A replica that knows no leader is asked too, because that may start an election.
         if (moves) return move(g, group);
         if (is(host_verb::add)) return add(g, guide);
@@ -392,7 +413,7 @@ private:
     /// its cluster. A group of the same number that was created later is no copy.
     static bool deletes_all_copies(step const& s, seen_group const& group) {
         auto const has_data = [](seen_replica const& r) {
-            return !r.is_empty() && !(r.runs() && r.members.empty());
+            return !r.is_empty() && !(r.runs() && r.members.empty()) && !r.has_witness(r.host);
         };
         return std::ranges::any_of(s.at, [&](node_id id) {
             auto const& deleted = *group.on(id);
@@ -429,7 +450,7 @@ private:
                .group = g,
                .at = {guide.host},
                .to = request_.hosts,
-               .edits = edits_to_add(g, guide, request_.hosts)};
+               .edits = edits_to_add(g, guide, request_.hosts, seen_)};
         if (s.edits.empty()) {
             if (guide.is_changing) wait(g, "a membership change is unfinished");
             else ++plan_.unchanged;
@@ -466,6 +487,17 @@ private:
         if (repeat(s)) return;
         auto candidates = allowed_hosts();
         std::erase_if(candidates, [&](node_id id) { return guide.has_member(id); });
+        // The number of copies changes only if the operator has named the one new host.
+        bool const is_witness = guide.has_witness(request_.from);
+        if (request_.hosts.size() != 1 && !candidates.empty()) {
+            candidates = in_role(std::move(candidates), is_witness);
+            if (candidates.empty())
+                return report_no_room(g, {},
+                                      std::string{"no other "} +
+                                          (is_witness ? "witness" : "server") +
+                                          " is free for it: add one to --at, or name one new host "
+                                          "to change the role");
+        }
         if (place(candidates, 1, s)) return add_placed(std::move(s));
         report_no_room(g, candidates,
                        request_.hosts.empty()
@@ -515,7 +547,8 @@ private:
         auto const& guide = group.guide();
         // A leader of the old version would answer that nothing is left to enable.
         for (auto const& r : group.replicas)
-            if (r.runs() && guide.has_member(r.host) && r.level_known != guide.level_known)
+            if (r.runs() && guide.has_member(r.host) && !guide.has_witness(r.host) &&
+                r.level_known != guide.level_known)
                 return refuse(
                     g, hosts_name({std::min(guide.host, r.host), std::max(guide.host, r.host)}) +
                            " run different versions: update all hosts first");
@@ -535,7 +568,7 @@ private:
             auto const& r =
                 group.replicas[(g.value % group.replicas.size() + i) % group.replicas.size()];
             if (r.runs() && r.leader && r.host != guide.host && r.cluster == guide.cluster &&
-                guide.has_member(r.host) && r.trouble != "stalled")
+                guide.has_member(r.host) && !guide.has_witness(r.host) && r.trouble != "stalled")
                 s.at.push_back(r.host);
         }
         s.at.push_back(guide.host);

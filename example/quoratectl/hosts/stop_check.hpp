@@ -75,7 +75,7 @@ private:
             return "does not follow the leader";
         if (r->trouble == "stalled") return "is stalled: " + r->text;
         // A witness trails by design, and catches up without any data (rule: witness-trails).
-        if (std::ranges::count(leader.witnesses, voter) != 0) return "";
+        if (leader.has_witness(voter)) return "";
         return r->applied < goal ? "has not caught up" : "";
     }
     /// Parsing checks the quorums, which is slow, and many groups have the same system.

@@ -43,6 +43,8 @@ struct seen_host {
     std::string program_version{};
     std::string why_not_ready{};
     bool is_disk_hung = false;
+    bool is_witness = false;
+    std::uint64_t exposed = 0;  ///< of the groups that it leads
 };
 
 struct seen_replica {
@@ -74,12 +76,19 @@ struct seen_replica {
     bool is_empty() const { return state == "waiting"; }
     bool is_abandoned() const { return trouble == "orphan" || trouble == "stopped"; }
     bool has_member(node_id id) const { return std::ranges::count(members, id) != 0; }
+    bool has_witness(node_id id) const { return std::ranges::count(witnesses, id) != 0; }
     bool has_voter(node_id id) const {
         return has_member(id) && std::ranges::count(learners, id) == 0;
     }
     std::vector<node_id> voters() const {
         auto ids = members;
         std::erase_if(ids, [&](node_id id) { return !has_voter(id); });
+        return ids;
+    }
+    /// The voters that can lead.
+    std::vector<node_id> data_voters() const {
+        auto ids = voters();
+        std::erase_if(ids, [&](node_id id) { return has_witness(id); });
         return ids;
     }
     /// Greater for a worse trouble; 0 for none.
@@ -105,7 +114,8 @@ struct seen_group {
         auto const led = std::ranges::find_if(replicas, &seen_replica::leads);
         return *std::ranges::max_element(replicas, {}, [&](seen_replica const& r) {
             bool const is_current = led == replicas.end() || led->cluster == r.cluster;
-            return std::tuple{is_current, r.runs(), r.term, r.leads, r.commit};
+            return std::tuple{is_current, r.runs(), r.term, r.leads, !r.has_witness(r.host),
+                              r.commit};
         });
     }
     /// A replica of another cluster than the guide's, unless it is an orphan; null unless the group
@@ -151,6 +161,8 @@ struct survey {
     /// Why this survey must not be used, and another one would be no better; usually empty.
     std::string refusal{};
 
+    /// False for a host that was not found.
+    bool is_witness(node_id id) const { return hosts.contains(id) && hosts.at(id).is_witness; }
     /// Whether hosts are missing, and no replica has any of them as a member. The others soon
     /// forget such a host, which was probably drained and stopped.
     bool misses_only_unused_hosts() const {
@@ -190,7 +202,7 @@ inline std::vector<service::member_view> programs_in(survey const& seen) {
     std::vector<service::member_view> all;
     all.reserve(seen.hosts.size());
     for (auto const& [id, h] : seen.hosts)
-        all.push_back({.id = id, .program_version = h.program_version});
+        all.push_back({.id = id, .program_version = h.program_version, .witness = h.is_witness});
     return all;
 }
 

@@ -37,12 +37,14 @@ inline ending hosts_table(survey const& seen) {
     auto const programs = programs_in(seen);
     for (auto const& [id, h] : seen.hosts) {
         auto const down = links_down(h);
-        bool const is_old =
-            service::runs_old_program({.id = id, .program_version = h.program_version}, programs);
+        bool const is_old = service::runs_old_program(
+            {.id = id, .program_version = h.program_version, .witness = h.is_witness}, programs);
         rows.push_back({to_string(id.value), h.at.text, h.address, h.program_version,
                         to_string(h.groups), to_string(h.leading), to_string(h.resting),
                         to_string(h.in_trouble),
-                        h.state + (h.is_full ? ", FULL" : "") + (is_old ? ", OLD PROGRAM" : "") +
+                        h.state + (h.is_witness ? ", witness" : "") +
+                            (h.exposed == 0 ? "" : ", " + to_string(h.exposed) + " EXPOSED") +
+                            (h.is_full ? ", FULL" : "") + (is_old ? ", OLD PROGRAM" : "") +
                             (down.empty() ? "" : ", no link to " + hosts_name(down))});
     }
     for (auto const& m : seen.missing)
@@ -57,7 +59,7 @@ inline ending hosts_table(survey const& seen) {
             out.field("leading", h.leading).field("program_version", h.program_version);
             out.field("resting", h.resting).field("trouble", h.in_trouble);
             write_ids(out, "links_down", links_down(h));
-            out.end_object();
+            out.field("witness", h.is_witness).field("exposed", h.exposed).end_object();
         }
         write_missing(out.end_array(), missing);
     };
@@ -72,10 +74,11 @@ inline std::string trouble_of(seen_group const& group, survey const& seen) {
     for (auto const& r : group.replicas)
         if (group.is_outdated(r) && r.severity() >= group.worst().severity())
             return host_name(r.host) + " is no longer a member: delete its replica with 'drop'";
-    if (auto const& r = group.worst(); !r.trouble.empty()) return trouble_text(r);
+    std::string const exposed = guide.is_exposed ? "exposed: " : "";
+    if (auto const& r = group.worst(); !r.trouble.empty()) return exposed + trouble_text(r);
     for (auto const id : guide.members)
-        if (!seen.hosts.contains(id)) return host_name(id) + " is missing";
-    return "";
+        if (!seen.hosts.contains(id)) return exposed + host_name(id) + " is missing";
+    return guide.is_exposed ? exposed + "it needs a witness to commit" : "";
 }
 
 inline ending groups_table(survey const& seen, bool only_trouble) {
@@ -104,7 +107,9 @@ inline ending groups_table(survey const& seen, bool only_trouble) {
         write_ids(list, "learners", g.learners);
         write_ids(list, "replicas", holders);
         list.field("term", g.term).field("commit", g.commit).field("level", g.level);
-        list.text_or_null("state", state).text_or_null("trouble", trouble).end_object();
+        list.text_or_null("state", state).text_or_null("trouble", trouble);
+        write_ids(list, "witnesses", g.witnesses);
+        list.field("exposed", g.is_exposed).end_object();
     }
     auto const fields = [groups = list.end_array().take_value(),
                          missing = seen.missing](service::json_writer& out) {

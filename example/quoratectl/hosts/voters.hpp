@@ -17,7 +17,7 @@
 /// The membership changes that add voters to a group, and keep leaders spread over the hosts. Pure.
 namespace quoratectl {
 
-/// The voter that `spread_leader` prefers. Precondition: there is one.
+/// The one of these data voters that `spread_leader` prefers. Precondition: there is one.
 inline node_id preferred_leader(group_id g, std::vector<node_id> const& hosts) {
     struct voters {
         std::vector<node_id> const& ids;
@@ -41,29 +41,35 @@ inline bool is_plain_majority(std::string_view system) {
 /// Whether the priorities are neither all 0, nor those of `spread_leader`.
 inline bool has_own_priorities(group_id g, seen_replica const& now) {
     if (now.priorities.empty()) return false;
-    auto const voters = now.voters();
+    auto const voters = now.data_voters();
     return voters.empty() ||
            now.priorities != std::map<node_id, std::uint64_t>{{preferred_leader(g, voters), 1}};
 }
 
 /// The requests, without addresses, that make `hosts` voters. Precondition: `hosts` is not empty.
+/// Witnesses come last, because the servers must be a majority after each request.
 ///
 /// If the preferred leader changes, the first request clears the old priority and the last one sets
 /// the new. So an interrupted run never looks like a group with its own priorities, and leadership
 /// moves only at the end.
 inline std::vector<service::cluster_request> edits_to_add(group_id g, seen_replica const& now,
-                                                          std::vector<node_id> hosts) {
+                                                          std::vector<node_id> hosts,
+                                                          survey const& seen = {}) {
     using enum service::cluster_verb;
     std::erase_if(hosts, [&](node_id id) { return now.has_voter(id); });
-    auto voters = now.voters();
-    voters.insert(voters.end(), hosts.begin(), hosts.end());
-    auto const best = preferred_leader(g, voters);
+    auto const witnesses =
+        std::ranges::stable_partition(hosts, [&](node_id id) { return !seen.is_witness(id); });
+    auto voters = now.data_voters();
+    voters.insert(voters.end(), hosts.begin(), witnesses.begin());
+    auto const best = preferred_leader(g, voters.empty() ? hosts : voters);
     bool const spreads = !has_own_priorities(g, now) && !now.priorities.contains(best);
     std::vector<service::cluster_request> edits;
     if (spreads && !now.priorities.empty())
         edits.push_back({.verb = priority, .id = now.priorities.begin()->first, .priority = 0});
-    for (auto const id : hosts)
+    for (auto const id : hosts) {
         edits.push_back({.verb = now.has_member(id) ? promote : add, .id = id});
+        if (!now.has_member(id) && seen.is_witness(id)) edits.back().witness = true;
+    }
     if (spreads) edits.push_back({.verb = priority, .id = best, .priority = 1});
     return edits;
 }

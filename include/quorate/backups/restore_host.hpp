@@ -52,9 +52,9 @@ template <class Policies>
 /// The log, with all small states, takes one sync; each larger state takes a few more.
 /// Afterwards the directory has all groups or none. A crash leaves what that of `restore` leaves.
 ///
-/// Blocks the calling thread. Errors: option_invalid (also: a witness, or the directory is not empty),
-/// configuration_invalid, wrong_group (the backup lacks a listed group), store_not_found (the
-/// backup is incomplete), store_locked, store_*.
+/// Blocks the calling thread. Errors: option_invalid (also: a witness, or the directory is not
+/// empty), configuration_invalid, wrong_group (the backup lacks a listed group), store_not_found
+/// (the backup is incomplete), store_locked, store_*.
 ///
 /// With QUORATE_SEPARATE_HOST and custom policies, also include backups/host_restorer.hpp.
 template <class Machine, class Policies>

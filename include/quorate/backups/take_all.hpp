@@ -51,9 +51,10 @@ struct initiate_take_all {
 ///
 /// May be called from any thread. Completes when the backup is durable, or at the first error.
 /// Signature: void(error_code, host_backup_report). Errors: option_invalid (also: the directory has
-/// other files), not_running, not_leader (the host is a witness), store_locked (another backup is being written there), store_*, cancelled, and those of `async_take`; temporary ones only after `patience`. The report names the
-/// group. Cancellation (`terminal`, `partial`): ends it with `cancelled`, unless the list of groups
-/// is being written already.
+/// other files), not_running, not_leader (the host is a witness), store_locked (another backup is
+/// being written there), store_*, cancelled, and those of `async_take`; temporary ones only after
+/// `patience`. The report names the group. Cancellation (`terminal`, `partial`): ends it with
+/// `cancelled`, unless the list of groups is being written already.
 template <class Machine, class Policies,
           class Token = typename host<Machine, Policies>::default_token>
 auto async_take_all(host<Machine, Policies>& from, std::string directory, take_all_options options,

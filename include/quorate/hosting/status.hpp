@@ -210,6 +210,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         if (!unreachable) return "the group has no known leader; if this lasts, check its hosts";
         auto text = codecs::concat(
             {"the group has no known leader, and host ", unreachable.value, " is unreachable"});
+        if (std::ranges::any_of(s.members, [](auto const& m) { return is_witness(m.who.store); }))
+            text += "; if the group was exposed, it waits for the server with its newest writes";
         if (old_address) text += "; if hosts have moved, give each the new addresses of the others";
         return lacking ? text + "; " + lacks("this replica may be an orphan") : text;
     });

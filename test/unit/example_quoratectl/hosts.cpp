@@ -50,7 +50,10 @@ struct four_hosts {
             r.commit = 2;
             r.leader = {members.front()};
             r.leads = r.leader == r.host;
-            for (auto const id : members) r.members.push_back({id});
+            for (auto const id : members) {
+                r.members.push_back({id});
+                if (seen.is_witness({id})) r.witnesses.push_back({id});
+            }
         }
     }
     ctl::seen_replica& add_replica(std::uint64_t group, std::uint64_t host, char const* state) {
@@ -105,6 +108,27 @@ BOOST_AUTO_TEST_CASE(lists_of_groups_are_merged_and_checked) {
     ctl::group_set odd;
     for (std::uint64_t g = 1; g < 1000; g += 2) odd.add(quorate::group_id{g});
     BOOST_TEST((odd.name().starts_with("500 groups (1,3,") && odd.name().size() < 80));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_witness_replaces_a_server_only_on_request, four_hosts) {
+    seen.hosts.at({4}).is_witness = true;
+    BOOST_TEST(plan("create 1") == "1 create on hosts 1,2,3");
+    BOOST_TEST(plan("create 1 on 1,4") == "1 fails");
+    for (int g = 1; g <= 20; ++g)
+        BOOST_TEST(asked("create " + std::to_string(g) + " on 1,2,4").front().value != 4U);
+    add(1, {1, 2, 3});
+    BOOST_TEST(plan("drain 1") == "1 fails");
+    auto const moved = ctl::plan_of(request("move 1 1 4"), seen).steps.at(0);
+    BOOST_TEST((moved.new_role_is_witness == true));
+
+    seen.hosts.at({3}).is_witness = true;
+    seen.groups.clear();
+    add(2, {1, 2, 3});
+    BOOST_TEST(plan("create 3") == "3 create on hosts 1,2,4");
+    BOOST_TEST(plan("drain 3") == "2 move from host 3 to host 4");
+    BOOST_TEST((asked("backup today") == ids{{2}, {1}}));
+    replica(2, 0).trouble = replica(2, 1).trouble = "stopped";
+    BOOST_TEST(plan("drop 2") == "2 fails");  // the witness is no copy
 }
 
 BOOST_AUTO_TEST_CASE(commands_of_nodes_keep_their_meaning) {

@@ -75,11 +75,12 @@ inline bool may_have_majority(hosting::replica_status const& replica) {
     return std::cmp_less(2 * lacking, members.size());
 }
 
-/// Whether the replica has a log, and no other member may have one.
+/// Whether the replica has data, and no other member may have any.
 inline bool is_last_copy(hosting::replica_status const& replica) {
-    if (!replica.node || replica.node->members.empty()) return false;
+    if (!replica.node || replica.node->members.empty() || replica.node->witness) return false;
     return std::ranges::all_of(replica.node->members, [&](auto const& m) {
-        return m.who.id == replica.node->id || std::ranges::count(replica.absent, m.who.id) != 0;
+        return m.who.id == replica.node->id || is_witness(m.who.store) ||
+               std::ranges::count(replica.absent, m.who.id) != 0;
     });
 }
 

@@ -76,7 +76,8 @@ inline failure read_creation_request(std::string_view body, creation_request& r)
         for (auto const& other : r.members)
             if (other.id == id || other.address == each.address)
                 check.refuse("members", "each host needs its own ID and address");
-        r.members.push_back({id, each.address, each.priority.value_or(0)});
+        r.members.push_back(
+            {id, each.address, each.priority.value_or(0), each.witness.value_or(false)});
     }
     return check.bad;
 }

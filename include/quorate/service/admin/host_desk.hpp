@@ -40,8 +40,8 @@ public:
         else if (call.route.group) return false;
         else if (call.route.is == groups) list(call);
         else if (call.route.is == ready)
-            call.respond(
-                readiness_response(why_not_ready(showing_stop(host_.status(), call.is_stopping))));
+            call.respond(readiness_response(
+                why_not_serving(showing_stop(host_.status(), call.is_stopping))));
         else show(call);
         return true;
     }

@@ -46,11 +46,13 @@ inline payloads::host_status to_message(host_status const& s, std::string const&
                             .degraded = s.degraded,
                             .lagging = s.lagging,
                             .log = {s.log.bytes, s.log.live_bytes},
-                            .program_version = text_or_null(s.program_version)};
+                            .program_version = text_or_null(s.program_version),
+                            .witness = s.witness,
+                            .exposed = s.exposed};
     for (auto const& l : s.links)
         m.links.push_back({l.id.value, text_or_null(l.address), l.is_up, text_or_null(l.why.text),
                            text_or_null(l.client_address), text_or_null(l.admin_address),
-                           text_or_null(l.program_version)});
+                           text_or_null(l.program_version), l.witness});
     for (auto const& t : s.troubles)
         m.troubles.push_back({t.group.value, to_string(t.what), t.text});
     return m;
@@ -66,10 +68,12 @@ inline payloads::replica to_message(node_status const& s, std::optional<cluster_
                         .resting = s.resting,
                         .commit = s.commit.value,
                         .applied = s.applied.value};
+    if (s.is_leader()) m.exposed = s.exposed;
     auto& members = m.members.emplace();
     if (!view) {
         for (auto const& each : s.members)
-            members.push_back({each.who.id.value, each.address, {}, each.priority});
+            members.push_back(
+                {each.who.id.value, each.address, {}, each.priority, is_witness(each.who.store)});
         return m;
     }
     m.level = view->level;
@@ -77,7 +81,7 @@ inline payloads::replica to_message(node_status const& s, std::optional<cluster_
     m.changing = !view->change.empty() || !view->committed;
     m.system = view->system;
     for (auto const& each : view->members)
-        members.push_back({each.id.value, each.address, each.votes, each.priority});
+        members.push_back({each.id.value, each.address, each.votes, each.priority, each.witness});
     return m;
 }
 

@@ -48,6 +48,10 @@ inline page_verdict verdict_of(host_status const& s) {
                 "live_bytes_max."};
     auto const down =
         static_cast<std::size_t>(std::ranges::count(s.links, false, &link_status::is_up));
+    if (s.exposed != 0 && s.stopped + s.stalled + s.leaderless == 0)
+        return {severity::warning, counted(s.exposed, "group is", "groups are") + " exposed",
+                "They need a witness to commit, so new writes may be only on this host. Do not "
+                "restart it, and bring the other servers back."};
     if (auto const troubled = groups_in_trouble(s); troubled != 0)
         return {s.stopped + s.stalled + s.leaderless == 0 ? severity::warning : severity::bad,
                 counted(troubled, "group needs", "groups need") + " attention",
@@ -91,11 +95,13 @@ inline html trouble_section(host_status const& s) {
         more, rows};
 }
 
-inline html host_row(html const& name, html const& state, std::string const& address) {
+inline html host_row(html const& name, html const& state, std::string const& address,
+                     bool is_witness) {
     return html{
-        "<tr><th scope='row'>{}</th><td class='health'>{}</td>"
+        "<tr><th scope='row'>{}{}</th><td class='health'>{}</td>"
         "<td class='address'>{}</td></tr>\n",
-        name, state, address_code(address)};
+        name, is_witness ? html{" <span class='tag'>witness</span>"} : html{}, state,
+        address_code(address)};
 }
 
 inline html hosts_section(host_status const& s, bool has_tls) {
@@ -103,7 +109,7 @@ inline html hosts_section(host_status const& s, bool has_tls) {
         host_row(html{"Host {} <span class='tag'>this host</span>", s.id.value},
                  s.state == run_state::running ? state_label(severity::good, "Up")
                                                : state_label(severity::neutral, "Not running"),
-                 s.address);
+                 s.address, s.witness);
     html before;
     html after;
     for (auto const& l : s.links) {
@@ -113,7 +119,7 @@ inline html hosts_section(host_status const& s, bool has_tls) {
             l.is_up ? state_label(severity::good, "Up") : state_label(severity::bad, "Down");
         if (l.why) state += html{"<small>{}</small>", l.why.text};
         (l.id < s.id ? before : after) +=
-            host_row(link.empty() ? html{"{}", name} : link, state, l.address);
+            host_row(link.empty() ? html{"{}", name} : link, state, l.address, l.witness);
     }
     return html{
         "<section><h2>Hosts</h2><table><thead><tr><th scope='col'>Host</th>"
@@ -130,10 +136,12 @@ inline std::string size_text(std::uint64_t bytes) {
 }
 
 inline html host_programs_section(host_status const& s) {
-    std::vector<member_view> hosts{{.id = s.id, .program_version = s.program_version}};
+    std::vector<member_view> hosts{
+        {.id = s.id, .program_version = s.program_version, .witness = s.witness}};
     for (auto const& l : s.links)
-        hosts.push_back(
-            {.id = l.id, .program_version = version_of({l.client_address, {}, l.program_version})});
+        hosts.push_back({.id = l.id,
+                         .program_version = version_of({l.client_address, {}, l.program_version}),
+                         .witness = l.witness});
     std::ranges::sort(hosts, {}, &member_view::id);
     return html{"<section><h2>Programs</h2>{}</section>\n", program_table(hosts, "Host")};
 }
@@ -146,6 +154,7 @@ inline html own_host_section(host_status const& s, std::string const& name,
     facts += fact("", "Leading their group", s.leading);
     facts += fact("", "Idle (resting)", s.resting);
     facts += fact("", "In trouble", groups_in_trouble(s));
+    if (s.exposed != 0) facts += fact("whole", "Leading an exposed group", s.exposed);
     facts += fact("half", "Cluster name", html{"<code>{}</code>", name});
     facts += fact("half", "Shared log",
                   html{"{} <span class='muted'>with {} in use</span>", size_text(s.log.bytes),

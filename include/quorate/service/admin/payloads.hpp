@@ -21,6 +21,7 @@ struct first_member {
     std::uint64_t id = 0;
     std::string address{};
     std::optional<std::uint8_t> priority{};
+    flag witness{};
 };
 
 /// The body of every POST. `request_fields` selects the fields that one route takes.
@@ -133,6 +134,7 @@ struct link {
     text address{};
     bool up = false;
     text why{}, client_address{}, admin_address{}, program_version{};
+    bool witness = false;
 };
 struct group_trouble {
     std::uint64_t group = 0;
@@ -157,6 +159,8 @@ struct host_status {
     std::vector<link> links{};
     std::vector<group_trouble> troubles{};
     text program_version{};
+    bool witness = false;
+    std::uint64_t exposed = 0;
 };
 
 struct replica_member {
@@ -164,6 +168,7 @@ struct replica_member {
     std::string address{};
     flag votes{};
     std::uint8_t priority = 0;
+    bool witness = false;
 };
 
 /// A replica without a node has only `group`, `trouble` and `text`.
@@ -177,6 +182,7 @@ struct replica {
     flag changing{};
     std::optional<std::vector<replica_member>> members{};
     std::optional<std::string> trouble{}, text{}, system{};
+    flag exposed{};  ///< only a leader knows
 };
 
 /// GET /v1/groups

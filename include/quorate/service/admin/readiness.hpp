@@ -59,6 +59,12 @@ inline std::string why_not_ready(host_status const& status) {
                                              : "this host is shutting down";
 }
 
+inline std::string why_not_serving(host_status const& status) {
+    auto why = why_not_ready(status);
+    if (!why.empty() || !status.witness) return why;
+    return "this host is a working witness, which serves no clients: use a server";
+}
+
 }  // namespace quorate::inline v1::service
 
 #endif

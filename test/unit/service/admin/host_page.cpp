@@ -34,6 +34,10 @@ BOOST_AUTO_TEST_CASE(the_verdict_names_the_worst_problem) {
     quorate::hosting::count_trouble(s, {7}, trouble::orphan, [] { return "why"; });
     BOOST_TEST(shows(s, "class='warning'><h2>1 group needs attention"));
     BOOST_TEST(shows(s, "<a href='/v1/groups/7/'>Group 7</a>"));
+    s.exposed = 2;
+    s.links[0].witness = true;
+    BOOST_TEST(shows(s, "class='warning'><h2>2 groups are exposed"));
+    BOOST_TEST(shows(s, "Host 1</a> <span class='tag'>witness</span>"));
     s.leaderless = 24;
     BOOST_TEST(shows(s, "class='bad'><h2>25 groups need attention"));
     BOOST_TEST(shows(s, "the worst 1 of 25"));
