@@ -3,7 +3,7 @@
 
 // A witness in all interleavings (search/search.hpp). A leader leans if the witness is the first to
 // answer its campaign, or after time has passed. Each search also checks that the cluster recovers,
-// unless a running witness is ahead of the running servers. QUORATE_LONG=1 runs the larger scopes.
+// unless a running witness is ahead of the running servers.
 
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
@@ -11,7 +11,6 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
 #include <search/scopes.hpp>
-#include <support/seeds.hpp>
 #include <utility>
 #include <vector>
 
@@ -31,7 +30,6 @@ template <class Terms = quorate::sequential_terms>
 search::scope<Terms> witnessed(any_system const& q, std::vector<any_system> targets = {}) {
     auto sc = search::changes<Terms>(q, std::move(targets));
     sc.witness = 3;
-    sc.states_most = test::from_environment("QUORATE_LONG", 0) != 0 ? 10'000'000 : 500'000;
     return sc;
 }
 template <class Terms>
