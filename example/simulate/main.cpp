@@ -31,7 +31,7 @@ using namespace quorate;
 constexpr std::string_view usage =
     R"(simulate: runs the state machine of example/kv in simulated clusters with injected faults
 
-Usage: simulate [--sessions | --fleet] [--traces] [--seeds N] [--first SEED]
+Usage: simulate [--sessions | --fleet] [--witnesses] [--traces] [--seeds N] [--first SEED]
        simulate [--sessions | --fleet] [--traces] --run NAME
 
 Each seed determines one run: a cluster of 1 to 7 nodes, and its faults.
@@ -44,6 +44,7 @@ struct options {
     bool traces = false;
     bool sessions = false;
     bool fleet = false;
+    bool witnesses = false;
     std::optional<std::string> run_name;
     std::optional<sim::replay> only;
 
@@ -68,6 +69,10 @@ service::flag_table flags_of(options& o) {
            "simulates 3 to 5 hosts with many Raft groups instead of one kv cluster; the groups are "
            "also created, moved and destroyed",
            assign_to(o.fleet, true)});
+    t.add({"--witnesses", "",
+           "makes some nodes of each cluster witnesses. The names of these runs begin with w, such "
+           "as w17",
+           assign_to(o.witnesses, true)});
     t.add({"--traces", "",
            "prints a hash of the events of each run. If two builds print different hashes, they "
            "behave differently",
@@ -114,7 +119,7 @@ int run_all(options const& o) {
                   << c.sum.clients.acknowledged << " writes acknowledged, " << c.sum.elections
                   << " elections " << std::flush;
     };
-    sim::campaign c{.draws = o.planner()};
+    sim::campaign c{.draws = o.planner(), .with_witnesses = o.witnesses};
     c.go(
         o.first, o.seeds,
         [&](sim::replay const& r) {
@@ -157,8 +162,10 @@ int main(int argc, char** argv) {
         return 0;
     }
     if (o.fleet && o.sessions) return fail("give --fleet or --sessions, not both");
+    if (o.run_name) o.only = sim::parse_replay(*o.run_name, 0, o.planner());
+    if (o.only) o.only->with_witnesses = o.witnesses = o.witnesses || o.only->with_witnesses;
+    if (o.fleet && o.witnesses) return fail("--fleet draws no witnesses; leave out one of the two");
     if (!o.run_name) return run_all(o);
-    o.only = sim::parse_replay(*o.run_name, 0, o.planner());
     return o.only
                ? replay_one(o)
                : fail(

@@ -4,6 +4,7 @@
 #define QUORATE_TEST_SIM_FAILING_RUN_HPP
 
 #include <cstddef>
+#include <cstdint>
 #include <cstdlib>
 #include <optional>
 #include <quorate/sim/campaign.hpp>
@@ -27,6 +28,19 @@ inline std::optional<quorate::sim::replay> replay_from_environment(
 inline quorate::sim::campaign new_campaign() {
     quorate::sim::campaign c;
     if (from_environment("QUORATE_SHRINK", 1) == 0) c.shrink_runs = 0;
+    return c;
+}
+
+/// Runs the seeds of the environment with witnesses, one in `share` of them; none if QUORATE_RUN is
+/// set, which the suite's test without witnesses replays.
+template <class Run>
+quorate::sim::campaign runs_with_witnesses(std::uint64_t share, Run&& run) {
+    auto c = new_campaign();
+    c.with_witnesses = true;
+    if (char const* const only = std::getenv("QUORATE_RUN"); only && *only) return c;
+    c.go(from_environment("QUORATE_FIRST_SEED", 1),
+         1 + from_environment("QUORATE_SEEDS", seeds_by_default) / share, run,
+         [](quorate::sim::campaign const&) {});
     return c;
 }
 

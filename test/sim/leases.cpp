@@ -72,6 +72,12 @@ BOOST_AUTO_TEST_CASE(no_read_is_stale_and_no_two_nodes_are_in_office_that_was_to
     BOOST_TEST(sum.clients.reads >= 100 * seeds);
 }
 
+BOOST_AUTO_TEST_CASE(leases_hold_with_a_witness) {
+    auto const c = test::runs_with_witnesses(25, run);
+    BOOST_REQUIRE_MESSAGE(!c.failed, test::told(c, "sim_leases", nodes));
+    BOOST_TEST(c.sum.witnesses.blanks >= 10 * (c.sum.runs / 10));
+}
+
 // Each read may renew the lease by an entry, and nobody writes anything else.
 BOOST_AUTO_TEST_CASE(a_cluster_that_is_only_read_keeps_no_old_log) {
     sim::cluster_options o;

@@ -190,4 +190,12 @@ BOOST_AUTO_TEST_CASE(a_timed_machine_runs_in_the_usual_plans) {
     if (5 <= sum.runs) BOOST_TEST(2 * fired > sum.runs);
 }
 
+BOOST_AUTO_TEST_CASE(a_timed_machine_runs_with_witnesses) {
+    auto const c =
+        test::runs_with_witnesses(100, [](sim::replay const& r) { return simulation{r}.run(); });
+    BOOST_REQUIRE_MESSAGE(!c.failed,
+                          test::told(c, "sim_locks/a_timed_machine_runs_in_the_usual_plans"));
+    BOOST_TEST(c.sum.witnesses.blanks >= 10 * (c.sum.runs / 10));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

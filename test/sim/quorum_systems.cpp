@@ -67,10 +67,34 @@ void run_all() {
     }
 }
 
+template <class Terms>
+void run_all_with_witnesses() {
+    auto sum = sim::report::none();
+    char const* const wanted = std::getenv("QUORATE_SYSTEM");
+    for (auto const& kind : quorate_test::kinds<Terms>()) {
+        auto const name = std::string{kind.name} + ", " + std::string{Terms::name};
+        if (wanted && name != wanted) continue;
+        auto const c = test::runs_with_witnesses(400, [&](sim::replay const& r) {
+            return sim::basic_simulation<any_subject<Terms>>{r, kind.quorum}.run();
+        });
+        auto const nodes = kind.quorum.members().size();
+        BOOST_TEST(!c.failed.has_value(),
+                   name << ", " << test::told(c, "sim_quorum_systems", nodes, name));
+        sum += c.sum;
+    }
+    // Some of the systems cannot do without any of their voters, so only the sum is judged.
+    if (!wanted && 30 <= sum.runs) BOOST_TEST(sum.witnesses.blanks >= sum.runs);
+}
+
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(no_oracle_objects_with_sequential_terms) { run_all<sequential_terms>(); }
 
 BOOST_AUTO_TEST_CASE(no_oracle_objects_with_distinct_terms) { run_all<distinct_terms>(); }
+
+BOOST_AUTO_TEST_CASE(no_oracle_objects_with_witnesses) {
+    run_all_with_witnesses<sequential_terms>();
+    run_all_with_witnesses<distinct_terms>();
+}
 
 BOOST_AUTO_TEST_SUITE_END()

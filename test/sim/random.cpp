@@ -79,6 +79,23 @@ BOOST_AUTO_TEST_CASE(no_oracle_objects_whatever_fails) {
     BOOST_TEST(6 * sum.aged_reads.unchecked <= sum.aged_reads.all);
 }
 
+// (rule: witness-keeps-positions)
+// (rule: witness-trails)
+// (rule: witness-never-leads)
+// (rule: data-decides-alone)
+// (rule: protected-is-proven)
+// (rule: witness-serves-nothing)
+BOOST_AUTO_TEST_CASE(no_oracle_objects_with_witnesses) {
+    auto const c = test::runs_with_witnesses(5, run);
+    BOOST_REQUIRE_MESSAGE(!c.failed, test::told(c, "sim_random"));
+    BOOST_TEST_MESSAGE(sim::describe(c.sum));
+    if (c.sum.runs < 200) return;  // too few to say how often each thing happens
+    BOOST_TEST(c.passed());
+    for (auto const& [name, count] : sim::witness_counts::counters())
+        BOOST_TEST(50 * c.sum.witnesses.*count >= c.sum.runs,
+                   "witnesses: " << name << " " << c.sum.witnesses.*count);
+}
+
 // The runs above leave one set down, at most. This repeats one of 200 runs for each set.
 BOOST_AUTO_TEST_CASE(a_cluster_makes_progress_without_each_set_that_it_tolerates) {
     auto const first = test::from_environment("QUORATE_FIRST_SEED", 1);

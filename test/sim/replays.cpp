@@ -28,15 +28,15 @@ std::vector<std::size_t> kept(std::string const& name) { return sim::parse_repla
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_run_has_a_name_that_says_what_is_left_of_it) {
-    for (std::string const name :
-         {"17", "17:3,8", "17:-", "17:*:no_loss", "17:3:fast_cpu,one_client"}) {
+    for (std::string const name : {"17", "17:3,8", "17:-", "17:*:no_loss",
+                                   "17:3:fast_cpu,one_client", "w17", "w17:3:no_loss"}) {
         auto const r = sim::parse_replay(name);
         BOOST_REQUIRE_MESSAGE(r.has_value(), name);
         BOOST_TEST(to_string(*r) == name);
     }
     BOOST_TEST((kept("5:0,2") == std::vector<std::size_t>{0, 2}));
     for (std::string const name :
-         {"", "x", "17:", "17:a", "17:1,,2", "17:1:quiet", "17 ", "-3", "017",
+         {"", "x", "w", "ww17", "17w", "17:", "17:a", "17:1,,2", "17:1:quiet", "17 ", "-3", "017",
           "17:1:no_loss:", "17::no_loss", "17:8,3", "17:3,3", "17:-:no_loss,no_loss", "17:9999"})
         BOOST_TEST(!sim::parse_replay(name).has_value(), "'" << name << "' is taken");
 }
@@ -53,6 +53,15 @@ BOOST_AUTO_TEST_CASE(a_part_of_a_plan_strikes_as_the_whole_did) {
     BOOST_TEST(part.network.loss == 0U);
     BOOST_TEST(describe(part).find("per 1000 messages 0 lost") != std::string::npos,
                describe(part));
+}
+
+BOOST_AUTO_TEST_CASE(only_a_run_that_asks_for_witnesses_has_them) {
+    for (std::uint64_t seed = 1; seed <= 50; ++seed) {
+        BOOST_TEST(sim::replay{seed}.draw().cluster.witnesses.empty());
+        auto const with = sim::parse_replay("w" + std::to_string(seed))->draw().cluster;
+        BOOST_TEST(!(with.witnesses & slot_set::first(with.members)).empty());
+        BOOST_TEST(!with.witnesses.contains(0));
+    }
 }
 
 BOOST_AUTO_TEST_CASE(plans_differ_in_size_faults_and_pace) {

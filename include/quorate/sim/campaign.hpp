@@ -51,6 +51,7 @@ struct campaign {
     report sum = report::none();
     std::optional<finding> failed{};
     planner draws = plan::draw;
+    bool with_witnesses = false;  ///< `go` runs each seed's plan with witnesses
 
     /// Whether no oracle objected, and at least half of the runs did enough to prove something.
     bool passed() const { return !failed && sum.runs != 0 && sum.runs <= 2 * sum.counted; }
@@ -59,7 +60,7 @@ struct campaign {
     template <class Run, class Progress>
     void go(std::uint64_t first, std::uint64_t seeds, Run&& run, Progress&& progress) {
         for (auto seed = first; seed < first + seeds && !failed; ++seed) {
-            one(replay{.seed = seed, .draws = draws}, run);
+            one(replay{.seed = seed, .draws = draws, .with_witnesses = with_witnesses}, run);
             progress(*this);
         }
     }

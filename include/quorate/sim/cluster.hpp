@@ -36,6 +36,7 @@
 #include <quorate/sim/oracles.hpp>
 #include <quorate/sim/policies.hpp>
 #include <quorate/sim/subject.hpp>
+#include <quorate/sim/witness_laws.hpp>
 #include <quorate/sim/world.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
@@ -78,6 +79,7 @@ struct assembly {
     failure restore_from(sim::disk& d, process& p, recovered_log& log) const {
         driver::snapshot_shelf<policies_type> shelf{snapshots_on(d, p)};
         auto machine = driver::hosted_machine::host(ledger<typename Subject::machine>{});
+        if (is_witness(log.identity.store)) machine.make_witness();
         work_progress unseen;
         return shelf.restore(log, machine, unseen);
     }
@@ -103,6 +105,7 @@ struct assembly {
         if (options.machine)
             o.machine = sim::executor{world, p, executor::kind::cpu, on.machine_latency};
         on.clock = o.clock;
+        o.witness = on.runs_witness;
         o.snapshot_log_bytes = options.snapshot_log_bytes;
         o.snapshot_receivers_max = 1;  // so that others wait for their turn
         o.forward_timeout = options.forward_timeout;
@@ -139,6 +142,9 @@ public:
         if (options_.members == 0) options_.members = o.nodes;
         assert(0 < o.nodes && o.nodes <= nodes_max &&
                std::ranges::equal(quorum.members(), first_ids(options_.members)));
+        assert(!o.witnesses.contains(0));
+        for (std::size_t n = 1; n <= o.nodes; ++n)
+            hosts_[n].runs_witness = o.witnesses.contains(n - 1);
         oracle_.measure_time(world_, clock_errors_of(o));
         calm();
     }
@@ -246,6 +252,15 @@ public:
         hosts_[n].damaged = hosts_[n].may_be_lost = hosts_[n].lost = false;
         oracle_.on_wipe(n);
     }
+    /// The same, and the node starts in the other role from now on.
+    /// Precondition: `has_witnesses()`.
+    void wipe_and_change_role(std::size_t n) {
+        assert(has_witnesses());
+        wipe(n);
+        hosts_[n].runs_witness = !hosts_[n].runs_witness;
+    }
+    /// Whether the cluster began with a witness among its nodes.
+    bool has_witnesses() const { return !options_.witnesses.empty(); }
     /// Flips a bit of an entry on the disk of node n (host.hpp). The next start of the node repairs
     /// the log, or fails.
     bool rot(std::size_t n, std::uint64_t amount) {
@@ -396,6 +411,20 @@ private:
                 interrupt_write(n);
             }
         }
+        if (has_witnesses())
+            for (std::size_t n = 1; n <= size(); ++n) check_protection(n);
+    }
+    /// O29. The status is read last, because that costs most.
+    void check_protection(std::size_t n) {
+        auto const& ballot = oracle_.at(n).staged().ballot;
+        auto const* const newest = oracle_.configuration_at(n);
+        if (!newest || ballot.voted_for != oracle_.identity(n) || !alive(n) || is_between(n))
+            return;
+        auto const ahead = witness_ahead(oracle_, newest->now, ballot.term);
+        if (ahead == 0) return;
+        if (auto const s = status(n); s.is_leader() && s.term == ballot.term && !s.exposed)
+            oracle_.fail_at(n, "O29: reports protection, but witness " + std::to_string(ahead) +
+                                   " is ahead of all servers of an election quorum");
     }
     void interrupt_write(std::size_t n) {
         if (auto const kind = std::exchange(hosts_[n].crashes_in_write, {}))
@@ -441,7 +470,8 @@ void basic_cluster<Subject>::start(std::size_t n, driver::start_call how) {
     if (how == driver::start_call::join) return h.node->async_join(on_start);
     std::vector<first_member> members;
     for (std::size_t i = 1; i <= options_.members; ++i)
-        members.push_back({node_id{i}, network::address_of(i)});
+        members.push_back(
+            {node_id{i}, network::address_of(i), 0, options_.witnesses.contains(i - 1)});
     h.node->async_bootstrap(std::move(members), quorum_, on_start);
 }
 
@@ -449,8 +479,11 @@ template <class Subject>
 void basic_cluster<Subject>::end_process(std::size_t n) {
     auto& h = hosts_[n];
     if (!h.process) return;
-    if (auto const much = h.use(oracle_.at(n)).excess(); h.started && !much.empty())
+    auto const use = h.use(oracle_.at(n));
+    if (auto const much = use.excess(); h.started && !much.empty())
         oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);
+    if (h.runs_witness && use.has_state())
+        oracle_.fail_at(n, "O30: is a witness, but has a snapshot with a state");
     network_.process_ended(n);
     if (h.process->writes_in_flight != 0) ++h.disk.direct.crashes;
     // Sometimes the node is destroyed before its executor, sometimes after it: programs do both.

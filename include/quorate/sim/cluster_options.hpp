@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/options.hpp>
+#include <quorate/quorum_system.hpp>
 #include <quorate/sim/executor.hpp>
 #include <quorate/sim/time_law.hpp>
 #include <quorate/time.hpp>
@@ -40,6 +41,9 @@ struct cluster_options {
     /// False: nodes have no `disk` executor. Their blocking jobs then take the latency of `cpu`.
     bool has_disk_executor = true;
     bool drain_before_transfer = false;  ///< as in node_options
+    /// The nodes that start as witnesses; node n has slot n - 1. Node 1 bootstraps, so it must be a
+    /// server, and the servers among the first members must commit and elect alone.
+    slot_set witnesses{};
 };
 
 inline clock_errors clock_errors_of(cluster_options const& o) {

@@ -48,6 +48,9 @@ struct decision_rule {
     }
 };
 
+/// Whether this member stores commands: it is not a witness.
+inline bool is_server(member_id m) { return !is_witness(m.store); }
+
 /// Can these members alone commit and elect?
 template <class Pred>
 bool decides(decision_rule const& rule, Pred pred) {

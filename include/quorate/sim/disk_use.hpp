@@ -63,7 +63,12 @@ public:
                " incomplete ones";
     }
 
-    /// The same of a node that has had nothing to do for a while.
+    /// Whether any of the snapshots has a state. Those of a witness have none (O30).
+    bool has_state() const {
+        return std::ranges::any_of(whole_, [](auto const& id) { return id.digest.bytes != 0; });
+    }
+
+    /// What is too much for a node that has had nothing to do for a while.
     std::string excess_at_rest(node_status const& now, cluster_options const& o) const {
         if (aside_ != 0) return std::to_string(aside_) + " segments of a finished repair";
         auto const base = log_index{shadow_.staged().base};
@@ -74,7 +79,8 @@ public:
             return "log entries after " + number(base) +
                    ", although its oldest snapshot covers those up to " +
                    number(whole_.back().at.index);
-        auto const grown = shadow_.staged().bytes_between(now.snapshots.newest, now.applied);
+        auto const grown =
+            shadow_.staged().bytes_between(now.snapshots.newest, now.applied, now.witness);
         // After one that could not be made comes a pause.
         auto const pauses = now.snapshots.failure.text.starts_with("no snapshot was made");
         auto const most = std::max(o.snapshot_log_bytes, now.snapshots.bytes);

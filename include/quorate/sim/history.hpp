@@ -299,6 +299,8 @@ private:
     }
     /// A client was told of this place.
     void note(operation const& o, std::uint64_t place) {
+        if (oracle_.is_witness_node(o.where->node))
+            oracle_.fail_at(o.where->node, "O31: is a witness, but answers a client");
         known_ = std::max(known_, place);
         auto& told = told_[o.where];
         told = std::max(told, place);

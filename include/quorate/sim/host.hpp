@@ -60,6 +60,7 @@ struct host {
     spoilt_snapshots spoilt;
     /// The disk was replaced by an empty one. This is another node, which must be admitted.
     bool wiped = false;
+    bool runs_witness = false;  ///< its processes start in that role
     /// What happens during the next direct write: the node is asked to stop, or it crashes.
     bool stops_in_write = false;
     std::optional<crash> crashes_in_write;

@@ -46,6 +46,7 @@ public:
         for (std::size_t n = 1; n <= c_.size(); ++n)
             if (core_.contains(n - 1)) bring_up(n);
         converge(limit);
+        if (c_.has_witnesses()) await_protection(limit);
         if constexpr (is_timed) await_deadline(limit);
         retire();
         hand_over();
@@ -56,7 +57,8 @@ public:
 
     /// Draws a core: links within it are mended, and all of it is up. Each other link may be cut in
     /// either direction, and each other node may be down. In every other run the loss and the
-    /// slowness of those links go on.
+    /// slowness of those links go on. A server stays outside only if the other servers decide
+    /// alone, because it could otherwise leave a witness ahead of them.
     void with_core(random dice, duration limit) {
         core_ = those([this](std::size_t n) { return !c_.rotten(n); });
         // Before the first entry is committed, perhaps only the bootstrapping node knows that there
@@ -65,7 +67,10 @@ public:
             for (auto round = c_.size(); round != 0; --round) {
                 slot_set one;
                 one.insert(dice.below(c_.size()));
-                if (c_.membership().can_do_with(core_ - one)) core_ = core_ - one;
+                auto const servers = c_.membership().servers();
+                auto const rest = core_ - one;
+                if (c_.membership().can_do_with((one & servers).empty() ? rest : rest & servers))
+                    core_ = rest;
             }
         // With one entry in each message, and a part of the messages lost, a log would take minutes
         // to travel.
@@ -97,9 +102,15 @@ public:
     }
 
     /// All faults end, but these nodes crash and stay down. The others must make progress.
+    /// If they need a witness, the nodes crash once the cluster is protected, with writes in flight.
     /// Precondition: `down` is one of `tolerated_sets()`.
     void without(slot_set down, duration limit) {
         c_.calm();
+        auto const rest = slot_set::first(c_.size()) - down;
+        if (!c_.membership().can_do_with(rest & c_.membership().servers())) {
+            if (!protect(limit) || !c_.membership().can_do_with(rest)) return;
+            ++c_.oracle().witness_members.outages;
+        }
         core_ = judged_ = those([this](std::size_t n) { return !c_.rotten(n); }) - down;
         for (std::size_t n = 1; n <= c_.size(); ++n) {
             if (down.contains(n - 1))
@@ -189,6 +200,37 @@ private:
         check_stable();
     }
 
+    /// Starts all nodes, and then writes. Returns whether the leader reports protection, at a random
+    /// moment of these writes.
+    bool protect(duration limit) {
+        core_ = judged_ = those([this](std::size_t n) { return !c_.rotten(n); });
+        for (std::size_t n = 1; n <= c_.size(); ++n)
+            if (!c_.lost(n)) bring_up(n);
+        converge(limit);
+        await_protection(limit);
+        if (!is_protected()) return false;
+        for (int i = 0; i < 3 && c_.leader() != 0; ++i) {
+            c_.write(c_.leader());
+            c_.run_for(c_.world().dice().between(duration{0}, c_.options().disk.most));
+        }
+        return is_protected();
+    }
+    bool is_protected() const {
+        return !c_.failed() && c_.leader() != 0 && !c_.status(c_.leader()).exposed;
+    }
+    /// The cluster becomes protected, unless too many of its servers are lost.
+    void await_protection(duration limit) {
+        auto const lacks_servers = [this] {
+            auto const leader = c_.leader();
+            return leader != 0 &&
+                   !rule(leader).commits(in(reach(leader) & c_.membership().servers()));
+        };
+        for (auto const end = c_.world().now() + limit; !is_protected() && !lacks_servers();) {
+            if (over(end)) return missed("the cluster stays exposed");
+            pass(false);
+        }
+    }
+
     /// O27: the earliest deadline fires without a write, unless it is more than `limit` away.
     void await_deadline(duration limit) {
         auto const time = c_.clients().final_time();
@@ -204,7 +246,7 @@ private:
     void retire() {
         auto const old = c_.leader();
         if (c_.failed() || old == 0) return;
-        auto const others = members(old) & reach(old);
+        auto const others = members(old) & reach(old) & c_.membership().servers();
         auto const can_lead = [&](member_id m) { return m.id.value != old && in(others)(m); };
         if (std::ranges::none_of(rule(old).voters, can_lead)) return;
         auto const end = c_.world().now() + 200 * timeout_;
@@ -236,7 +278,7 @@ private:
         auto const there = reach(leader) & members(leader);
         if (!rule(leader).commits(in(there))) return false;
         auto n = 1 + c_.world().dice().below(c_.size());
-        while (!there.contains(n - 1)) n = n % c_.size() + 1;
+        while (!there.contains(n - 1) || c_.oracle().is_witness_node(n)) n = n % c_.size() + 1;
         return c_.outcome(c_.write(n), std::chrono::seconds{2}) == ending::applied && !c_.failed();
     }
 
@@ -272,7 +314,10 @@ private:
             if (!there.contains(n - 1)) continue;
             auto const& disk = c_.oracle().at(n).durable();
             bool const has_log = differ_in_time_stamps_at_most(disk.log, log);
-            same = has_log && !disk.repairs() && saves(n, goal);
+            // A witness has no state, but it must count the entries as applied to compact its log.
+            same = has_log && !disk.repairs() &&
+                   (c_.oracle().is_witness_node(n) ? c_.status(n).applied == disk.last().index
+                                                   : saves(n, goal));
             auto const who = "node " + std::to_string(n);
             unequal_ =
                 who + (!has_log ? " does not get the leader's log"

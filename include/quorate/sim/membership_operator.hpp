@@ -23,6 +23,7 @@
 #include <quorate/sim/network.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/report.hpp>
+#include <quorate/sim/witness_laws.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
@@ -41,24 +42,29 @@ public:
     explicit membership_operator(Cluster& c) : c_{c} {}
 
     /// Whether the cluster could go on for ever with these nodes only (slot n - 1), whatever change
-    /// is under way.
+    /// is in progress. If it needs a witness among them, it must also be protected.
     bool can_do_with(slot_set among) const {
-        bool can = true;
-        auto const there = [&](member_id m) {
-            auto const n = m.id.value;
-            return among.contains(n - 1) && !c_.rotten(n) && c_.oracle().identity(n) == m;
-        };
-        c_.oracle().for_each_effective_rule(
-            [&](decision_rule const& r) { can = can && decides(r, there); });
-        for (auto const& [number, a] : asked_) can = can && decides(a.rule, there);
-        return can;
+        return in_every_rule([&](decision_rule const& r) { return decides(r, sound(among)); });
     }
-    /// Whether node n may lose what its disk holds.
+    /// Whether node n may lose what its disk holds. If the other servers cannot decide alone, one
+    /// of them must have all that this server has: a witness may have helped to commit it.
     bool may_lose(std::size_t n) const {
         slot_set one;
         one.insert(n - 1);
-        return c_.oracle().committed() >= log_index{2} &&
-               can_do_with(slot_set::first(c_.size()) - one);
+        auto const others = slot_set::first(c_.size()) - one;
+        auto const& oracle = c_.oracle();
+        auto const has_copy = [&](decision_rule const& r) {
+            return oracle.is_witness_node(n) || decides(r, sound(others & servers())) ||
+                   oracle.at(n).durable().last() <= newest_data(oracle, r, sound(others));
+        };
+        return oracle.committed() >= log_index{2} && can_do_with(others) && in_every_rule(has_copy);
+    }
+    /// The nodes that are not witnesses (slot n - 1).
+    slot_set servers() const {
+        slot_set all;
+        for (std::size_t n = 1; n <= c_.size(); ++n)
+            if (!c_.oracle().is_witness_node(n)) all.insert(n - 1);
+        return all;
     }
 
     /// Asks node n for another membership: these voters, named by their stores, and these learners.
@@ -76,9 +82,10 @@ public:
             if (!votes && (!learners.contains(i - 1) || !who.store)) continue;
             bool const by_address = dice && dice->chance(1, 2) && !is_another(n, who);
             exact = exact && !by_address;
+            bool const is_preferred = dice && dice->chance(1, 6) && is_server(who);
             w.members.push_back({who.id, network::address_of(i),
                                  by_address ? incarnation{} : who.store,
-                                 static_cast<std::uint8_t>(dice && dice->chance(1, 6) ? 1 : 0)});
+                                 static_cast<std::uint8_t>(is_preferred), !is_server(who)});
             leads_to.current.members.push_back({who, network::address_of(i)});
         }
         w.force = exact;  // a new voter may be down, and the change must come to an end
@@ -116,6 +123,22 @@ public:
     change_counts const& counts() const { return counts_; }
 
 private:
+    /// A question to a member: is it one of these nodes, with an undamaged disk?
+    auto sound(slot_set among) const {
+        return [this, among](member_id m) {
+            auto const n = m.id.value;
+            return among.contains(n - 1) && !c_.rotten(n) && c_.oracle().identity(n) == m;
+        };
+    }
+    /// Whether `pred` is true of each rule that decides, may decide later, or was asked for.
+    template <class Pred>
+    bool in_every_rule(Pred pred) const {
+        bool is_true = true;
+        c_.oracle().for_each_effective_rule(
+            [&](decision_rule const& r) { is_true = is_true && pred(r); });
+        for (auto const& [number, a] : asked_) is_true = is_true && pred(a.rule);
+        return is_true;
+    }
     /// Whether the configuration of node n means another store by this id.
     bool is_another(std::size_t n, member_id who) const {
         auto const* c = c_.oracle().configuration_at(n);
@@ -145,6 +168,9 @@ private:
         auto const a = asked_.extract(number);
         if (!ec && a.mapped().exact)
             c_.oracle().check_changed(a.mapped().node, told.index, a.mapped().rule);
+        if (!ec && !decides(a.mapped().rule, is_server))
+            c_.oracle().fail_at(a.mapped().node,
+                                "O28: accepts a membership whose servers cannot decide alone");
         ++(!ec                           ? counts_.done
            : ec == errc::catch_up_failed ? counts_.given_up
            : ec == errc::outcome_unknown ? counts_.unknown

@@ -15,6 +15,7 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/oracles.hpp>
+#include <quorate/sim/witness_laws.hpp>
 #include <quorate/sim/world.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/frame.hpp>
@@ -180,7 +181,7 @@ public:
         if (has_power(node)) disconnect_all(node);
     }
 
-    /// This witness judges what hosts send in that group.
+    /// These oracles judge what hosts send in that group.
     void watch(group_id group, witness& oracle) { groups_[group.value] = {&oracle}; }
     /// How many messages the replicas of a watched group have sent.
     std::uint64_t sent_in(group_id group) const { return groups_.at(group.value).sent; }
@@ -236,6 +237,8 @@ public:
         auto const to = p.message.to.id.value;
         if (to == 0 || to > nodes_max || !at(node, to).up) return false;
         if (ports_[node].group == 0) oracle_.on_send(node, p.message);
+        if (is_witness(p.message.to.store) && carries_data(p))
+            oracle_.fail_at(node, "O30: sends a command or state to witness " + std::to_string(to));
         ++counts_.sent;
         auto const c = ports_[node].self.cluster;
         auto const& f = faults_of(node, to);
@@ -350,14 +353,17 @@ private:
     void carry(std::size_t from, std::size_t to, packet&& p, cluster_id c) {
         auto const& f = faults_of(from, to);
         auto& l = at(from, to);
-        auto when =
-            std::max(world_.now() + dice_.between(f.delay_least, f.delay_most), l.stalled_until);
+        // A witness is on the fastest link, where it would get ahead of the servers most easily.
+        bool const is_near =
+            is_witness(ports_[from].self.self.store) || is_witness(ports_[to].self.self.store);
+        auto const delay = is_near ? f.delay_least / 2 : dice_.between(f.delay_least, f.delay_most);
+        auto when = std::max(world_.now() + delay, l.stalled_until);
         std::size_t lane = p.bulk ? 1 : 0;
         if (p.is_chunk && f.chunk_bytes_per_ms != 0) lane = 2;
         auto const rate = std::array{0U, f.bytes_per_ms, f.chunk_bytes_per_ms}[lane];
         auto& last = l.last_arrival[lane];
         when = std::max(when, last);
-        if (rate != 0)
+        if (rate != 0 && !is_near)
             when += std::chrono::milliseconds{1} * (p.head.size + p.beside.size()) / rate;
         last = when;
         // Later ones overtake it, but it overtakes nobody. Otherwise a question would pass a second

@@ -15,7 +15,7 @@
 
 namespace quorate::inline v1::sim {
 
-/// A log store under observation: the production store, and a witness that is told what the store
+/// A log store under observation: the production store, and oracles that are told what the store
 /// is asked for and what it has made durable. `Entries` reads payloads: `number_of(bytes_view)`
 /// names a command, `rule_of(bytes_view)` gives the rule of a configuration.
 template <class Store, class Entries>
@@ -174,7 +174,8 @@ private:
     stamp stamp_of(entry_view const& e) {
         stamp s{e.header.term, e.header.crc, 0, 0, e.header.encoded_size()};
         if (e.header.kind == entry_kind::command) s.command = Entries::number_of(e.payload);
-        if (e.header.kind != entry_kind::configuration) return s;
+        if (e.header.kind != entry_kind::configuration)
+            return oracle_->kept_of(owner_->node, e.header.index, s);
         s.configuration =
             oracle_->configurations().number_of(e.payload, &Entries::configuration_of);
         if (s.configuration == 0) fail("codec: the configuration in its log cannot be decoded");

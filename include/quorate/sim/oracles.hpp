@@ -4,6 +4,7 @@
 #define QUORATE_SIM_ORACLES_HPP
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -25,6 +26,7 @@
 #include <quorate/types.hpp>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -87,9 +89,6 @@ inline std::string judge_disks(std::vector<shadow> const& shadows,
     };
     auto const line = "O5: entry " + std::to_string(committed.size()) +
                       " is committed, but nodes without it on their disks can elect ";
-    auto const end = [](std::vector<stamp> const& log) {
-        return std::pair{log.empty() ? term{} : log.back().term, log.size()};
-    };
     for (std::size_t n = 1; n < shadows.size(); ++n) {
         auto const& mine = shadows[n].durable();
         member_id const self{node_id{n}, shadows[n].store()};
@@ -99,7 +98,7 @@ inline std::string judge_disks(std::vector<shadow> const& shadows,
         auto const votes = [&](member_id m) {
             auto const& s = shadows[m.id.value];
             return s.store() == m.store && !s.durable().repairs() &&
-                   end(s.durable().log) <= end(mine.log);
+                   s.durable().last() <= mine.last();
         };
         if (known[mine.log[mine.configurations.back() - 1].configuration].now.elects(votes))
             return "node " + std::to_string(n) + ": " + line + "this node";
@@ -113,6 +112,26 @@ struct repair_counts {
     std::uint64_t begun = 0;
     std::uint64_t ended = 0;
     std::uint64_t refused = 0;  ///< the damage hit what only that disk knew
+};
+
+/// What the members that are witnesses have gone through.
+struct witness_counts {
+    std::uint64_t blanks = 0;     ///< stored in place of commands
+    std::uint64_t leaned_on = 0;  ///< of these, before the command was committed
+    std::uint64_t heads = 0;      ///< snapshots that replaced a witness's log
+    std::uint64_t repairs = 0;    ///< of a witness's log, ended
+    std::uint64_t changes = 0;    ///< committed configurations with other witnesses than before
+    std::uint64_t outages = 0;    ///< sets of nodes that were taken from a protected cluster
+
+    using counter = std::pair<std::string_view, std::uint64_t witness_counts::*>;
+    static constexpr std::array<counter, 6> counters() {
+        return {{{"blanks stored", &witness_counts::blanks},
+                 {"blanks stored before their commit", &witness_counts::leaned_on},
+                 {"snapshot heads received", &witness_counts::heads},
+                 {"logs repaired", &witness_counts::repairs},
+                 {"changes of the set of witnesses", &witness_counts::changes},
+                 {"outages of protected clusters", &witness_counts::outages}}};
+    }
 };
 
 /// What disks have lost since they were wiped or damaged. A leader may still count what their nodes
@@ -142,6 +161,8 @@ private:
 /// oracles of doc/simulator.md. This class says when each law is asked, and with which facts. The
 /// witness is told what a node stages, what its store has made durable, what it sends and what its
 /// machine applies. The first contradiction is kept, since later ones may only follow from it.
+///
+/// Despite its name, this class is unrelated to the members that are witnesses (doc/witnesses.md).
 class witness {
 public:
     /// `elections_must_meet`: as the term policy says.
@@ -200,6 +221,20 @@ public:
     }
     /// A node, and the store on its disk; no store if the node has not opened one yet.
     member_id identity(std::size_t node) const { return {node_id{node}, shadows_[node].store()}; }
+    /// Whether the store of this node is that of a witness.
+    bool is_witness_node(std::size_t node) const { return is_witness(shadows_[node].store()); }
+    /// What the oracles keep of the entry at `index` in a node's store. For a witness's blank they
+    /// keep the command that it replaces, so the laws of logs judge both roles alike.
+    stamp kept_of(std::size_t node, log_index index, stamp const& stored) {
+        if (!is_witness_node(node)) return stored;
+        if (stored.command != 0)
+            fail_at(node,
+                    "O30: is a witness, but stores the command at index " + laws::text(index));
+        auto const known = entries_.find({index.value - 1, stored.term});
+        bool const replaces = stored.bytes == entry_header_size && known != entries_.end() &&
+                              known->second.entry.command != 0;
+        return replaces ? known->second.entry : stored;
+    }
     /// The newest configuration in a node's log, committed or not; null if there is none.
     known_configuration const* configuration_at(std::size_t node) const {
         auto const& s = shadows_[node].staged();
@@ -284,6 +319,7 @@ public:
         bool const configures =
             std::ranges::any_of(op.entries, [](stamp const& e) { return e.configuration != 0; });
         if (configures || op.what == shadow::operation::kind::truncate) ++reconfigured_[node];
+        if (is_witness_node(node)) count_for_witness(op, s.staged().log.size());
         s.push(std::move(op));
     }
     void on_begin_sync(std::size_t node) { shadows_[node].begin_sync(); }
@@ -293,7 +329,9 @@ public:
         bool const repaired = disk.repairs();
         shadows_[node].synced();
         if (disk.ballot != before) note_vote(node);
-        if (repaired && !disk.repairs()) ++repairs.ended;
+        if (!repaired || disk.repairs()) return;
+        ++repairs.ended;
+        if (is_witness_node(node)) ++witness_members.repairs;
     }
 
     /// A message leaves the node; the network has done nothing to it yet.
@@ -308,6 +346,8 @@ public:
     /// The node's machine was given its next command. The `count`-th command of this run must be
     /// the `count`-th of the node's log, and the same as on every other node (O4).
     void on_apply(std::size_t node, std::uint64_t count, std::uint64_t command) {
+        if (is_witness_node(node))
+            return fail_at(node, "O31: is a witness, but calls its state machine");
         auto& s = shadows_[node];
         auto const index = s.apply(count);
         if (!index)
@@ -357,6 +397,7 @@ public:
     snapshot_counts snapshots;  ///< which the nodes have told of
     repair_counts repairs;
     lost_logs lost;
+    witness_counts witness_members;
 
 private:
     instant now() const { return world_ ? world_->now() : instant{}; }
@@ -376,6 +417,29 @@ private:
             return (has && disk[index - 1] == log[index - 1]) ||
                    lost.held(m, index, log[index - 1]);
         };
+    }
+
+    /// `last`: where the log of the witness ends after this operation.
+    void count_for_witness(shadow::operation const& op, std::size_t last) {
+        if (op.what == shadow::operation::kind::reset) ++witness_members.heads;
+        if (op.what != shadow::operation::kind::append) return;
+        auto index = last - op.entries.size();
+        for (stamp const& e : op.entries) {
+            ++index;
+            if (e.command == 0) continue;
+            ++witness_members.blanks;
+            if (committed_.size() < index) ++witness_members.leaned_on;
+        }
+    }
+    void commit_configuration(std::size_t index, std::size_t number) {
+        auto const witnesses_of = [this](std::size_t n) {
+            auto all = known_[n].now.members;
+            std::erase_if(all, is_server);
+            return all;
+        };
+        auto const before = committed_configuration_.second;
+        if (before != 0 && witnesses_of(before) != witnesses_of(number)) ++witness_members.changes;
+        committed_configuration_ = {index, number};
     }
 
     /// If a crash took the first configuration before any other node had it, another node may write
@@ -409,6 +473,8 @@ private:
 
     void note_vote(std::size_t node) {
         auto const& b = shadows_[node].durable().ballot;
+        if (is_witness(b.voted_for.store))
+            fail_at(b.voted_for.id.value, "O31: is a witness, but campaigns");
         if (b.voted_for) votes_[b.term].push_back({identity(node), b.voted_for});
     }
     /// O9: a leader was elected by an election quorum of the newest configuration in its log, and
@@ -457,7 +523,7 @@ private:
         if (upto.value <= committed_.size()) return;
         for (auto i = committed_.size(); i < upto.value; ++i) {
             committed_.push(log[i], in);
-            if (log[i].configuration != 0) committed_configuration_ = {i + 1, log[i].configuration};
+            if (log[i].configuration != 0) commit_configuration(i + 1, log[i].configuration);
             if (log[i].command == 0) continue;
             commit_command(node, {log[i].term, {i + 1}}, log[i].command);
         }
@@ -477,17 +543,23 @@ private:
     }
     /// O5: the newest committed entry is on the disks of a commit quorum; by O2 so are all before
     /// it. The quorum is one of the newest configuration in the log, or of one before it, which
-    /// decided until the next one was appended.
+    /// decided until the next one was appended. O28: a data voter of that quorum has the entry.
     void check_commit_quorum(std::size_t node, log_index i) {
         auto const& s = shadows_[node].staged();
         if (s.configurations.empty()) return fail_at(node, "O9: commits without a configuration");
         std::string why;
         for (auto at = s.configurations.rbegin(); at != s.configurations.rend(); ++at) {
             auto const& rule = known_[s.log[*at - 1].configuration].now;
+            auto const has_it = holds(committed_.entries, i.value);
             why = laws::commit_is_durable(
-                i, [&](auto held) { return rule.commits(held); },
-                holds(committed_.entries, i.value));
-            if (why.empty()) return;
+                i, [&](auto held) { return rule.commits(held); }, has_it);
+            if (why.empty()) {
+                if (std::ranges::none_of(rule.voters,
+                                         [&](member_id m) { return is_server(m) && has_it(m); }))
+                    fail_at(node, "O28: commits entry " + laws::text(i) +
+                                      ", which is on no data voter's disk");
+                return;
+            }
             if (*at <= i.value) break;  // an earlier one does not decide about it
         }
         judge(node, "O5", why);

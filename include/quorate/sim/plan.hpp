@@ -163,6 +163,19 @@ inline void plan::draw_failover(random dice) {
         draw_apart(what, dice.split());
 }
 
+/// The plan that `draws` gives for this seed, with witnesses. They have dice of their own, so plans
+/// without them stay as they are. At least one is a first member, unless node 1 is the only one.
+template <class Planner>
+plan draw_with_witnesses(Planner draws, std::uint64_t seed, std::size_t nodes) {
+    random dice{seed ^ 0x717E55U};
+    std::size_t const members = pick(dice, 3U, 3U, 3U, 3U, 4U, 5U, 5U, 5U, 7U);
+    plan p = draws(seed, nodes != 0 ? nodes : members);
+    if (1 < p.cluster.members) p.cluster.witnesses.insert(1 + dice.below(p.cluster.members - 1));
+    for (std::size_t slot = 1; slot < p.cluster.nodes; ++slot)
+        if (dice.chance(1, 3)) p.cluster.witnesses.insert(slot);
+    return p;
+}
+
 /// Clocks that run up to a tenth too fast or too slow, and in steps, and processes that stop
 /// between two looks at them. Where the clocks are right, they stay so.
 inline void strain_clocks(plan& p) {
@@ -249,6 +262,9 @@ inline std::string describe(plan const& p) {
     if (!c.core.fast_failover) out += "; no fast failover";
     if (c.drain_before_transfer) out += "; drain_before_transfer";
     if (!c.has_disk_executor) out += "; no executor for the disk";
+    if (!c.witnesses.empty()) out += "; witnesses, while the servers can decide alone:";
+    for (std::size_t n = 1; n <= c.nodes; ++n)
+        if (c.witnesses.contains(n - 1)) out += " " + std::to_string(n);
     out += "\nfaults to inject (xN: N times as often):";
     for (std::size_t i = 0; i < fault_kinds; ++i)
         if (p.weights[i] != 0) {

@@ -22,15 +22,21 @@ using planner = plan (*)(std::uint64_t seed, std::size_t nodes);
 /// The name of one run: its seed and, if a failing run was shrunk, which of its strikes remain and
 /// which settings are calm. As one word: "17" is all of seed 17; "17:3,8" has only its strikes 3
 /// and 8; "17:-:no_loss,one_client" has none of them, one client, and a network that loses nothing.
+/// A leading "w", as in "w17:3,8", names the seed's run with witnesses.
 struct replay {
     std::uint64_t seed = 0;
     bool all_strikes = true;
     std::vector<std::size_t> strikes{};  ///< unless all: their positions in the plan, ascending
     std::vector<comfort> calm{};
     planner draws = plan::draw;
+    bool with_witnesses = false;  ///< some nodes are witnesses (doc/witnesses.md)
 
+    /// The plan with all its strikes and settings.
+    plan draw_whole(std::size_t nodes = 0) const {
+        return with_witnesses ? draw_with_witnesses(draws, seed, nodes) : draws(seed, nodes);
+    }
     plan draw(std::size_t nodes = 0) const {
-        auto p = draws(seed, nodes);
+        auto p = draw_whole(nodes);
         if (!all_strikes) {
             std::vector<strike> kept;
             for (auto i : strikes) kept.push_back(p.strikes.at(i));
@@ -43,6 +49,7 @@ struct replay {
 
 inline std::string to_string(replay const& r) {
     auto out = std::to_string(r.seed);
+    if (r.with_witnesses) out.insert(out.begin(), 'w');
     if (r.all_strikes && r.calm.empty()) return out;
     out += ':';
     if (r.all_strikes) out += '*';
@@ -71,7 +78,8 @@ inline std::optional<replay> parse_replay(std::string_view text, std::size_t nod
         return bad == std::errc{} && rest == digits.data() + digits.size();
     };
     auto const whole = text;
-    replay r{.draws = draws};
+    replay r{.draws = draws, .with_witnesses = text.starts_with('w')};
+    if (r.with_witnesses) text.remove_prefix(1);
     if (!number(take(':'), r.seed)) return std::nullopt;
     auto which = take(':');
     auto calm = text;
@@ -87,7 +95,7 @@ inline std::optional<replay> parse_replay(std::string_view text, std::size_t nod
     bool const rises = std::ranges::is_sorted(r.strikes, std::ranges::less_equal{}) &&
                        std::ranges::is_sorted(r.calm, std::ranges::less_equal{});
     if (!rises || to_string(r) != whole) return std::nullopt;
-    bool const there = r.strikes.empty() || r.strikes.back() < draws(r.seed, nodes).strikes.size();
+    bool const there = r.strikes.empty() || r.strikes.back() < r.draw_whole(nodes).strikes.size();
     return there ? std::optional{r} : std::nullopt;
 }
 

@@ -87,6 +87,7 @@ struct report {
     direct_writes direct{};
     aged_read_counts aged_reads{};
     fleet_counts fleet{};
+    witness_counts witnesses{};
 
     /// Why this run proves little; empty if it counts.
     std::string too_little() const {
@@ -133,6 +134,8 @@ struct report {
         aged_reads.all += r.aged_reads.all;
         aged_reads.unchecked += r.aged_reads.unchecked;
         for (auto const& c : fleet_counts::counters()) fleet.*c.second += r.fleet.*c.second;
+        for (auto const& c : witness_counts::counters())
+            witnesses.*c.second += r.witnesses.*c.second;
         virtual_time += r.virtual_time;
         runs += r.runs;
         counted += r.counted;
@@ -178,6 +181,11 @@ inline std::string describe(report const& r) {
         out += "\n  exercised on hosts with many Raft groups (not errors):";
         for (auto const& [name, count] : fleet_counts::counters())
             out += "\n    " + std::string{name} + " " + n(r.fleet.*count);
+    }
+    if (r.witnesses.blanks != 0) {
+        out += "\n  exercised with witnesses (not errors):";
+        for (auto const& [name, count] : witness_counts::counters())
+            out += "\n    " + std::string{name} + " " + n(r.witnesses.*count);
     }
     out += "\n  faults injected on purpose (A and B stand for any nodes):";
     for (std::size_t i = 0; i < fault_kinds; ++i)

@@ -88,6 +88,8 @@ private:
             watched_ = nullptr;
             if (ec == errc::log_cut) return begin_watch(n);
             if (ec) return;
+            if (cluster_.oracle().is_witness_node(n))
+                cluster_.oracle().fail_at(n, "O31: is a witness, but answers a watcher");
             cursor_ = got.upto;
             for (auto const& c : got.commands) take(c.what.number);
         });

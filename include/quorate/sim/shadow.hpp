@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
+#include <quorate/entry_run.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/testing/laws/logs.hpp>
 #include <quorate/testing/laws/promises.hpp>
@@ -47,14 +48,15 @@ struct shadow_state {
         return at.index.value <= log.size() &&
                (!at.index || log[at.index.value - 1].term == at.term);
     }
+    log_id last() const { return {log.empty() ? term{} : log.back().term, {log.size()}}; }
     /// Has the disk lost entries, which the node has not got back?
     bool repairs() const { return joined == in_repair; }
 
-    /// Of the entries behind `from`, up to `to`.
-    std::uint64_t bytes_between(log_index from, log_index to) const {
+    /// Of the entries after `from`, up to `to`. `has_blanks`: the log is that of a witness.
+    std::uint64_t bytes_between(log_index from, log_index to, bool has_blanks = false) const {
         std::uint64_t sum = 0;
         for (auto i = from.value; i < std::min<std::uint64_t>(to.value, log.size()); ++i)
-            sum += log[i].bytes;
+            sum += has_blanks && log[i].command != 0 ? entry_header_size : log[i].bytes;
         return sum;
     }
 };

@@ -30,7 +30,7 @@ replay shrink(replay found, Fails&& fails, std::size_t runs = 400) {
     }
     if (found.all_strikes) {
         found.all_strikes = false;
-        found.strikes.resize(found.draws(found.seed, 0).strikes.size());
+        found.strikes.resize(found.draw_whole().strikes.size());
         std::iota(found.strikes.begin(), found.strikes.end(), std::size_t{0});
     }
     for (auto piece = std::max<std::size_t>(found.strikes.size(), 1); piece != 0; piece /= 2) {

@@ -8,6 +8,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/quorum_system.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/sim/cluster.hpp>
 #include <quorate/sim/liveness.hpp>
@@ -28,8 +29,9 @@ namespace quorate::inline v1::sim {
 
 /// One run from a seed. First a cluster meets faults and changes of its membership, with clients.
 /// In a quarter of the runs, the cluster must then make progress while a set of nodes that it
-/// tolerates is down. Then the faults stand still around a core of nodes, which must make progress.
-/// Then there is peace: all nodes recover, and everything is judged.
+/// tolerates is down; with witnesses, in three quarters. Then the faults stand still around a core
+/// of nodes, which must make progress. Then there is peace: all nodes recover, and everything is
+/// judged.
 template <class Subject = default_subject>
 class basic_simulation {
 public:
@@ -39,12 +41,12 @@ public:
     /// Decides by a majority of as many nodes as the seed draws.
     explicit basic_simulation(replay const& r)
         requires std::same_as<quorum_type, majority>
-        : plan_{r.draw()},
+        : plan_{with_majority(r.draw())},
           cluster_{r.seed, plan_.cluster},
           dice_{cluster_.world().dice().split()} {}
     /// Decides by `quorum`, over the nodes 1, 2, 3, ...
     basic_simulation(replay const& r, quorum_type const& quorum)
-        : plan_{strained(r.draw(quorum.members().size()))},
+        : plan_{strained(fitted(r.draw(quorum.members().size()), quorum))},
           cluster_{r.seed, plan_.cluster, quorum},
           dice_{cluster_.world().dice().split()} {}
     explicit basic_simulation(std::uint64_t seed)
@@ -81,6 +83,28 @@ private:
     static sim::plan strained(sim::plan p) {
         if constexpr (quorums::lease_holder<quorum_type>) strain_clocks(p);
         return p;
+    }
+    /// Whether the servers of this system commit and elect alone (rule: data-decides-alone).
+    static bool decides_without(slot_set witnesses, quorum_type const& q) {
+        auto const servers =
+            slots_where(q, [&](node_id id) { return !witnesses.contains(id.value - 1); });
+        return commits(q, servers) && elects(q, servers);
+    }
+    /// Keeps each witness of the plan, in ascending order, if the servers can do without it.
+    static sim::plan fitted(sim::plan p, quorum_type const& q) {
+        auto const drawn = std::exchange(p.cluster.witnesses, {});
+        for (std::size_t slot = 0; slot < p.cluster.nodes; ++slot) {
+            auto more = p.cluster.witnesses;
+            more.insert(slot);
+            if (drawn.contains(slot) && decides_without(more, q)) p.cluster.witnesses = more;
+        }
+        return p;
+    }
+    static sim::plan with_majority(sim::plan const& p)
+        requires std::same_as<quorum_type, majority>
+    {
+        auto const members = p.cluster.members == 0 ? p.cluster.nodes : p.cluster.members;
+        return fitted(p, majority{first_ids(members)});
     }
     static constexpr duration ms(std::uint64_t n) { return std::chrono::milliseconds{n}; }
     /// The time, in election timeouts, after which all must be well.
@@ -186,14 +210,17 @@ bool basic_simulation<Subject>::hit_disk(strike const& s) {
         case fault::rot:
             if (c.rotten(s.a) || !c.membership().may_lose(s.a) || !c.rot(s.a, s.amount))
                 return false;
-            if (s.amount >> 63U)
-                c.crash_now(s.a, crash::process);  // so that the damage is found at once
+            // The damage is found at once. Otherwise a server could go on to store the only copy of
+            // a write after it, with the help of a witness.
+            if (s.amount >> 63U || (c.has_witnesses() && !c.oracle().is_witness_node(s.a)))
+                c.crash_now(s.a, crash::process);
             return true;
         case fault::rot_snapshot:
             return !c.rotten(s.a) && c.rot_snapshot(s.a, s.amount, c.membership().may_lose(s.a));
         default:  // wipe
             if (!c.membership().may_lose(s.a)) return false;
-            c.wipe(s.a);
+            if (c.has_witnesses() && s.amount % 3 == 0) c.wipe_and_change_role(s.a);
+            else c.wipe(s.a);
             return true;
     }
 }
@@ -217,13 +244,14 @@ void basic_simulation<Subject>::arm_direct_write(strike const& s) {
 }
 
 /// Changes the membership to any lawful system over any nodes whose disks are sound, with learners.
+/// Some of the drawn systems need a witness to decide, and must be refused.
 template <class Subject>
 bool basic_simulation<Subject>::change(strike const& s) {
     if constexpr (changing_subject<Subject>) {
         random dice{s.amount};
         std::vector<node_id> voters;
         slot_set learners;
-        auto const many = dice.chance(1, 2);
+        auto const many = dice.chance(1, 2) || cluster_.has_witnesses();
         for (std::size_t n = 1; n <= cluster_.size(); ++n) {
             bool const votes = dice.chance(many ? 3 : 1, 4);
             bool const learns = dice.chance(1, 4);
@@ -337,6 +365,7 @@ report basic_simulation<Subject>::summary() {
     r.changes = cluster_.membership().counts();
     r.snapshots = cluster_.oracle().snapshots;
     r.repairs = cluster_.oracle().repairs;
+    r.witnesses = cluster_.oracle().witness_members;
     r.virtual_time = cluster_.world().now().time_since_epoch();
     r.counted = r.too_little().empty() ? 1 : 0;
     return r;
@@ -369,7 +398,7 @@ report basic_simulation<Subject>::run() {
     run_faults();
     auto const limit = liveness_limit();
     auto const core_dice = dice_.split();
-    if (!cluster_.failed() && dice_.chance(1, 4)) {
+    if (!cluster_.failed() && dice_.chance(cluster_.has_witnesses() ? 3 : 1, 4)) {
         liveness<cluster_type> check{cluster_};
         auto const sets = check.tolerated_sets();
         if (!sets.empty()) check.without(sets[dice_.below(sets.size())], limit);
