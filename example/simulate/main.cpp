@@ -69,10 +69,11 @@ service::flag_table flags_of(options& o) {
            "simulates 3 to 5 hosts with many Raft groups instead of one kv cluster; the groups are "
            "also created, moved and destroyed",
            assign_to(o.fleet, true)});
-    t.add({"--witnesses", "",
-           "makes some nodes of each cluster witnesses. The names of these runs begin with w, such "
-           "as w17",
-           assign_to(o.witnesses, true)});
+    t.add(
+        {"--witnesses", "",
+         "makes some nodes of each cluster, or one host of a fleet, witnesses. The names of these "
+         "runs begin with w, such as w17",
+         assign_to(o.witnesses, true)});
     t.add({"--traces", "",
            "prints a hash of the events of each run. If two builds print different hashes, they "
            "behave differently",
@@ -162,10 +163,9 @@ int main(int argc, char** argv) {
         return 0;
     }
     if (o.fleet && o.sessions) return fail("give --fleet or --sessions, not both");
-    if (o.run_name) o.only = sim::parse_replay(*o.run_name, 0, o.planner());
-    if (o.only) o.only->with_witnesses = o.witnesses = o.witnesses || o.only->with_witnesses;
-    if (o.fleet && o.witnesses) return fail("--fleet draws no witnesses; leave out one of the two");
     if (!o.run_name) return run_all(o);
+    if (o.witnesses && !o.run_name->starts_with('w')) o.run_name = 'w' + *o.run_name;
+    o.only = sim::parse_replay(*o.run_name, 0, o.planner());
     return o.only
                ? replay_one(o)
                : fail(

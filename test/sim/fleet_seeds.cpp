@@ -28,6 +28,17 @@ BOOST_AUTO_TEST_CASE(no_oracle_objects_and_the_seeds_reach_everything) {
         BOOST_TEST(c.sum.struck[static_cast<std::size_t>(what)] != 0U, to_string(what));
 }
 
+// (rule: witness-trails)
+BOOST_AUTO_TEST_CASE(groups_with_a_witness_host_commit_and_rest) {
+    sim::campaign c{.shrink_runs = 50, .draws = sim::draw_fleet, .with_witnesses = true};
+    c.go(1, 8, sim::run_fleet<>, [](sim::campaign const&) {});
+    BOOST_REQUIRE_MESSAGE(!c.failed, (c.failed ? describe(*c.failed) : ""));
+    BOOST_TEST(c.sum.fleet.rests != 0U);
+    BOOST_TEST(c.sum.witnesses.leaned_on != 0U);
+    BOOST_TEST(c.sum.witnesses.heads != 0U);
+    BOOST_TEST(c.sum.witnesses.changes != 0U);
+}
+
 // The leader's disk hangs for 7 election timeouts, and its log is the newest.
 BOOST_AUTO_TEST_CASE(the_wait_after_a_long_sync_counts_as_part_of_the_fault) {
     auto const run = sim::parse_replay(

@@ -39,6 +39,8 @@ run_simulation() { # simulates twenty times as many seeds, all different from th
     built demo cores && check env QUORATE_LONG=1 $demo/cores
     built demo simulate && check $demo/simulate --sessions --witnesses --first 2001 \
         --seeds $((long_seeds / 20))
+    built demo simulate && check $demo/simulate --fleet --witnesses --first 1001 \
+        --seeds $((long_seeds / 80))
     built demo simulate && check side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
 }
 

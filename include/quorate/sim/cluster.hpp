@@ -411,20 +411,8 @@ private:
                 interrupt_write(n);
             }
         }
-        if (has_witnesses())
-            for (std::size_t n = 1; n <= size(); ++n) check_protection(n);
-    }
-    /// O29. The status is read last, because that costs most.
-    void check_protection(std::size_t n) {
-        auto const& ballot = oracle_.at(n).staged().ballot;
-        auto const* const newest = oracle_.configuration_at(n);
-        if (!newest || ballot.voted_for != oracle_.identity(n) || !alive(n) || is_between(n))
-            return;
-        auto const ahead = witness_ahead(oracle_, newest->now, ballot.term);
-        if (ahead == 0) return;
-        if (auto const s = status(n); s.is_leader() && s.term == ballot.term && !s.exposed)
-            oracle_.fail_at(n, "O29: reports protection, but witness " + std::to_string(ahead) +
-                                   " is ahead of all servers of an election quorum");
+        for (std::size_t n = 1; has_witnesses() && n <= size(); ++n)
+            if (alive(n) && !is_between(n)) check_protection(*this, n);
     }
     void interrupt_write(std::size_t n) {
         if (auto const kind = std::exchange(hosts_[n].crashes_in_write, {}))

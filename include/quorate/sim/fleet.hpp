@@ -21,6 +21,7 @@
 #include <quorate/sim/host.hpp>
 #include <quorate/sim/network.hpp>
 #include <quorate/sim/report.hpp>
+#include <quorate/sim/witness_laws.hpp>
 #include <quorate/sim/world.hpp>
 #include <quorate/snapshot_stores/lazy_files.hpp>
 #include <quorate/work_progress.hpp>
@@ -58,6 +59,7 @@ public:
     std::size_t size() const { return options_.cluster.nodes; }
     /// The disk, the speeds and the process of host n. Its `node` is the production host.
     sim::host<host_type>& at(std::size_t n) { return hosts_[n]; }
+    bool is_witness_host(std::size_t n) const { return options_.cluster.witnesses.contains(n - 1); }
     /// Whether host n is open, and was not asked to stop.
     bool is_serving(std::size_t n) const {
         auto const& h = hosts_[n];
@@ -76,10 +78,12 @@ public:
         return groups_.emplace_back(id, world_, oracle, options_.cluster);
     }
     std::deque<group_type>& groups() { return groups_; }
-    /// Lets the group's clients find the nodes that the hosts have now.
+    /// Lets the group's clients find the nodes that the hosts have now, and checks O29.
     group_type& refresh(group_type& g) {
         for (std::size_t n = 1; n <= size(); ++n)
             if (hosts_[n].alive()) g.see(n, hosts_[n].node->find(g.id()), *hosts_[n].clock);
+        for (std::size_t n = 1; !options_.cluster.witnesses.empty() && n <= size(); ++n)
+            if (hosts_[n].alive() && g.started(n)) check_protection(g, n);
         return g;
     }
 
@@ -227,6 +231,7 @@ private:
                                        .snapshot_transfers_max = options_.snapshot_transfers_max,
                                        .log_slack_bytes = options_.log_slack_bytes,
                                        .small_state_bytes_max = options_.small_state_bytes_max};
+        o.witness = is_witness_host(n);
         if (c.has_disk_executor) o.disk = executor{world_, p, executor::kind::disk, h.disk_latency};
         if (c.machine) o.machine = executor{world_, p, executor::kind::cpu, h.machine_latency};
         return o;

@@ -166,7 +166,7 @@ private:
     void try_write(fleet_group& g, probe* p) {
         if (p->has_committed) return;
         auto all = fleet_.refresh(g).replicas();
-        std::erase(all, sick_);
+        std::erase_if(all, [this](auto n) { return n == sick_ || fleet_.is_witness_host(n); });
         if (p->since + fleet_.timeouts(5) < now())
             return g.oracle().fail("O23: commits no write within 5 election timeouts" +
                                    story_of(g));
@@ -230,6 +230,7 @@ private:
             if (m.priority != 0 && !s.is_leader())
                 return "O23: member " + std::to_string(n) +
                        " has the highest priority, but does not lead";
+            if (s.exposed) return "O23: stays exposed, although all its members are up";
             if (!s.resting)
                 return "O23: member " + std::to_string(n) +
                        " stays awake, although the group has no work";
@@ -284,6 +285,7 @@ private:
         if (g.leader() == 0) return g.oracle().fail("O23: has no leader" + story_of(g));
         auto const newest = g.node(g.leader()).seen();
         for (auto const n : g.replicas()) {
+            if (fleet_.is_witness_host(n)) continue;
             auto const seen = g.read(n, at_least{newest}, g.clients().known());
             fleet_.run_while(fleet_.timeouts(patience),
                              [&] { return g.clients().end_of(seen) != ending::open; });

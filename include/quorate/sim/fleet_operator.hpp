@@ -25,9 +25,11 @@ inline fleet_quorum majority_among(std::vector<node_id> const& ids) {
 }
 /// The list for `async_create` or `async_change_membership`, with a preferred leader.
 template <class Member>
-std::vector<Member> members_of(group_id group, fleet_quorum const& quorum) {
+std::vector<Member> members_of(group_id group, fleet_quorum const& quorum,
+                               slot_set witnesses = {}) {
     std::vector<Member> all;
     for (node_id const id : quorum.members()) all.push_back({id, network::address_of(id.value)});
+    for (Member& m : all) m.witness = witnesses.contains(m.id.value - 1);
     spread_leader(group, all, quorum);
     return all;
 }
@@ -62,7 +64,7 @@ public:
         auto const n = wake_leader(g);
         if (n == 0) return false;
         g.node(n).async_change_membership(
-            {members_of<wanted_member>(g.id(), quorum), quorum},
+            {members_of<wanted_member>(g.id(), quorum, witnesses()), quorum},
             begin(g, n, [this](error_code ec) { fleet_.counts().fleet.moved += ec ? 0U : 1U; }));
         return true;
     }
@@ -142,6 +144,7 @@ private:
         return h.may_stop_with(why) ||
                (why == errc::store_corrupt && h.disk.told.reads != h.told_before.reads);
     }
+    slot_set witnesses() const { return fleet_.options().cluster.witnesses; }
     task& task_of(fleet_group const& g) { return tasks_[g.id().value - 1]; }
     template <class F>
     completion<F> begin(fleet_group const& g, std::size_t n, F then) {
@@ -168,7 +171,7 @@ private:
             if (t.is_created || !fleet_.is_serving(n) || std::ranges::any_of(calls_, is_here))
                 continue;
             fleet_.at(n).node->async_create(
-                g.id(), members_of<first_member>(g.id(), t.first), t.first,
+                g.id(), members_of<first_member>(g.id(), t.first, witnesses()), t.first,
                 begin(g, n, [this, &g, &t, at = n](error_code ec) {
                     t.is_created = t.is_created || !ec;
                     bool const is_late = ec == errc::wrong_cluster && t.creators.size() != 1;

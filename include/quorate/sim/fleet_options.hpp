@@ -12,7 +12,7 @@ namespace quorate::inline v1::sim {
 
 /// The settings of a fleet. Those that `host_options` has too mean the same here.
 struct fleet_options {
-    /// `nodes` is the number of hosts.
+    /// `nodes` is the number of hosts, and `witnesses` are the hosts in that role.
     cluster_options cluster{};
     std::uint64_t log_slack_bytes = 16U << 10U;
     std::uint64_t small_state_bytes_max = 64U << 10U;

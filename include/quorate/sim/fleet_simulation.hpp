@@ -16,6 +16,7 @@
 #include <quorate/sim/report.hpp>
 #include <quorate/sim/services.hpp>
 #include <quorate/sim/strike_effects.hpp>
+#include <quorate/sim/witness_laws.hpp>
 #include <utility>
 #include <vector>
 
@@ -80,7 +81,11 @@ private:
     static constexpr duration ms(std::uint64_t n) { return std::chrono::milliseconds{n}; }
     static plan plan_of(replay r) {
         if (r.draws == plan::draw) r.draws = draw_fleet;
-        return r.draw();
+        auto p = r.draw();
+        // Only the first candidate is a witness, so that three hosts can hold a group.
+        auto const drawn = p.cluster.witnesses.bits();
+        p.cluster.witnesses = slot_set{drawn & ~(drawn - 1)};
+        return p;
     }
     static fleet_options with_cluster(fleet_options o, cluster_options const& c) {
         o.cluster = c;
@@ -100,7 +105,7 @@ private:
     }
 
     /// One, three or five hosts. Some groups have a lease, and some commit with fewer or more than
-    /// a majority.
+    /// a majority. A system that needs the witness to decide is drawn again.
     fleet_quorum draw_quorum() {
         auto ids = first_ids(fleet_.size());
         auto const wanted = pick(dice_, 1U, 3U, 3U, 3U, 5U, 5U);
@@ -110,11 +115,13 @@ private:
         auto t = thresholds::majority_of(all);
         if (3 < all && dice_.chance(1, 3)) t = {2, all - 1};
         else if (dice_.chance(1, 8)) t.commit = all;
-        return {flexible{ids, t}, dice_.chance(1, 3) ? ms(150) : duration{}};
+        fleet_quorum const drawn{flexible{ids, t}, dice_.chance(1, 3) ? ms(150) : duration{}};
+        return decides_without(plan_.cluster.witnesses, drawn) ? drawn : draw_quorum();
     }
     void create() {
         auto const quorum = draw_quorum();
         std::vector<node_id> creators{quorum.members().begin(), quorum.members().end()};
+        std::erase_if(creators, [this](node_id id) { return fleet_.is_witness_host(id.value); });
         if (dice_.chance(3, 4)) creators = {creators[dice_.below(creators.size())]};
         services_.emplace_back(operator_.create(quorum, std::move(creators)), dice_.split());
     }
@@ -245,6 +252,7 @@ private:
             part.snapshots = g.oracle().snapshots;
             part.clients = g.clients().counts();
             part.aged_reads = services_[g.id().value - 1].aged_reads();
+            part.witnesses = g.oracle().witness_members;
             part.fleet.dropped = g.oracle().dropped();
             r += part;
         }

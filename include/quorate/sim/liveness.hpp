@@ -102,7 +102,7 @@ public:
     }
 
     /// All faults end, but these nodes crash and stay down. The others must make progress.
-    /// If they need a witness, the nodes crash once the cluster is protected, with writes in flight.
+    /// If they need a witness, the crash comes under load, once the cluster is protected.
     /// Precondition: `down` is one of `tolerated_sets()`.
     void without(slot_set down, duration limit) {
         c_.calm();
@@ -200,8 +200,8 @@ private:
         check_stable();
     }
 
-    /// Starts all nodes, and then writes. Returns whether the leader reports protection, at a random
-    /// moment of these writes.
+    /// Starts all nodes, and then writes. Returns whether the leader reports protection at a
+    /// random moment of these writes.
     bool protect(duration limit) {
         core_ = judged_ = those([this](std::size_t n) { return !c_.rotten(n); });
         for (std::size_t n = 1; n <= c_.size(); ++n)

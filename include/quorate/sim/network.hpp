@@ -237,7 +237,9 @@ public:
         auto const to = p.message.to.id.value;
         if (to == 0 || to > nodes_max || !at(node, to).up) return false;
         if (ports_[node].group == 0) oracle_.on_send(node, p.message);
-        if (is_witness(p.message.to.store) && carries_data(p))
+        // Hosts introduce their replicas in parcels that have a body, and belong to no group.
+        bool const is_from_replica = ports_[node].group == 0 || p.group != 0;
+        if (is_from_replica && is_witness(p.message.to.store) && carries_data(p))
             oracle_.fail_at(node, "O30: sends a command or state to witness " + std::to_string(to));
         ++counts_.sent;
         auto const c = ports_[node].self.cluster;

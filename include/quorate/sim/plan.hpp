@@ -262,7 +262,7 @@ inline std::string describe(plan const& p) {
     if (!c.core.fast_failover) out += "; no fast failover";
     if (c.drain_before_transfer) out += "; drain_before_transfer";
     if (!c.has_disk_executor) out += "; no executor for the disk";
-    if (!c.witnesses.empty()) out += "; witnesses, while the servers can decide alone:";
+    if (!c.witnesses.empty()) out += "; candidates for the role of witness:";
     for (std::size_t n = 1; n <= c.nodes; ++n)
         if (c.witnesses.contains(n - 1)) out += " " + std::to_string(n);
     out += "\nfaults to inject (xN: N times as often):";

@@ -21,6 +21,7 @@
 #include <quorate/sim/strike.hpp>
 #include <quorate/sim/strike_effects.hpp>
 #include <quorate/sim/subject.hpp>
+#include <quorate/sim/witness_laws.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -83,12 +84,6 @@ private:
     static sim::plan strained(sim::plan p) {
         if constexpr (quorums::lease_holder<quorum_type>) strain_clocks(p);
         return p;
-    }
-    /// Whether the servers of this system commit and elect alone (rule: data-decides-alone).
-    static bool decides_without(slot_set witnesses, quorum_type const& q) {
-        auto const servers =
-            slots_where(q, [&](node_id id) { return !witnesses.contains(id.value - 1); });
-        return commits(q, servers) && elects(q, servers);
     }
     /// Keeps each witness of the plan, in ascending order, if the servers can do without it.
     static sim::plan fitted(sim::plan p, quorum_type const& q) {

@@ -7,10 +7,12 @@
 #include <cstddef>
 #include <quorate/entry_run.hpp>
 #include <quorate/message.hpp>
+#include <quorate/quorum_system.hpp>
 #include <quorate/sim/decision_rule.hpp>
 #include <quorate/sim/oracles.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <variant>
 
 // Hides macros of other libraries from this header.
@@ -19,6 +21,15 @@
 /// What the simulator asks about the members that are witnesses (doc/witnesses.md). The class
 /// `sim::witness` is unrelated: it holds the oracles.
 namespace quorate::inline v1::sim {
+
+/// Whether the servers of this system commit and elect alone (rule: data-decides-alone). Node n
+/// has slot n - 1 in `witnesses`.
+template <class Quorum>
+bool decides_without(slot_set witnesses, Quorum const& q) {
+    auto const servers =
+        slots_where(q, [&](node_id id) { return !witnesses.contains(id.value - 1); });
+    return commits(q, servers) && elects(q, servers);
+}
 
 /// O30: whether a parcel has a command, a result or a part of a state. A snapshot's head is none.
 inline bool carries_data(parcel const& p) {
@@ -42,7 +53,7 @@ log_id newest_data(witness const& oracle, decision_rule const& rule, Pred is_the
     return newest;
 }
 
-/// O29: returns a witness that could keep a set that decides from electing a data voter, or 0.
+/// Returns a witness that could keep a set that decides from electing a data voter, or 0.
 /// That takes an election quorum in which no server's disk is as new as the log of that witness.
 /// Witnesses in a later term than `now` have another leader, and are not judged.
 inline std::size_t witness_ahead(witness const& oracle, decision_rule const& rule, term now) {
@@ -59,6 +70,21 @@ inline std::size_t witness_ahead(witness const& oracle, decision_rule const& rul
         if (rule.elects(lacks_it)) return w.id.value;
     }
     return 0;
+}
+
+/// O29 for node n of a cluster or group. The node must be between two batches. Its status is read
+/// last, because that costs most.
+template <class Cluster>
+void check_protection(Cluster& c, std::size_t n) {
+    auto& oracle = c.oracle();
+    auto const& own = oracle.at(n).staged().ballot;
+    auto const* const newest = oracle.configuration_at(n);
+    if (!newest || own.voted_for != oracle.identity(n)) return;
+    auto const ahead = witness_ahead(oracle, newest->now, own.term);
+    if (ahead == 0) return;
+    if (auto const s = c.status(n); s.is_leader() && s.term == own.term && !s.exposed)
+        oracle.fail_at(n, "O29: reports protection, but witness " + std::to_string(ahead) +
+                              " is ahead of all servers of an election quorum");
 }
 
 }  // namespace quorate::inline v1::sim
