@@ -3,8 +3,12 @@
 #ifndef QUORATE_ANALYSIS_DOUBLE_DOUBLE_HPP
 #define QUORATE_ANALYSIS_DOUBLE_DOUBLE_HPP
 
-#include <cmath>
 #include <compare>
+
+// Every server includes this header, and <cmath> is costly to compile.
+#if !defined(__GNUC__) || defined(__FAST_MATH__) || defined(__ASSOCIATIVE_MATH__)
+#include <cmath>
+#endif
 
 namespace quorate::inline v1::analysis {
 
@@ -51,6 +55,8 @@ private:
 #if defined(__FAST_MATH__) || defined(__ASSOCIATIVE_MATH__)
         double (*const volatile call)(double, double, double) = ::fma;
         return call(a, b, c);
+#elif defined(__GNUC__)
+        return __builtin_fma(a, b, c);
 #else
         return std::fma(a, b, c);
 #endif

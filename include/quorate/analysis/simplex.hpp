@@ -4,9 +4,9 @@
 #define QUORATE_ANALYSIS_SIMPLEX_HPP
 
 #include <algorithm>
-#include <cmath>
 #include <cstddef>
 #include <cstdint>
+#include <cstdlib>
 #include <optional>
 #include <quorate/analysis/double_double.hpp>
 #include <type_traits>

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <cmath>
 #include <cstdint>
 #include <quorate/analysis/shape.hpp>
 #include <quorate/analysis/shape_moves.hpp>
