@@ -57,7 +57,8 @@ public:
         if (status.state != quorate::run_state::running || !status.leader || status.witness) return;
         std::vector<std::uint64_t> members;
         members.reserve(status.members.size());
-        for (auto const& m : status.members) members.push_back(m.who.id.value);
+        for (auto const& m : status.members)  // a witness never reports its clock
+            if (!quorate::is_witness(m.who.store)) members.push_back(m.who.id.value);
         auto const statement = clock_.estimate.next(here, members);
         if (!statement) return;
         is_busy_ = true;
