@@ -391,6 +391,11 @@ private:
             return refuse(g,
                           "this would delete all copies of its data that were found; append "
                           "'force' only if the group was destroyed or is given up");
+        if (may_delete_newest_writes(s, group) && !request_.force)
+            return refuse(g,
+                          "it has a witness and no leader, so a stopped replica may have the only "
+                          "copy of its newest writes: restart that host, or append 'force' to give "
+                          "them up");
         // A host wants `force` for what may be a last copy. With it, it would also drop a replica
         // that only looks like an orphan during an election.
         auto const is_idle = [&](node_id id) {
@@ -421,6 +426,15 @@ private:
                        return has_data(r) && std::ranges::count(s.at, r.host) == 0 &&
                               (!r.cluster || !deleted.cluster || r.cluster == deleted.cluster);
                    });
+        });
+    }
+    /// Whether the step deletes a stopped server that an exposed group may be waiting for. A leader
+    /// has all committed writes, so nothing is lost while there is one.
+    static bool may_delete_newest_writes(step const& s, seen_group const& group) {
+        auto const& guide = group.guide();
+        if (guide.leads || guide.witnesses.empty()) return false;
+        return std::ranges::any_of(s.at, [&](node_id id) {
+            return group.on(id)->trouble == "stopped" && !guide.has_witness(id);
         });
     }
     /// Whether it is an orphan or has stopped, and at most half of its members may run its group.

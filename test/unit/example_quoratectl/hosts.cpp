@@ -131,6 +131,20 @@ BOOST_FIXTURE_TEST_CASE(a_witness_replaces_a_server_only_on_request, four_hosts)
     BOOST_TEST(plan("drop 2") == "2 fails");  // the witness is no copy
 }
 
+// (rule: drop-spares-members)
+BOOST_FIXTURE_TEST_CASE(drop_spares_the_server_that_an_exposed_group_waits_for, four_hosts) {
+    seen.hosts.at({3}).is_witness = true;
+    add(1, {1, 2, 3});
+    auto& stopped = replica(1, 0);
+    stopped.state = stopped.trouble = "stopped";
+    stopped.leads = false;
+    BOOST_TEST(plan("drop 1") == "1 fails");
+    BOOST_TEST(plan("drop 1 on 1") == "1 fails");
+    BOOST_TEST(plan("drop 1 force") == "1 drop from host 1");
+    replica(1, 1).leads = true;
+    BOOST_TEST(plan("drop 1") == "1 drop from host 1");
+}
+
 BOOST_AUTO_TEST_CASE(commands_of_nodes_keep_their_meaning) {
     using enum ctl::addressee;
     auto const whom = [](std::string const& line) {
