@@ -404,6 +404,8 @@ private:
                    (deletes_all && (r.trouble == "stopped" || r.is_empty()));
         };
         s.force = drops_any || (request_.force && std::ranges::all_of(s.at, is_idle));
+        auto const needs_force = [&](node_id id) { return is_stopped_server(id, group); };
+        if (std::ranges::all_of(s.at, needs_force)) s.force = true;
         if (!s.at.empty()) return plan_.steps.push_back(std::move(s));
         if (keeps_one && request_.groups.count() == 1)
             return refuse(g,
@@ -428,14 +430,18 @@ private:
                    });
         });
     }
+    /// Whether it is a stopped server of a group with a witness. Its host cannot tell whether it has
+    /// the only copy of the newest writes, and so wants `force`.
+    static bool is_stopped_server(node_id id, seen_group const& group) {
+        auto const& guide = group.guide();
+        return !guide.witnesses.empty() && !guide.has_witness(id) &&
+               group.on(id)->trouble == "stopped";
+    }
     /// Whether the step deletes a stopped server that an exposed group may be waiting for. A leader
     /// has all committed writes, so nothing is lost while there is one.
     static bool may_delete_newest_writes(step const& s, seen_group const& group) {
-        auto const& guide = group.guide();
-        if (guide.leads || guide.witnesses.empty()) return false;
-        return std::ranges::any_of(s.at, [&](node_id id) {
-            return group.on(id)->trouble == "stopped" && !guide.has_witness(id);
-        });
+        return !group.guide().leads &&
+               std::ranges::any_of(s.at, [&](node_id id) { return is_stopped_server(id, group); });
     }
     /// Whether it is an orphan or has stopped, and at most half of its members may run its group.
     bool is_stranded(seen_replica const& r, seen_group const& group) const {
@@ -550,7 +556,8 @@ private:
         if (group.is_outdated(old)) s.outdated[old.host] = old.commit;
         // If its former partners have left too, its host takes it for the last copy.
         else if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
-            s.force = !old.runs() && is_stranded(old, group);
+            s.force =
+                (!old.runs() && is_stranded(old, group)) || is_stopped_server(old.host, group);
         else
             return wait(g, host_name(old.host) +
                                " is no longer a member, but has not yet deleted its replica");

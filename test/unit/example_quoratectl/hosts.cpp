@@ -140,9 +140,9 @@ BOOST_FIXTURE_TEST_CASE(drop_spares_the_server_that_an_exposed_group_waits_for, 
     stopped.leads = false;
     BOOST_TEST(plan("drop 1") == "1 fails");
     BOOST_TEST(plan("drop 1 on 1") == "1 fails");
-    BOOST_TEST(plan("drop 1 force") == "1 drop from host 1");
+    BOOST_TEST(plan("drop 1 force") == "1 drop from host 1 by force");
     replica(1, 1).leads = true;
-    BOOST_TEST(plan("drop 1") == "1 drop from host 1");
+    BOOST_TEST(plan("drop 1") == "1 drop from host 1 by force");
 }
 
 BOOST_AUTO_TEST_CASE(commands_of_nodes_keep_their_meaning) {

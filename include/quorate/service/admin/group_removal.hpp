@@ -84,6 +84,14 @@ inline bool is_last_copy(hosting::replica_status const& replica) {
     });
 }
 
+/// Whether the replica is a server beside a witness, so that it may have led an exposed group.
+inline bool may_have_newest_writes(hosting::replica_status const& replica) {
+    if (!replica.node || replica.node->witness) return false;
+    for (auto const& m : replica.node->members)
+        if (is_witness(m.who.store)) return true;
+    return false;
+}
+
 /// The answer to a request to drop a replica, or nothing if the host is to do it. A member's
 /// replica holds votes and writes that its group counts on (rule: drop-spares-members).
 inline std::optional<cluster_answer> decide_drop(removal_request r,
@@ -98,6 +106,11 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
                               name +
                                   " may be the group's last copy; use force only if the group was "
                                   "destroyed, has moved or is given up"};
+    if (is_stopped && !r.force && may_have_newest_writes(replica))
+        return cluster_answer{answer_kind::refused, errc::configuration_invalid,
+                              name +
+                                  " may be the only copy of the newest writes, because the group "
+                                  "has a witness; use force only if the group has a leader"};
     bool const is_unused = is_stopped || (seems_orphan && !may_have_majority(replica)) ||
                            (replica.node && replica.node->state == run_state::waiting);
     if (!is_unused && !r.force && !replica.node)

@@ -59,6 +59,18 @@ BOOST_AUTO_TEST_CASE(a_last_copy_is_dropped_only_by_force) {
     BOOST_TEST(!decide_drop({.force = true}, replica, {}));
 }
 
+BOOST_AUTO_TEST_CASE(a_stopped_server_beside_a_witness_is_dropped_only_by_force) {
+    quorate::hosting::replica_status replica{{7}, sample_members::status()};
+    replica.node->state = run_state::stopped;
+    replica.node->members = {{{replica.node->id, {1, 1}}, "h:1"},
+                             {{{8}, {8, 8}}, "h:8"},
+                             {{{9}, {quorate::witness_mark, 9}}, "h:9"}};
+    BOOST_TEST((decide_drop({}, replica, {}).value().kind == answer_kind::refused));
+    BOOST_TEST(!decide_drop({.force = true}, replica, {}));
+    replica.node->witness = true;
+    BOOST_TEST(!decide_drop({}, replica, {}));
+}
+
 BOOST_AUTO_TEST_CASE(only_the_leader_destroys_and_a_plan_never_does) {
     auto const status = sample_members::status();
     cluster_answer members;
