@@ -102,6 +102,14 @@ redis_py_install() {
         PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --target "$to" redis
 }
 
+# The release is fixed, because another one may need more steps for the same proof.
+z3_release=5.5.0.0
+z3_folder=${packages_beside%/*}/z3-$z3_release
+z3_install() {
+    [ -d "$z3_folder/z3" ] || PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet \
+        --only-binary :all: --target "$z3_folder" "z3-solver==$z3_release"
+}
+
 etcd_install() { # etcd_install PREFIX: the benchmarks compare with PREFIX/bin/etcd
     [ -x "$1/bin/etcd" ] ||
         micromamba create --yes --quiet --prefix "$1" --override-channels -c conda-forge etcd

@@ -1,0 +1,204 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Tests what the proof takes on trust: that the axioms are true, that the specification is not
+empty or contradictory, and that the kernel rejects false proofs."""
+import itertools
+import pathlib
+import random
+import re
+import unittest
+from collections.abc import Callable
+from typing import Any, TypeAlias
+
+import spec
+from concrete import MEMBER_NUMBERS, Configuration, Entry, Run
+from invariant import invariant
+from kernel import Expression, Fact, Formulas, Kernel, NotProved, fresh
+from logic import Log, Node
+from spec import (append, apply, become_leader, begin_read, commit, confirm_read, end_repair,
+                  enter_term, install_snapshot, lose_entries, reconfigure, release_read,
+                  report_loss, store, truncate, vote)
+
+Step: TypeAlias = tuple[Any, ...]  # an action and its arguments
+NODES = [1, 2, 3]
+SETS = range(0, 16, 2)
+
+
+def nodes(*members: int) -> int:
+    return sum(1 << n for n in members)
+
+
+def false_axioms(m: Run) -> list[str]:
+    return [f"{name} {i + 1}" for name, group in spec.axioms(m).items()
+            for i, holds in enumerate(group) if not holds]
+
+
+def false_claims(claims: dict[str, bool]) -> list[str]:
+    return [name for name, holds in claims.items() if not holds]
+
+
+def random_logs(dice: random.Random) -> Run:
+    """A tree of logs, with any quorums and member numbers, lawful or not."""
+    def configuration() -> Configuration:
+        return Configuration(dice.sample(SETS, dice.randrange(3)),
+                             dice.sample(SETS, dice.randrange(3)),
+                             {n: dice.randint(1, 5) for n in dice.sample(NODES, 2)})
+
+    entries = [Entry(0, 0, configuration())]
+    for _ in range(8):
+        parent = dice.randrange(len(entries))
+        entries.append(Entry(parent, min(5, entries[parent].term + dice.randrange(3)),
+                             configuration() if dice.random() < 0.4 else None))
+    m = Run(entries, NODES, [], sequential=True)
+    m.domains |= {"Log": range(len(entries)), "Term": range(6), "Nodes": SETS}
+    return m
+
+
+class Axioms(unittest.TestCase):
+    def test_each_axiom_holds_for_random_logs(self) -> None:
+        for seed in range(40):
+            self.assertEqual(false_axioms(random_logs(random.Random(seed))), [], f"seed {seed}")
+
+    def test_the_constants_mean_what_they_mean_for_plain_lists(self) -> None:
+        outcomes = set()
+        for seed in range(40):
+            m = random_logs(random.Random(seed))
+            lists = {Log(x): list(m.backwards(Log(x)))[::-1] for x in m.domains["Log"]}
+            for (x, a), (y, b) in itertools.product(lists.items(), repeat=2):
+                self.assertEqual(m.prefix(x, y), a == b[:len(a)])
+                self.assertEqual(m.extends(x, y), a == b[:-1])
+                self.assertEqual(m.no_longer(x, y), len(a) <= len(b))
+                self.assertEqual(m.config(x), [e for e in a if m.entries[e].configuration][-1])
+                if m.is_config(x) and m.is_config(y):
+                    outcomes |= set(enumerate([m.commits_meet_elections(x, y),
+                                               m.elections_meet(x, y), m.numbers_agree(x, y)]))
+        self.assertEqual(len(outcomes), 6, "an abbreviation was always true, or always false")
+
+
+# An example. Node 3 is a witness. Under either policy, node 1 may lead A, 2 may lead B, and 3 C.
+A, B, C = (n * MEMBER_NUMBERS + n for n in NODES)
+ROOT, FIRST, LOST, SECOND, CHANGE = range(5)
+FIRST_COMMIT: list[Step] = [
+    (enter_term, 1, A), (vote, 1, 1), (enter_term, 2, A), (vote, 2, 1),
+    (become_leader, 1, A, ROOT, nodes(1, 2)),
+    (append, A, FIRST), (store, 1, FIRST), (store, 2, FIRST), (commit, A, FIRST, nodes(1, 2)),
+    (apply, FIRST, FIRST)]
+VOTES_FOR_2: list[Step] = [(enter_term, 2, B), (vote, 2, 2), (enter_term, 3, B), (vote, 3, 2)]
+EXAMPLE: list[Step] = [
+    *FIRST_COMMIT, (append, A, LOST), (store, 1, LOST),
+    # Node 2 takes over, and replaces the entry that only node 1 has.
+    *VOTES_FOR_2, (become_leader, 2, B, FIRST, nodes(2, 3)), (append, B, SECOND),
+    (store, 2, SECOND), (enter_term, 1, B), (truncate, 1, FIRST, LOST), (store, 1, SECOND),
+    (commit, B, SECOND, nodes(1, 2)), (install_snapshot, 3, B, SECOND, SECOND),
+    # Node 1 repairs its log.
+    (lose_entries, 1, ROOT), (report_loss, 1, B), (store, 1, SECOND), (end_repair, 1),
+    # Node 3 is removed, and a read follows.
+    (reconfigure, B, CHANGE), (store, 1, CHANGE), (store, 2, CHANGE),
+    (commit, B, CHANGE, nodes(1, 2)), (apply, CHANGE, CHANGE),
+    (begin_read, 0, B, CHANGE, CHANGE), (confirm_read, 0, 1), (confirm_read, 0, 2),
+    (release_read, 0, nodes(1, 2))]
+
+# For each theorem, a run that breaks it once one guard is ignored.
+COUNTEREXAMPLES: dict[str, tuple[str, list[Step]]] = {
+    "one leader per term": ("newest-configuration-decides", [
+        (enter_term, 1, A), (vote, 1, 1), (become_leader, 1, A, ROOT, nodes(1)),
+        (enter_term, 2, A), (vote, 2, 2), (become_leader, 2, A, ROOT, nodes(2))]),
+    "leader completeness": ("lost-log-has-no-vote", [
+        *FIRST_COMMIT, (lose_entries, 2, ROOT), *VOTES_FOR_2,
+        (become_leader, 2, B, ROOT, nodes(2, 3))]),
+    "agreement": ("commit-covers-what-was-checked", [*EXAMPLE, (apply, LOST, LOST)]),
+    "leaders hold the commands": ("witness-never-leads", [
+        *FIRST_COMMIT, (enter_term, 3, A), (store, 3, FIRST), (enter_term, 3, C), (vote, 3, 3),
+        (enter_term, 2, C), (vote, 2, 3), (become_leader, 3, C, FIRST, nodes(2, 3))]),
+    "reads are fresh": ("read-round-comes-after", [
+        *EXAMPLE, (begin_read, 1, A, FIRST, CHANGE), (release_read, 1, nodes(1, 2))]),
+}
+
+
+class Example(Run):
+    def __init__(self, sequential: bool, ignored: str = "") -> None:
+        pairs, pair = [nodes(1, 2), nodes(1, 3), nodes(2, 3)], [nodes(1, 2)]
+        super().__init__([Entry(ROOT, 0, Configuration(pairs, pairs, {1: 1, 2: 2, 3: 3})),
+                          Entry(ROOT, A), Entry(FIRST, A), Entry(FIRST, B),
+                          Entry(SECOND, B, Configuration(pair, pair, {1: 1, 2: 2}))],
+                         NODES, [3], sequential)
+        self.domains |= {"Log": range(5), "Term": [0, A, B, C], "Nodes": SETS, "Read": [0, 1]}
+        self.ignored = ignored
+
+    def require(self, name: str, guard: bool) -> None:
+        super().require(name, guard or name == self.ignored)
+
+
+class Specification(unittest.TestCase):
+    def test_one_run_satisfies_everything_and_takes_every_action(self) -> None:
+        """So the axioms, the invariant and the guards of each action are consistent."""
+        for sequential in (True, False):
+            m = Example(sequential)
+            self.assertEqual(false_axioms(m), [])
+            self.assertTrue(all(spec.initially(m)))
+            for step in EXAMPLE:
+                m.do(*step)
+                self.assertEqual(false_claims(invariant(m) | spec.theorems(m)), [], step)
+            self.assertEqual(set(m.taken), {action.__name__ for action in spec.ACTIONS})
+
+    def test_each_theorem_can_be_false(self) -> None:
+        self.assertEqual(set(COUNTEREXAMPLES), set(spec.theorems(Example(True))))
+        for theorem, (guard, steps) in COUNTEREXAMPLES.items():
+            m = Example(sequential=True, ignored=guard)
+            for step in steps:
+                m.do(*step)
+            self.assertIn(theorem, false_claims(spec.theorems(m)))
+
+    def test_guards_are_named_after_rules_that_exist(self) -> None:
+        page = pathlib.Path(__file__).parents[2] / "doc/contributing/rules.md"
+        rules = set(re.findall(r"^### (\S+)$", page.read_text(), re.MULTILINE))
+        guards = {(action.__name__, guard) for action in spec.ACTIONS
+                  for guard in Formulas().step(action, fresh(action))[0]}
+        named = {guard.split()[0].rstrip(":") for _, guard in guards}
+        self.assertEqual({name for name in named if "-" in name} - rules, set())
+        self.assertEqual(spec.NOT_NEEDED.keys() - guards, set())
+
+
+class FalseProofs(unittest.TestCase):
+    def setUp(self) -> None:
+        self.kernel = Kernel(invariant, seed=0, steps=1_000_000)
+        self.m = self.kernel.m
+        self.order = [*self.kernel.axioms["terms"], *self.kernel.axioms["logs"]]
+
+    def test_an_induction_that_uses_its_own_claim(self) -> None:
+        m = self.m
+        cases: list[tuple[Callable[..., bool], Callable[..., object]]] = [
+            (lambda t: m.elected(t), lambda t: t), (lambda e: m.committed(e), lambda e: e),
+            (lambda e: m.committed(e), m.term)]
+        for claim, rank in cases:
+            with self.assertRaises(NotProved):
+                self.kernel.by_induction("", claim, rank, lambda _, *facts: [*facts, *self.order])
+
+    def test_an_assumption_that_leaves_its_induction(self) -> None:
+        kept: list[Fact] = []
+
+        def keep(_: Expression, fails: Fact, _lower: Fact) -> list[Fact]:
+            kept.append(fails)  # it is a contradiction, from which every theorem follows
+            return kept
+
+        self.kernel.by_induction("", lambda t: t == t, lambda t: t, keep)
+        with self.assertRaisesRegex(NotProved, "an assumption that is not given"):
+            self.kernel.check_theorems(lambda name: kept)
+
+    def test_no_other_file_makes_facts(self) -> None:
+        for name in ("prove.py", "invariant.py"):
+            text = pathlib.Path(__file__).with_name(name).read_text()
+            self.assertNotRegex(text, r"\bFact\(|_assume|\.assumptions|\bz3\.\w")
+
+    def test_an_action_that_breaks_the_invariant(self) -> None:
+        def forget_votes(m: spec.Model, n: Node) -> None:
+            m.assign(m.voted, n, to=False)
+
+        with self.assertRaisesRegex(NotProved, "keeps 'voters': it does not follow"):
+            self.kernel.check_action(
+                forget_votes, None, lambda *_: lambda name: [self.kernel.known[name]])
+
+
+if __name__ == "__main__":
+    unittest.main()
