@@ -242,6 +242,7 @@ quorate_program(locks_guard locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::clien
 quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL
     LINK quorate::hosted quorate::service)
 quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)
+quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
 quorate_program(serve_weighted serve/sample.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 target_compile_definitions(serve_weighted PRIVATE OWN_POLICIES)
 

@@ -54,8 +54,8 @@ std::string obey(staged_write_of<Entry> const& w, image_of<Entry>& to) {
     namespace writes = quorate::core::writes;
     auto const& what = w.asked.what;
     if (auto const* b = std::get_if<writes::save_ballot>(&what)) {
-        if (auto why = laws::one_vote_per_term(to.ballot, b->ballot); !why.empty()) return why;
-        to.ballot = b->ballot;
+        auto const before = std::exchange(to.ballot, b->ballot);
+        if (auto why = laws::one_vote_per_term(before, b->ballot); !why.empty()) return why;
     }
     if (auto const* j = std::get_if<writes::save_joined>(&what)) to.joined = j->at;
     if (auto const* t = std::get_if<writes::truncate_after>(&what)) {

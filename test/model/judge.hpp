@@ -34,12 +34,13 @@ namespace model {
 struct laws_left_out {
     static inline bool of_each_change = false;  ///< what a change owes as it begins
     static inline bool of_loss = false;         ///< O3, and O4 among leaders
+    static inline bool of_one_node = false;     ///< all that `hold` reports
 };
 
 /// What a law says of this node, if it says anything.
 template <class Terms>
 void hold(scripted_node<Terms> const& n, std::string const& why) {
-    if (!why.empty()) broken(n.name() + " " + why);
+    if (!why.empty() && !laws_left_out::of_one_node) broken(n.name() + " " + why);
 }
 
 template <class Terms>

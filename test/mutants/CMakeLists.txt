@@ -31,6 +31,10 @@ endfunction()
 
 with_bugs(scripts "${tests}/scripts/runner.cpp")
 
+# The specification must refuse a bug before an assertion of the core ends the run.
+with_bugs(spec_cores "${tests}/spec/cores.cpp")
+target_compile_options(spec_cores PRIVATE -DNDEBUG)
+
 # with_bugs_by_group(name group...): a program of the tests in ${group}. They instantiate the same
 # templates, so they are one file to the compiler: that halves the time.
 function(with_bugs_by_group name)

@@ -71,6 +71,15 @@ check_servers() {
     check test/status_page/run build/clang/bin/live_counter
 }
 
+# follows_spec PROGRAM FIRST_SEED COUNT [ACTION...]: its runs are runs of the specification, and
+# take all actions but these.
+follows_spec() { "$1" "$2" "$3" | python3 -B test/spec/check_trace.py "${@:4}"; }
+
+check_traces() {
+    built clang spec_cores && check follows_spec build/clang/bin/spec_cores 1 100
+    built mutants spec_cores && check python3 -B test/spec/mutants.py build/mutants/bin/spec_cores
+}
+
 check_sanitized() { # it fuzzes the targets that read the network
     local fuzzed=(frame handshake http resp stream) stages=(quick rest optimized)
     if built clang-asan-ubsan "${stages[@]}" "${fuzzed[@]/#/fuzz_}"; then
@@ -95,6 +104,7 @@ rest() {
     built demo optimized && test_stages demo optimized
     check_sanitized
     built mutants scripts && check test/mutants/run build/mutants --scripts
+    check_traces
     finish
     check process_test process_slow_links # alone, because it measures the times of the links
     check has_engines 10 clang rest
