@@ -243,6 +243,10 @@ quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL
     LINK quorate::hosted quorate::service)
 quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)
 quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
+quorate_program(spec_nodes spec/nodes.cpp EXCLUDE_FROM_ALL ${simulating} LINK quorate_sim)
+if(NOT QUORATE_TESTS_BY_FOLDER)
+    target_sources(spec_nodes PRIVATE sim/engines.cpp)
+endif()
 quorate_program(serve_weighted serve/sample.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 target_compile_definitions(serve_weighted PRIVATE OWN_POLICIES)
 

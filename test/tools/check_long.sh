@@ -51,6 +51,17 @@ run_exhaustive() { # checks all interleavings within larger bounds
     built demo exhaustive && check side_by_side scopes "$rivals" -- scopes "!$rivals"
 }
 
+traces_of_cores() { follows_spec $demo/spec_cores "$1" 10000; } # traces_of_cores FIRST_SEED
+traces_of_nodes() { follows_spec $demo/spec_nodes "$1" 500 {begin,confirm,release}_read; }
+start_proof() { compiles clang spec_nodes; } # CI runs the proof once, and fewer traces of cores
+run_proof() { # repeats the proof with other seeds and without each guard, and checks 21,000 traces
+    local seed
+    for seed in 1 2 3 4 5 6 7 8; do check test/spec/run --seed $seed; done
+    check test/spec/run --without-each-guard --steps 2000000
+    built demo spec_cores && check side_by_side traces_of_cores 1001 -- traces_of_cores 11001
+    built demo spec_nodes && check side_by_side traces_of_nodes 1 -- traces_of_nodes 501
+}
+
 start_gcc() { configure gcc-release; } # CI has compiled the files with -fsyntax-only
 run_gcc() { # builds with g++ and runs what CI runs with clang, against servers built with -O3
     built gcc-release servers && built gcc quick rest && test_stages gcc quick rest

@@ -181,6 +181,19 @@ public:
         fleet_ = &fleet;
         group_ = group;
     }
+    /// Something that a node has done. Its shadow already shows it.
+    struct event {
+        enum class kind { staged, staged_snapshot, synced, opened, damaged, sent, committed };
+        kind what = kind::staged;
+        std::size_t node = 0;
+        message const* sent = nullptr;  ///< valid during the call
+        log_index upto{};               ///< what the node says is committed
+    };
+    /// For tests that trace a run: calls `listener(context, e)` for each later event.
+    void listen(void (*listener)(void*, event const&), void* context) {
+        listener_ = listener;
+        listener_context_ = context;
+    }
     /// It judges time stamps by the time of this world, which must outlive it (O26).
     void measure_time(world const& w, clock_errors errors) {
         world_ = &w;
@@ -284,6 +297,7 @@ public:
         if (!s.durable().repairs()) ++repairs.begun;
         lost.keep(identity(node), s.durable().log);
         judge(node, "O6", s.lose(found, std::move(log)));
+        notify({event::kind::damaged, node});
     }
     /// O5 on all disks, see judge_disks().
     void check_durable() {
@@ -302,6 +316,7 @@ public:
     void on_open(std::size_t node, recovered_log const& found) {
         judge(node, "recovery", shadows_[node].reopen(found));
         note_vote(node);  // a crash may have left a vote that no sync reported
+        notify({event::kind::opened, node});
     }
     void on_stage(std::size_t node, shadow::operation op) {
         auto& s = shadows_[node];
@@ -320,6 +335,8 @@ public:
             std::ranges::any_of(op.entries, [](stamp const& e) { return e.configuration != 0; });
         if (configures || op.what == shadow::operation::kind::truncate) ++reconfigured_[node];
         if (is_witness_node(node)) count_for_witness(op, s.staged().log.size());
+        bool const is_snapshot = op.what == shadow::operation::kind::reset;
+        notify({is_snapshot ? event::kind::staged_snapshot : event::kind::staged, node});
         s.push(std::move(op));
     }
     void on_begin_sync(std::size_t node) { shadows_[node].begin_sync(); }
@@ -328,6 +345,7 @@ public:
         auto const before = disk.ballot;
         bool const repaired = disk.repairs();
         shadows_[node].synced();
+        notify({event::kind::synced, node});
         if (disk.ballot != before) note_vote(node);
         if (!repaired || disk.repairs()) return;
         ++repairs.ended;
@@ -341,6 +359,7 @@ public:
               laws::promise_is_durable(
                   laws::disk_facts<stamp>{s.durable().ballot, s.durable().log, s.staged().log}, m));
         std::visit([&](auto const& body) { on(node, m, body); }, m.body);
+        notify({event::kind::sent, node, &m});
     }
 
     /// The node's machine was given its next command. The `count`-th command of this run must be
@@ -400,6 +419,9 @@ public:
     witness_counts witness_members;
 
 private:
+    void notify(event const& e) const {
+        if (listener_) listener_(listener_context_, e);
+    }
     instant now() const { return world_ ? world_->now() : instant{}; }
     instant appended(log_id at) const {
         return entries_.at({at.index.value - 1, at.term}).appended;
@@ -509,6 +531,7 @@ private:
     /// A node says in term `in` that all entries up to `upto` are committed: O4, and O5 if no node
     /// has said so before.
     void commit(std::size_t node, log_index upto, term in) {
+        notify({event::kind::committed, node, nullptr, upto});
         auto const& log = shadows_[node].staged().log;
         // The comparison begins at the newest entry that both know: by O2 those before it agree.
         if (auto const why = laws::same_commits(
@@ -613,6 +636,8 @@ private:
     std::string violation_;
     witness* fleet_ = nullptr;
     group_id group_;
+    void (*listener_)(void*, event const&) = nullptr;
+    void* listener_context_ = nullptr;
 };
 
 }  // namespace quorate::inline v1::sim
