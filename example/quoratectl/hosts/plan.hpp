@@ -430,8 +430,8 @@ private:
                    });
         });
     }
-    /// Whether it is a stopped server of a group with a witness. Its host cannot tell whether it has
-    /// the only copy of the newest writes, and so wants `force`.
+    /// Whether it is a stopped server of a group with a witness. Its host cannot tell whether it
+    /// has the only copy of the newest writes, and so wants `force`.
     static bool is_stopped_server(node_id id, seen_group const& group) {
         auto const& guide = group.guide();
         return !guide.witnesses.empty() && !guide.has_witness(id) &&
