@@ -76,6 +76,15 @@ class Formulas(spec.Model):
             setattr(after, name, updated(getattr(after, name), at, value))
         return self.guards, after
 
+    def restate(self, claims: dict[str, Expression], after: "Formulas") -> dict[str, Expression]:
+        """Says of the state `after` what the claims say of this one."""
+        changes = []
+        for name in spec.Variables.__annotations__:
+            old, new = getattr(self, name), getattr(after, name)
+            if new is not old:
+                changes.append((old, new(*(z3.Var(i, old.domain(i)) for i in range(old.arity())))))
+        return {name: z3.substitute_funs(claim, *changes) for name, claim in claims.items()}
+
 
 @dataclasses.dataclass(frozen=True, eq=False)
 class Fact:
@@ -110,11 +119,13 @@ class Kernel:
 
     def __init__(self, invariant: Callable[[spec.Model], dict[str, bool]], seed: int,
                  steps: int) -> None:
-        self.invariant, self.seed, self.steps, self.queries = invariant, seed, steps, 0
+        self.seed, self.steps, self.queries = seed, steps, 0
         self.m = Formulas()
         self.axioms = {name: [Fact(axiom, frozenset()) for axiom in group]
                        for name, group in spec.axioms(self.m).items()}
-        self.known = {name: _assume(claim) for name, claim in invariant(self.m).items()}
+        # The invariant is not trusted to say the same of each state, so it is read only once.
+        self.invariant = dict(invariant(self.m))
+        self.known = {name: _assume(claim) for name, claim in self.invariant.items()}
 
     def prove(self, name: str, claim: Expression, facts: list[Fact]) -> Fact:
         self.queries += 1
@@ -161,15 +172,15 @@ class Kernel:
 
     def check_start(self, hints: Callable[[list[Fact]], Hints]) -> None:
         start = [_assume(claim) for claim in spec.initially(self.m)]
-        self._conclude("the first state has", self.invariant(self.m), start, hints(start))
+        self._conclude("the first state has", self.invariant, start, hints(start))
 
     def check_action(self, action: Callable[..., None], without: str | None,
                      hints: Callable[[list[Expression], list[Fact]], Hints]) -> None:
         arguments = fresh(action)
         guards, after = self.m.step(action, arguments)
         given = [_assume(guard) for name, guard in guards.items() if name != without]
-        changed = {name: claim for name, claim in self.invariant(after).items()
-                   if not self.known[name].formula.eq(claim)}
+        changed = {name: claim for name, claim in self.m.restate(self.invariant, after).items()
+                   if not claim.eq(self.invariant[name])}
         self._conclude(f"{action.__name__} keeps", changed, [*given, *self.known.values()],
                        hints(arguments, given))
 

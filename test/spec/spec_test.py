@@ -199,6 +199,20 @@ class FalseProofs(unittest.TestCase):
             self.kernel.check_action(
                 forget_votes, None, lambda *_: lambda name: [self.kernel.known[name]])
 
+    def test_an_invariant_that_ignores_the_state_that_it_is_given(self) -> None:
+        first = {str(i): claim for i, claim in enumerate(spec.initially(self.m))}
+        kernel = Kernel(lambda _: first, seed=0, steps=1_000_000)
+        with self.assertRaisesRegex(NotProved, "enter_term keeps"):
+            kernel.check_action(enter_term, None, lambda *_: lambda name: [])
+
+    def test_a_restated_claim_is_the_claim_about_the_next_state(self) -> None:
+        claims = invariant(self.m)
+        for action in (become_leader, install_snapshot, lose_entries):
+            after = self.m.step(action, fresh(action))[1]
+            restated: dict[str, Expression] = self.m.restate(claims, after)
+            self.assertEqual([name for name, claim in invariant(after).items()
+                              if not restated[name].eq(claim)], [])
+
 
 if __name__ == "__main__":
     unittest.main()
