@@ -132,6 +132,8 @@ class Run(spec.Model):
 
     def do(self, action: Callable[..., None], *arguments: int) -> None:
         """Takes a step, or raises Refused and changes nothing."""
+        if action not in spec.ACTIONS:
+            raise Refused(f"{action.__name__} is no action of spec.ACTIONS")
         self.assignments = []
         try:
             action(self, *arguments)

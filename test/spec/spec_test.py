@@ -3,6 +3,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Tests what the proof takes on trust: that the axioms are true, that the specification is not
 empty or contradictory, and that the kernel rejects false proofs."""
+import ast
 import itertools
 import pathlib
 import random
@@ -12,7 +13,7 @@ from collections.abc import Callable
 from typing import Any, TypeAlias
 
 import spec
-from concrete import MEMBER_NUMBERS, Configuration, Entry, Run
+from concrete import MEMBER_NUMBERS, Configuration, Entry, Refused, Run
 from invariant import invariant
 from kernel import Expression, Fact, Formulas, Kernel, NotProved, fresh
 from logic import Log, Node
@@ -149,6 +150,18 @@ class Specification(unittest.TestCase):
             for step in steps:
                 m.do(*step)
             self.assertIn(theorem, false_claims(spec.theorems(m)))
+
+    def test_python_decides_no_condition(self) -> None:
+        """Python takes the formula `x == y` for false, so z3 would read another specification."""
+        tree = ast.parse(pathlib.Path(spec.__file__).read_text())
+        deciding = (ast.BoolOp, ast.Not, ast.If, ast.IfExp, ast.While, ast.Match, ast.In, ast.NotIn,
+                    ast.Is, ast.IsNot, ast.comprehension)
+        self.assertEqual([ast.dump(part) for part in ast.walk(tree) if isinstance(part, deciding)
+                          or isinstance(part, ast.Compare) and len(part.ops) > 1], [])
+
+    def test_a_run_takes_only_actions_that_the_proof_covers(self) -> None:
+        with self.assertRaisesRegex(Refused, "no action"):
+            Example(True).do(lambda m: m.assign(m.committed, FIRST, to=True))
 
     def test_guards_are_named_after_rules_that_exist(self) -> None:
         page = pathlib.Path(__file__).parents[2] / "doc/contributing/rules.md"
