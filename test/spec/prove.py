@@ -205,6 +205,7 @@ class Proof:
     def theorem(self, name: str) -> list[Fact]:
         return self.order + {
             "one leader per term": self.of("winners"),
+            "log matching": [*self.of("logs", "leader logs"), self.axioms["lengths"][0]],
             "leader completeness": self.of("completeness"),
             "agreement": self.of("applied", "commits agree"),
             "leaders hold the commands": self.of("winners", "no witness leads", "blanks"),

@@ -339,6 +339,9 @@ def theorems(m: Model) -> dict[str, bool]:
     return {
         "one leader per term": m.all(lambda n, o, t: implies(
             both(m.won(n, t), m.won(o, t)), n == o)),
+        "log matching": m.all(lambda n, t, x, y: implies(
+            both(m.prefix(x, m.log(n)), m.elected(t), m.prefix(y, m.leader_log(t)),
+                 m.term(x) == m.term(y), m.no_longer(x, y), m.no_longer(y, x)), x == y)),
         "leader completeness": m.all(lambda e, t: implies(
             both(m.committed(e), m.elected(t), m.before(m.term(e), t)),
             m.prefix(e, m.log_at_election(t)))),

@@ -79,7 +79,7 @@ class Axioms(unittest.TestCase):
 
 # An example. Node 3 is a witness. Under either policy, node 1 may lead A, 2 may lead B, and 3 C.
 A, B, C = (n * MEMBER_NUMBERS + n for n in NODES)
-ROOT, FIRST, LOST, SECOND, CHANGE = range(5)
+ROOT, FIRST, LOST, SECOND, CHANGE, TWIN = range(6)  # TWIN has the index and term of LOST
 FIRST_COMMIT: list[Step] = [
     (enter_term, 1, A), (vote, 1, 1), (enter_term, 2, A), (vote, 2, 1),
     (become_leader, 1, A, ROOT, nodes(1, 2)),
@@ -105,6 +105,8 @@ COUNTEREXAMPLES: dict[str, tuple[str, list[Step]]] = {
     "one leader per term": ("newest-configuration-decides", [
         (enter_term, 1, A), (vote, 1, 1), (become_leader, 1, A, ROOT, nodes(1)),
         (enter_term, 2, A), (vote, 2, 2), (become_leader, 2, A, ROOT, nodes(2))]),
+    "log matching": ("the log matches the leader's", [
+        *FIRST_COMMIT, (append, A, LOST), (store, 2, TWIN)]),
     "leader completeness": ("lost-log-has-no-vote", [
         *FIRST_COMMIT, (lose_entries, 2, ROOT), *VOTES_FOR_2,
         (become_leader, 2, B, ROOT, nodes(2, 3))]),
@@ -122,9 +124,10 @@ class Example(Run):
         pairs, pair = [nodes(1, 2), nodes(1, 3), nodes(2, 3)], [nodes(1, 2)]
         super().__init__([Entry(ROOT, 0, Configuration(pairs, pairs, {1: 1, 2: 2, 3: 3})),
                           Entry(ROOT, A), Entry(FIRST, A), Entry(FIRST, B),
-                          Entry(SECOND, B, Configuration(pair, pair, {1: 1, 2: 2}))],
+                          Entry(SECOND, B, Configuration(pair, pair, {1: 1, 2: 2})),
+                          Entry(FIRST, A)],
                          NODES, [3], sequential)
-        self.domains |= {"Log": range(5), "Term": [0, A, B, C], "Nodes": SETS, "Read": [0, 1]}
+        self.domains |= {"Log": range(6), "Term": [0, A, B, C], "Nodes": SETS, "Read": [0, 1]}
         self.ignored = ignored
 
     def require(self, name: str, guard: bool) -> None:
