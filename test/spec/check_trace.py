@@ -87,6 +87,8 @@ class Checker:
             m.do(spec.truncate, n, x, next(e for e in m.backwards(m.log(n)) if m.extends(x, e)))
         if m.damaged(n) and not is_damaged:
             m.do(spec.end_repair, n)
+        m.require("vote-once-per-term: the disk keeps its vote", bool(vote) or not m.voted(n, t))
+        m.require("only a loss begins a repair", m.damaged(n) or not is_damaged)
 
     def on_win(self, n: Node, t: Term, x: Log) -> None:
         m = self.m

@@ -2,7 +2,8 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Tests what the proof takes on trust: that the axioms are true, that the specification is not
-empty or contradictory, and that the kernel rejects false proofs."""
+empty or contradictory, that the checker refuses bad traces, and that the kernel rejects false
+proofs."""
 import ast
 import itertools
 import pathlib
@@ -12,6 +13,7 @@ import unittest
 from collections.abc import Callable
 from typing import Any, TypeAlias
 
+import check_trace
 import spec
 from concrete import MEMBER_NUMBERS, Configuration, Entry, Refused, Run
 from invariant import invariant
@@ -174,6 +176,44 @@ class Specification(unittest.TestCase):
         named = {guard.split()[0].rstrip(":") for _, guard in guards}
         self.assertEqual({name for name in named if "-" in name} - rules, set())
         self.assertEqual(spec.NOT_NEEDED.keys() - guards, set())
+
+
+# Node 1 commits an entry and answers a read. Then node 2 repairs its log.
+TRACE = """run 1 1 1; node 1 0; node 2 0; node 3 0
+entry 0 1; numbers 1 1 2 2 3 3; commit_quorums 6 10 12; election_quorums 6 10 12
+entry 0 2; entry 0 3; disk 1 2 1 0 0 0; disk 2 2 1 0 0 0; win 1 2 0; append 2 1
+disk 1 2 1 1 0 0; disk 2 2 1 1 0 0; commit 2 1; apply 1; read 1 2; confirm 2 2; answer 1 2
+loss 2 0; disk 2 2 1 0 1 0; report 2 2; disk 2 2 1 1 1 0; disk 2 2 1 1 0 0; end"""
+# A part of that trace, what replaces it, and the refusal.
+CORRUPTIONS = [
+    ("commit_quorums 6", "commit_quorums 2", "commits-meet-elections"),
+    ("disk 2 2 1 0 0 0;", "", "become_leader: promise-after-durable: a quorum has voted"),
+    ("disk 2 2 1 1 0 0; commit", "commit", "commit: promise-after-durable: a quorum has stored it"),
+    ("commit 2 1;", "", "apply: commit-covers-what-was-checked"),
+    ("read 1 2; confirm 2 2", "confirm 2 2; read 1 2", "release_read: read-round-comes-after"),
+    ("answer 1 2", "answer 1 1", "begin_read: read-waits-for-own-term: the commit index"),
+    ("apply 1", "disk 2 2 3 1 0 0", "vote: vote-once-per-term"),
+    ("apply 1", "disk 2 2 0 1 0 0", "vote-once-per-term: the disk keeps its vote"),
+    ("apply 1", "disk 2 2 1 1 1 0", "only a loss begins a repair"),
+    ("loss 2 0;", "", "truncate: cut-at-first-conflict"),
+    ("loss 2 0", "loss 2 2", "lose_entries: damage invents no entries"),
+    ("report 2 2", "report 2 3", "report_loss: the term has a leader"),
+    ("report 2 2;", "", "end_repair: lost-log-has-no-vote: the leader knows of the loss")]
+
+
+class Traces(unittest.TestCase):
+    def judge(self, trace: str) -> str:
+        (verdict,) = check_trace.check(re.split(r"\s*[;\n]\s*", trace))
+        return verdict.refusal or verdict.failure
+
+    def test_each_corruption_is_refused(self) -> None:
+        self.assertEqual(self.judge(TRACE), "")
+        for part, replacement, refusal in CORRUPTIONS:
+            with self.subTest(refusal):
+                self.assertEqual(self.judge(TRACE.replace(part, replacement)), refusal)
+
+    def test_a_trace_that_breaks_off(self) -> None:
+        self.assertEqual(self.judge(TRACE.removesuffix("; end")), "the trace ends within the run")
 
 
 class FalseProofs(unittest.TestCase):
