@@ -42,8 +42,10 @@ inline std::string reachability_text(service::member_view const& m, quorate::nod
 
 inline std::string state_text(service::member_view const& m, service::cluster_view const& v,
                               std::string const& program) {
-    if (m.other_store)
-        return "ANOTHER DATA DIRECTORY (" + quorate::to_text(*m.other_store).substr(0, 8) +
+    if (m.other_store)  // the UUIDs of all witnesses begin alike
+        return "ANOTHER DATA DIRECTORY (" +
+               quorate::to_text(*m.other_store)
+                   .substr(quorate::is_witness(*m.other_store) ? 16 : 0, 8) +
                "...) uses this ID; if its disk was wiped, run: " + program + " replace " +
                std::to_string(m.id.value) + " " + m.address;
     if (m.id == v.leader) return "leads";

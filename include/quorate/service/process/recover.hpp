@@ -20,6 +20,7 @@ inline constexpr char const* before_recovery =
     "\n"
     "  - If several nodes survive, run this command on each; it changes no data. Choose the node\n"
     "    whose log ends in the highest term and, among equals, at the highest index.\n"
+    "    Never choose a witness: it has no data.\n"
     "  - Stop all other members first. Otherwise they could continue the old cluster, and accept\n"
     "    writes that this node does not have.\n"
     "\n";
