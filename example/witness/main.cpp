@@ -71,7 +71,8 @@ int run(options const& o, service::server_log& log) {
     auto const place = service::place_of(o);
     boost::asio::io_context network{1};
     service::worker_pool disk{2};
-    service::server_process process{network, log, names, o, place};
+    service::process_options const& common = o;
+    service::server_process process{network, log, names, common, place};
 
     auto of_node = process.make_node_options<policies>(disk.get_executor());
     auto& peers = of_node.transport.credentials;

@@ -75,7 +75,8 @@ public:
         (*this)[id].async_join(joined.handler());
         BOOST_REQUIRE(!await(joined).ec);
     }
-    start_outcome try_bootstrap(std::uint64_t id, std::vector<quorate::first_member> members) {
+    start_outcome try_bootstrap(std::uint64_t id,
+                                std::vector<quorate::first_member> const& members) {
         construct(id);
         start_outcome started;
         if (members.size() == this->size())

@@ -66,7 +66,7 @@ inline std::string failures_text(std::size_t count) {
 /// "a write is on 2 disks, or on 1 while exposed"
 inline std::string disks_text(write_copies const& c) {
     auto const usual = c.is_always_exposed ? c.while_exposed : c.while_protected;
-    auto const text = codecs::concat({"a write is on ", usual, usual == 1 ? " disk" : " disks"});
+    auto text = codecs::concat({"a write is on ", usual, usual == 1 ? " disk" : " disks"});
     if (c.is_always_exposed) return text;
     if (c.while_exposed == usual) return text + ", even while exposed";
     return codecs::concat({text, ", or on ", c.while_exposed, " while exposed"});

@@ -97,10 +97,11 @@ template <class Policies>
     }
     // The reports still show how far the logs went (rule: witness-serves-nothing).
     if (o.witness)
-        return {std::move(all),
-                {errc::configuration_invalid,
-                 "recover: this host is a witness, which has no data; recover each group on the "
-                 "server with the newest log"}};
+        return {
+            std::move(all),
+            failure{errc::configuration_invalid,
+                    "recover: this host is a witness, which has no data; recover each group on the "
+                    "server with the newest log"}};
     return {std::move(all), writes ? log.commit() : failure{}};
 }
 

@@ -29,7 +29,7 @@ namespace quorate::inline v1::service {
 inline std::string start_error(process_options const& o, boost::system::error_code const& ec,
                                start_report const& report) {
     if (ec) {
-        auto const text = report.text.empty() ? message_of(ec) : report.text;
+        auto text = report.text.empty() ? message_of(ec) : report.text;
         bool const is_new = ec == errc::store_not_found;
         if (!is_new) return text;
         return text + "; to start a new one, give " + (o.witness ? "" : "--bootstrap or ") +
