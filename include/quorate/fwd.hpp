@@ -23,6 +23,9 @@ template <class Policies = default_policies>
 struct node_options;
 template <class Machine, class Policies = default_policies>
 class host;
+template <class Node>
+class autopilot;
+struct autopilot_status;
 struct node_status;
 struct first_member;
 struct start_report;

@@ -22,6 +22,9 @@ inline constexpr std::uint32_t alternatives = 0xFF;
 inline constexpr std::uint32_t with_sessions = 1U << 8U;  ///< machines/sessions.hpp
 /// Sessions may have many writes in flight and an owner, and can be closed.
 inline constexpr std::uint32_t with_session_window = 1U << 9U;
+/// The configuration may have zones and spares. Every program that supports witnesses supports
+/// this too, whatever its state machine, but a cluster gets it only if a node asks for it.
+inline constexpr std::uint32_t with_zones = 1U << 22U;
 
 /// Does who knows `level` know all of `other`?
 constexpr bool covers(std::uint32_t level, std::uint32_t other) {
@@ -32,11 +35,17 @@ constexpr bool covers(std::uint32_t level, std::uint32_t other) {
 constexpr std::uint32_t common(std::uint32_t a, std::uint32_t b) {
     return std::min(a & alternatives, b & alternatives) | (a & b & ~alternatives);
 }
-/// "3", "3 (with sessions)", or "3 (with pipelined sessions)"; `unit` follows the number.
+/// Whether a program whose machine has `machine_level` can run in a cluster of this level.
+constexpr bool supports(std::uint32_t machine_level, std::uint32_t level) {
+    return covers(machine_level | with_zones, level);
+}
+/// Such as "3", "3 (with sessions)" or "3 (with pipelined sessions) and zones"; `unit` follows the
+/// number.
 inline std::string text(std::uint32_t level, std::string_view unit = {}) {
     auto out = std::to_string(level & alternatives).append(unit);
-    if ((level & with_session_window) != 0) return out + " (with pipelined sessions)";
-    return (level & with_sessions) != 0 ? out + " (with sessions)" : out;
+    if ((level & with_session_window) != 0) out += " (with pipelined sessions)";
+    else if ((level & with_sessions) != 0) out += " (with sessions)";
+    return (level & with_zones) != 0 ? out + " and zones" : out;
 }
 
 }  // namespace quorate::inline v1::levels

@@ -440,6 +440,14 @@ public:
     failure announce_admin_address(std::string address) {
         return announce(&announced_addresses::admin, "admin_address", std::move(address));
     }
+    /// Announces the zone in which this node runs, likewise (`wanted_member::zone` has its form).
+    /// The cluster stores it when it admits this node, and an autopilot stores later changes.
+    failure announce_zone(std::string zone) {
+        if (!membership::is_valid_zone(zone))
+            return {errc::option_invalid, std::string{"zone: "} + membership::zone_rule};
+        engine_->ask(driver::requests::announce{&announced_addresses::zone, std::move(zone)});
+        return {};
+    }
 
 private:
     template <class, class>

@@ -15,11 +15,20 @@ namespace quorate::inline v1 {
 struct announced_addresses {
     static constexpr std::size_t size_max = 255;  ///< of each address, in bytes
     static constexpr std::size_t version_size_max = 63;
+    static constexpr std::size_t zone_size_max = 63;
 
     std::string client{};  ///< for the program's clients
     std::string admin{};   ///< for operators' tools
     /// Of its program. Set whenever an address is, from protocol version 5 on.
     std::string version{};
+
+    // From protocol version 5 on (doc/autopilot.md):
+    std::string zone{};  ///< where it runs; empty if it does not say
+    /// It has an autopilot. If it is no member, its questions are requests to be admitted.
+    bool autopilot = false;
+    /// With an autopilot: the leader that it knows, and that leader's peer address.
+    node_id leader{};
+    std::string leader_address{};
     friend bool operator==(announced_addresses const&, announced_addresses const&) = default;
 };
 

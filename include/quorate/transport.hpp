@@ -72,7 +72,8 @@ struct local_identity {
 /// What an endpoint calls. (An endpoint is a template on its receiver, so no message passes through
 /// an indirect call.)
 ///
-/// A node's receiver also has `on_down(node_id)`, which an endpoint may call through `report_down`.
+/// A node's receiver also has `on_down(node_id)`, which an endpoint may call through `report_down`,
+/// and `on_asked(peer_identity const&)`, for `report_question`.
 template <class R>
 concept transport_receiver = requires(R& r, parcel&& p, cluster_id c, peer_identity const& peer,
                                       node_id id, bool dialled, failure const& why,
@@ -185,6 +186,14 @@ consteval bool check_watching_endpoint() {
 template <class Receiver>
 void report_down([[maybe_unused]] Receiver& receiver, [[maybe_unused]] node_id id) {
     if constexpr (requires { receiver.on_down(id); }) receiver.on_down(id);
+}
+
+/// Reports that this node has answered that peer's `ask`, and has not refused it. Without this
+/// call, the autopilot admits no new server. Does nothing if the receiver has no `on_asked`.
+template <class Receiver>
+void report_question([[maybe_unused]] Receiver& receiver,
+                     [[maybe_unused]] peer_identity const& peer) {
+    if constexpr (requires { receiver.on_asked(peer); }) receiver.on_asked(peer);
 }
 
 /// The `group` option of an endpoint that carries the parcels of all groups of a host. It sends

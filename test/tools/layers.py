@@ -26,7 +26,7 @@ FORMER |= TO_ANALYSIS
 MEMBERS = {
     # Tools for bits, which include nothing of ours: every layer may use them.
     "bits": {"codecs/crc32c", "codecs/little_endian", "codecs/splitmix64", "core/ring",
-             "macros/push", "macros/pop"},
+             "core/on_demand", "macros/push", "macros/pop"},
     "contracts": {"log_store", "snapshot_store", "transport", "clock", "state_machine", "codec",
                   "entropy", "observer", "log_stores/files", "command_guards", "machines/adapted",
                   "machines/check_types", "machines/markers", "machines/result_types",
@@ -37,7 +37,8 @@ MEMBERS = {
     # The contracts about who decides: the only ones that the protocol knows.
     "decisions": {"quorum_system", "quorum_kind", "term_policy"},
     "analysis": TO_ANALYSIS | {"membership/survival"},
-    "status": {"node/status", "node/program_version", "hosting/status", "hosting/log_figures",
+    "status": {"node/status", "node/autopilot_status", "node/program_version",
+               "hosting/status", "hosting/log_figures",
                "hosting/preferred_leader"},
     # What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
     "node values": {"node/announced_address", "node/blocking_executor", "node/check_contracts",
@@ -45,6 +46,8 @@ MEMBERS = {
                     "node/lost_quorum_report", "node/office", "node/options", "node/policies",
                     "node/position", "node/quorum_of", "node/start", "node/until"},
     "node": {"node", "src"},
+    # The autopilot. quorate.hpp includes none of it.
+    "piloting": {"autopilot"},
     "former": FORMER - TO_ANALYSIS,
     # Many groups in one process. quorate.hpp includes none of it.
     "hosting": {"host"},
@@ -90,12 +93,14 @@ ALLOWED = {
                       "snapshot_stores"},
     "backups": DRIVER | {"log_stores", "snapshot_stores", "node", "machines", "hosting",
                          "backups"},
+    "piloting": BASE | {"quorums", "membership", "status", "node values", "calls", "node",
+                        "piloting"},
     "hosting": DRIVER | POLICIES | {"node", "hosting"},
     # It instantiates what each of these layers has for hosts.
     "compiled host": {"driver", "node values", "hosting", "backups", "service"},
-    "sim": DRIVER | POLICIES | {"testing", "node", "machines", "hosting", "sim"},
+    "sim": DRIVER | POLICIES | {"testing", "node", "machines", "hosting", "piloting", "sim"},
     "service": (DRIVER - {"core"}) | POLICIES | {"analysis", "node", "backups", "machines",
-                                                 "service"},
+                                                 "piloting", "service"},
 }
 
 HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
@@ -253,6 +258,8 @@ def check_unreachable() -> Iterator[str]:
         if run.returncode != 0:
             yield f"{' '.join([paths, *macros])}: {INCLUDED_FILE.sub('', run.stderr).strip()}"
         tree = "".join(INCLUDED_FILE.findall(run.stderr)).replace(f"{ROOT}/", "")
+        for bit in MEMBERS["bits"]:  # they belong to no layer, whatever their folder
+            tree = tree.replace(f"quorate/{bit}.hpp", bit)
         for branch in re.split(r"(?m)^\. ", tree)[1:]:
             where = " ".join([branch.splitlines()[0], *macros])
             yield from (f"{where}: includes {word}, perhaps through another header: {why}"

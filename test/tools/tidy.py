@@ -49,14 +49,14 @@ BANNED = {
     r"#\s*pragma\s+once": "guards come from the path",
     r"\b__COUNTER__\b": "differs between translation units",
 }
-# A node does not pay for these in the service layer, or where a host manages its groups.
+# A node does not pay for these in the service layer, the autopilot, or a host's management.
 BANNED_OUTSIDE_SERVICE = {
     r"\bstd::(move_only_)?function\b": "parts are composed at compile time",
     r"\bany_io_executor\b": "the executor is a policy",
     r"\bshared_ptr\b": "its control block is a vtable: move, or count intrusively",
 }
 SERVICE = ("service/", "client.hpp", "client_tls.hpp", "server.hpp", "with_tls.hpp", "host.hpp",
-           "host_src.hpp", "hosting/")
+           "host_src.hpp", "hosting/", "autopilot.hpp", "piloting/")
 # Time, threads and chance come from policies. These would escape the simulator.
 BANNED_IN_SIMULATED = {
     r"\bsteady_timer\b": "timers come from the clock policy",

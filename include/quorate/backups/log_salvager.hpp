@@ -75,7 +75,7 @@ private:
                     "salvage: this node has not joined a cluster yet; use another member"};
         // An older program would offer to skip the acknowledged writes that it does not know.
         auto const level = membership::era_of(log_.configurations.back().payload.view()).level;
-        if (auto const known = machine_.traits().commands.level; !levels::covers(known, level))
+        if (auto const known = machine_.traits().commands.level; !levels::supports(known, level))
             return {errc::wrong_policies,
                     codecs::concat({"salvage: the cluster uses ",
                                     levels::text(level, " kinds of commands"),

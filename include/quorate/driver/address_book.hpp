@@ -55,7 +55,8 @@ public:
         if (e == entries_.end() || !e->announced) return {};
         announced_addresses found{announcements::complete(e->announced->client, e->peer_address),
                                   announcements::complete(e->announced->admin, e->peer_address),
-                                  e->announced->version};
+                                  e->announced->version, e->announced->zone,
+                                  e->announced->autopilot};
         if (found.client.empty()) found.client = found.admin;
         return found;
     }
@@ -86,6 +87,8 @@ private:
         else e.announced.get_or_make() = {valid(a.client), valid(a.admin)};
         if (e.announced && !announcements::validate_version(a.version))
             e.announced.get_or_make().version = a.version;
+        if (e.announced && membership::is_valid_zone(a.zone)) e.announced->zone = a.zone;
+        if (e.announced) e.announced->autopilot = a.autopilot;
         if (!e.is_member) e.peer_address = peer_address.substr(0, announced_addresses::size_max);
         after_change();
     }

@@ -9,6 +9,7 @@
 #include <quorate/certificate_status.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/node/status.hpp>
@@ -93,6 +94,7 @@ public:
         status_.pending_reads = figures.pending_reads;
         status_.removed = raft.is_removed();
         status_.repairs = raft.is_repairing();
+        status_.joining = status_.cluster && !is_admitted(raft);
         status_.behind = figures.behind;
         status_.resting = figures.resting;
         status_.exposed = raft.exposed_since().has_value();
@@ -113,13 +115,14 @@ public:
         std::lock_guard const lock{guard_};
         status_.configured_at = at;
         status_.level = c.era.level;
+        status_.level_known |= c.era.level & levels::with_zones;
         status_.configuration = std::move(text);
         status_.members = std::move(members);
     }
     void show_program(std::string const& version, std::uint32_t level_known) {
         std::lock_guard const lock{guard_};
         status_.program_version = version;
-        status_.level_known = level_known;
+        status_.level_known = level_known | (status_.level & levels::with_zones);
     }
     void leave() {
         std::lock_guard const lock{guard_};
@@ -141,6 +144,15 @@ public:
     node_status const& now() const { return status_; }
 
 private:
+    /// The configuration before the newest one is always committed
+    /// (rule: ready-after-the-admission).
+    template <class Raft>
+    static bool is_admitted(Raft const& raft) {
+        auto const* const c = raft.configuration();
+        if (c && raft.is_configuration_committed()) return c->current.find(raft.self()) != nullptr;
+        auto const* const before = raft.state().log.configuration_before();
+        return before && before->value.current.find(raft.self());
+    }
     void count(node_status& s) const {
         s.opened_bytes = opening_.bytes;
         s.opening_bytes = opening_.of;
@@ -229,9 +241,13 @@ public:
                                    " is more than half of the largest possible term, which "
                                    "elections never reach; look for a faulty node that sent it"}));
         if (bool const removed = raft.is_removed(); removed != board_.now().removed)
-            notice(removed ? "this node was removed from its cluster: stop it, or add it to the "
-                             "cluster again"
-                           : "this node is a member again");
+            notice(!removed ? "this node is a member again"
+                   : board_.now().autopilot
+                       ? "this node was removed from its cluster: stop it, or restart it with an "
+                         "empty data directory to join as a spare; if its ID is still a member's, "
+                         "the autopilot readmits it"
+                       : "this node was removed from its cluster: stop it, or add it to the "
+                         "cluster again");
         if (bool const repairs = raft.is_repairing(); repairs != board_.now().repairs)
             notice(repairs ? "the disk has lost entries of the log, so this node cannot vote until "
                              "it has fetched them from the leader; check the disk"

@@ -51,6 +51,9 @@ template <class Quorum>
 struct bootstrap_plan {
     std::vector<first_member> members;  ///< ascending by id
     Quorum quorum;
+    /// Every server has this list at every start, also one that is not in it
+    /// (rule: one-command-one-cluster).
+    bool is_automatic = false;
 
     bootstrap_plan() = default;
     bootstrap_plan(std::vector<first_member> list, Quorum q)
@@ -69,7 +72,11 @@ struct bootstrap_plan {
                                     " members are listed, but at most ", quorum_members_max,
                                     " can vote; give a quorum system that names the voters"})};
         if (auto bad = membership::check_members<Terms>("bootstrap", members, quorum)) return bad;
-        if (!find(self))
+        std::vector<membership::placement> places;
+        for (auto const& m : members) places.push_back({m.id, m.zone, m.spare});
+        if (auto bad = membership::check_placements("bootstrap", places, quorum.members()))
+            return bad;
+        if (!find(self) && !is_automatic)
             return {errc::configuration_invalid,
                     codecs::concat(
                         {"bootstrap: this node, ", self.value, ", is not in the list of members"})};
@@ -87,13 +94,27 @@ struct bootstrap_plan {
                                 "the other role (--witness) with an empty directory"})};
     }
 
+    /// The only node that may bootstrap in an automatic start: the first voter that stores data.
+    node_id founder() const {
+        auto const& voters = quorum.members();
+        for (auto const& m : members)
+            if (!m.witness && std::ranges::find(voters, m.id) != std::ranges::end(voters))
+                return m.id;
+        return {};
+    }
+    bool needs_zones() const {
+        for (auto const& m : members)
+            if (m.spare || !m.zone.empty()) return true;
+        return is_automatic;
+    }
+
     /// Says which members have no vote; empty if all have one. A quorum system counts ids, and not
     /// members: `majority::of(1)` of three members is node 1 alone.
     std::string without_vote() const {
         std::vector<node_id> learners;
         auto const& voters = quorum.members();  // may be a value
         for (auto const& m : members)
-            if (std::ranges::find(voters, m.id) == std::ranges::end(voters))
+            if (!m.spare && std::ranges::find(voters, m.id) == std::ranges::end(voters))
                 learners.push_back(m.id);
         if (learners.empty()) return "";
         return codecs::concat({"members without a vote: ", membership::ids_text(learners),
@@ -107,8 +128,10 @@ struct bootstrap_plan {
     [[gnu::cold]] std::string text() const {
         std::string out;
         for (auto const& m : members)
-            out += codecs::concat({m.id.value, "=", m.address, m.witness ? "/witness, " : ", "});
+            out += codecs::concat({m.id.value, "=", m.address, m.witness ? "/witness" : "",
+                                   m.spare ? "/spare, " : ", "});
         out += membership::rule_text(quorum);
+        if (is_automatic) out += ", with the autopilot";
         // As the others show it.
         std::ranges::replace_if(
             out, [](char c) { return c < ' ' || '~' < c; }, '?');
@@ -135,7 +158,8 @@ struct start_decision {
 /// Decides what a call does on a store with this log. On a store that belongs to a cluster every
 /// call goes on with that cluster, and the report says so: a command that runs twice must not begin
 /// a second cluster.
-inline start_decision decide_start(start_call call, recovered_log const& log) {
+inline start_decision decide_start(start_call call, recovered_log const& log,
+                                   bool is_founder = false) {
     auto const& id = log.identity;
     bool const has_log = log.base.index < log.last || log.base.index;
     // A log that was lost is empty, too, but its node was a member (rule: lost-log-has-no-vote).
@@ -148,6 +172,11 @@ inline start_decision decide_start(start_call call, recovered_log const& log) {
         if (call == start_call::join) text += "; the request to join is ignored";
         return {event::opened_as_member, {start_kind::opened, std::move(text)}};
     }
+    if (call == start_call::automatic)
+        return {is_founder ? event::opened_to_bootstrap : event::opened_to_join,
+                {is_founder ? start_kind::bootstrapped : start_kind::joined,
+                 codecs::concat({"this node's store ", to_text(id.store),
+                                 " is empty; looking for its cluster at the listed servers"})}};
     if (call == start_call::bootstrap)
         return {event::opened_to_bootstrap,
                 {start_kind::bootstrapped,
@@ -212,7 +241,8 @@ public:
     void end() { text_.clear(); }
 
     /// A list of one has nobody to ask. So the node listens for so long whether a member of an
-    /// older cluster calls it, unless there surely is none.
+    /// older cluster calls it, unless there surely is none. An automatic start also waits for so
+    /// long after it has met all listed servers.
     void listen(instant now, duration patience, bool nobody_else) {
         patience_ = patience;
         if (plan_.members.size() == 1 && !nobody_else) listens_until_ = now + patience;
@@ -231,8 +261,16 @@ public:
             codecs::concat({"node ", peer.who.id.value, " at ",
                             peer.answered_at.empty() ? peer.address : peer.answered_at});
         bool const same_list = peer.first_members == text_;
+        // A peer may be bound to this node's own cluster: this node lost power before its first
+        // configuration was durable, and its first questions had left.
+        bool const has_cluster = peer.cluster && peer.cluster != cluster_of(own);
+        if (plan_.is_automatic && has_cluster)
+            return {encounter::gives_way,
+                    {errc::ok, codecs::concat({name, " belongs to cluster ", to_text(peer.cluster),
+                                               ", so this node waits to be admitted"})}};
         bool const began = peer.cluster && peer.cluster == cluster_of(peer.who.store);
-        bool const goes_first = began || (!peer.cluster && peer.who.store < own);
+        bool const goes_first =
+            !plan_.is_automatic && (began || (!peer.cluster && peer.who.store < own));
         // A caller may be anybody, and would leave this node waiting for ever. The real one answers
         // at its address, too.
         if (same_list && goes_first && peer.answered_at.empty()) return {encounter::goes_on, {}};
@@ -240,9 +278,7 @@ public:
             return {
                 encounter::gives_way,
                 {errc::ok, name + " bootstraps the same cluster, so this node waits to be added"}};
-        // A peer may be bound to this node's own cluster: this node lost power before its first
-        // configuration was durable, and its first questions had left.
-        if (peer.cluster && peer.cluster != cluster_of(own))
+        if (has_cluster)
             return {
                 encounter::must_end,
                 {errc::wrong_cluster,
@@ -254,14 +290,17 @@ public:
         if (!peer.cluster && !peer.first_members.empty() && !same_list && !quarrel_) {
             // If this node ended at once, the other one would wait for it for ever.
             listens_until_ = now + patience_;
-            quarrel_ = {errc::configuration_invalid,
-                        codecs::concat({"bootstrap: ", name, " is bootstrapping with the members [",
-                                        peer.first_members, "], but this node with [", text_,
-                                        "]; bootstrap only one node, and let the others join"})};
+            quarrel_ = {
+                errc::configuration_invalid,
+                codecs::concat({"bootstrap: ", name, " is bootstrapping with the members [",
+                                peer.first_members, "], but this node with [", text_,
+                                plan_.is_automatic
+                                    ? "]; give all servers the same list"
+                                    : "]; bootstrap only one node, and let the others join"})};
         }
         if (!peer.answered_at.empty() && plan_.find(peer.who.id)) {
             if (auto why = check_peer(peer, name)) return {encounter::must_end, std::move(why)};
-            met_[peer.who.id] = {peer.who.store, peer.level_most};
+            count_answer(peer, now);
         }
         if (auto why = check_levels()) return {encounter::must_end, std::move(why)};
         return {encounter::goes_on, {}};
@@ -280,21 +319,30 @@ public:
 
     /// The first configuration, once the store of every first member is known; nothing before that.
     std::optional<membership::configuration<Quorum>> first_configuration(
-        member_id self, std::string const& own_address, instant now) const {
+        member_id self, std::string const& own_address, instant now,
+        announced_addresses const& announced = {}) const {
         if (now < listens_until_ || quarrel_) return std::nullopt;
         membership::electorate<Quorum> e{plan_.quorum, {}};
         e.members.reserve(plan_.members.size());
         auto level = level_most_;  // that all know; 0 if one of them is of protocol version 2
+        bool all_know_zones = true;
         for (auto const& m : plan_.members) {
             bool const own = m.id == self.id;
             auto const met = met_.find(m.id);
             if (!own && met == met_.end()) return std::nullopt;
+            if (!own && plan_.is_automatic && !is_confirmed(met->second)) return std::nullopt;
+            all_know_zones = all_know_zones && (own || met->second.knows_zones);
+            auto const& zone = !m.zone.empty() ? m.zone : own ? announced.zone : met->second.zone;
+            if (m.spare || !zone.empty()) e.placements.push_back({m.id, zone, m.spare});
             if (!own && !m.witness) level = levels::common(level, met->second.level_most);
             e.members.push_back({{m.id, own ? self.store : met->second.store},
                                  own ? own_address : m.address,
                                  {},
                                  m.priority});
         }
+        // A zone that was only announced does not keep an older program out.
+        if (!all_know_zones || level == 0) e.placements.clear();
+        else if (e.has_placements() || announced.autopilot) level |= levels::with_zones;
         membership::configuration<Quorum> c{std::move(e), std::nullopt};
         if (level != 0) c.era = {cluster_of(self.store), level};
         membership::number_members(c);
@@ -302,13 +350,40 @@ public:
     }
 
 private:
+    struct first_peer {
+        incarnation store;
+        std::uint32_t level_most = 0;
+        bool knows_zones = false;
+        std::string zone{};
+        int answers = 0;  ///< since `met_last_`
+        instant answered_at{};
+    };
+
+    void count_answer(peer_identity const& peer, instant now) {
+        auto& met = met_[peer.who.id];
+        int const answers = met.store == peer.who.store ? met.answers + 1 : 0;
+        if (answers == 0) {
+            met_last_ = now;
+            for (auto& [id, other] : met_) other.answers = 0;
+        }
+        auto const& zone = peer.announced.zone;
+        met = {peer.who.store,       peer.level_most,
+               peer.knows_witnesses, membership::is_valid_zone(zone) ? zone : "",
+               std::min(answers, 2), now};
+    }
+    /// Its second answer is to a question that was asked after `met_last_`. If that holds for all
+    /// listed servers, they were all empty at that one moment (rule: one-command-one-cluster).
+    bool is_confirmed(first_peer const& p) const {
+        return p.answers == 2 && met_last_ + patience_ <= p.answered_at;
+    }
     failure check_peer(peer_identity const& peer, std::string const& name) const {
         for (auto const& m : plan_.members)
-            if (m.witness && !peer.knows_witnesses)
+            if ((m.witness || plan_.needs_zones()) && !peer.knows_witnesses)
                 return {errc::wrong_version,
                         codecs::concat({"bootstrap: ", name,
-                                        " runs a version of quorate that is too old for "
-                                        "witnesses; start a newer program there"})};
+                                        " runs a version of quorate that is too old for ",
+                                        m.witness ? "witnesses" : "zones and spares",
+                                        "; start a newer program there"})};
         return plan_.check_role(peer.who.id, is_witness(peer.who.store));
     }
     /// With a node of protocol version 2 there is no level, and then all types must be the same. A
@@ -327,15 +402,11 @@ private:
                 "commands; run the same program on all members"};
     }
 
-    struct first_peer {
-        incarnation store;
-        std::uint32_t level_most = 0;
-    };
-
     bootstrap_plan<Quorum> plan_;
     std::string text_;
     std::uint32_t level_most_ = 0;
     std::map<node_id, first_peer> met_;
+    instant met_last_{};  ///< when the newest store in `met_` first answered
     duration patience_{};
     instant listens_until_{};
     failure quarrel_;

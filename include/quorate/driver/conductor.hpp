@@ -8,6 +8,8 @@
 #include <cstddef>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/core/on_demand.hpp>
+#include <quorate/driver/admissions.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/operation.hpp>
@@ -122,15 +124,18 @@ public:
         calls_.begin_start(std::move(r.op));
         // The options stay what they are, so this node can never run. A plan may be mended.
         if (auto bad = validate(options_)) return advance(event::must_end, std::move(bad));
+        if (r.refusal) return advance(event::must_end, std::move(r.refusal));
         bootstrap_plan<quorum> plan{std::move(r.members), std::move(r.quorum)};
-        if (r.call == start_call::bootstrap)
+        plan.is_automatic = r.call == start_call::automatic;
+        if (r.call == start_call::bootstrap || plan.is_automatic)
             if (auto bad =
                     plan.template check<typename Policies::terms>(options_.id, options_.witness))
                 return calls_.end_start(bad.code, {start_kind::opened, std::move(bad.text)});
         // A witness cannot lead the first term (rule: witness-never-leads).
         if (options_.witness && r.call == start_call::bootstrap) r.call = start_call::join;
+        if (plan.is_automatic) pilot_.get_or_make().admissions.list(plan.members);
         identity_.begin(r.call, std::move(plan), machine_.traits().commands.level);
-        says_.board().show_program(identity_.program_version(), machine_.traits().commands.level);
+        show_program();
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         if (machine_.hosted().loses_settings())
@@ -149,8 +154,23 @@ public:
     }
     void on(requests::announce& r) {
         announce(r.which, std::move(r.address));
-        says_.board().show_program(identity_.program_version(), machine_.traits().commands.level);
-        if (is_open() && network_.is_open()) introduce();
+        publish_announcement();
+    }
+    void on(requests::tick& r) {
+        if (stage::closing <= life_.at()) {
+            if (r.op) complete_with_error(r.op, why_not());
+            return;
+        }
+        end_tick(as_error_code(errc::cancelled));
+        bool const has_autopilot = static_cast<bool>(r.status);
+        says_.board().set(&node_status::autopilot, std::move(r.status));
+        if (std::exchange(identity_.announced().autopilot, has_autopilot) != has_autopilot)
+            publish_announcement();
+        if (!has_autopilot) return pilot_.reset();
+        auto& p = pilot_.get_or_make();
+        p.op = std::move(r.op);
+        p.due = pump_.now() + r.pause;
+        p.stable_after = r.stable_after;
     }
     void on(requests::abandon&) {
         calls_.abandon();
@@ -179,12 +199,20 @@ public:
     void on(mail::met& m) {
         // Any caller may claim to be any node. So a first member is who answers where the list has
         // it, and a caller without a cluster is not even dialled (rule: strangers-cost-little).
+        if (m.only_asked) return on_question(m.peer);
         if (m.peer.answered_at.empty() && !m.peer.cluster) return;
         says_.tell(events::peer_met{m.peer});
         tell(network_.meet(m.peer));
         pump_.on_met(m.peer);
         machine_.time().on_peer();
         if (life_.at() == stage::meeting) meet(&m.peer);
+    }
+    void on(mail::answered& a) {
+        if (!looks_for_cluster()) return;
+        tell(pilot_->admissions.on_answer(a.id, a.peer, a.why));
+        if (life_.at() != stage::meeting) return;
+        if (a.why) identity_.bootstrapping().lose(a.id);
+        else meet(&a.peer);
     }
     void on(mail::lost& l) {
         network_.on_lost(l.id, l.dialled);
@@ -250,6 +278,19 @@ public:
         says_.show(*c, raft.configuration_id());
         tell(identity_.misplaced(*c));
     }
+    /// Lets handshakes name the leader, for servers that ask to be admitted.
+    void announce_leader() {
+        if (!pilot_ || !network_.is_open()) return;
+        auto const* const c = pump_.raft()->configuration();
+        auto const* const leader = c ? c->find(pump_.raft()->leader()) : nullptr;
+        auto& own = identity_.announced();
+        if (leader ? own.leader == leader->who.id && own.leader_address == leader->address
+                   : !own.leader)
+            return;
+        own.leader = leader ? leader->who.id : node_id{};
+        own.leader_address = leader ? leader->address : "";
+        introduce();
+    }
     /// Stops the node for the failure that the pump keeps.
     void stop_for_failure() {
         // Who waits for the start hears it from there.
@@ -267,23 +308,68 @@ public:
     /// When `on_timer` is due, once the store is open.
     instant deadline() const {
         // A node that can pause has no periodic timer for its notices.
-        auto const notice =
-            rules_of<Policies>::rests ? waiting_.first_deadline() : waiting_.deadline();
-        if (life_.at() != stage::meeting) return notice;
-        return std::min(notice, identity_.bootstrapping().deadline(pump_.now()));
+        auto at = rules_of<Policies>::rests ? waiting_.first_deadline() : waiting_.deadline();
+        if (pilot_ && pilot_->op) at = std::min(at, pilot_->due);
+        if (life_.at() != stage::meeting) return at;
+        return std::min(at, identity_.bootstrapping().deadline(pump_.now()));
     }
     void on_timer() {
         if (waiting_.is_due(pump_.now())) tell_waiting();
         if (life_.at() == stage::meeting) meet();
+        if (pilot_ && pilot_->op && pilot_->due <= pump_.now()) tick();
     }
 
     void release_memory() {
         if (runs()) identity_.end_start();
     }
     /// The execution context is gone: destroys all handlers uncalled.
-    void drop() { calls_.drop(); }
+    void drop() {
+        calls_.drop();
+        pilot_.reset();
+    }
 
 private:
+    /// What this node does for its autopilot.
+    struct pilot_state {
+        tick_operation op{};
+        instant due{};  ///< when `op` completes
+        duration stable_after{};
+        driver::admissions admissions{};
+    };
+
+    void tick() {
+        if (looks_for_cluster()) pilot_->admissions.ask(network_, options_.id);
+        auto const now = pump_.now();
+        autopilot_tick t{now};
+        for (first_member const& m : pilot_->admissions.listed()) t.listed.push_back(m.id);
+        t.applicants = pilot_->admissions.applicants_since(now - pilot_->stable_after);
+        for (auto const& m : says_.board().now().members)
+            if (disk_level::full <= waiters_.disk_level_of(m.who.id))
+                t.full_disks.push_back(m.who.id);
+        complete(pilot_->op, error_code{}, std::move(t));
+    }
+    void end_tick(error_code const& why) {
+        if (pilot_ && pilot_->op) complete_with_error(pilot_->op, why);
+    }
+    bool looks_for_cluster() const {
+        if (!pilot_ || !is_open() || !network_.is_open()) return false;
+        auto const& raft = *pump_.raft();
+        return !raft.leader() || !raft.configuration() || raft.is_removed();
+    }
+    void on_question(peer_identity const& peer) {
+        if (pilot_) pilot_->admissions.on_question(peer, pump_.now());
+        if (pilot_ && peer.cluster && life_.at() == stage::meeting) meet(&peer);
+    }
+    void show_program() {
+        auto const zones = identity_.wants_zones() ? levels::with_zones : 0U;
+        says_.board().show_program(identity_.program_version(),
+                                   machine_.traits().commands.level | zones);
+    }
+    void publish_announcement() {
+        show_program();
+        if (is_open() && network_.is_open()) introduce();
+    }
+
     /// A transport that watches its peers knows when the successor is gone.
     bool awaits_successor() const {
         auto const& raft = *pump_.raft();
@@ -374,9 +460,13 @@ private:
     /// While this node bootstraps (rule: one-first-configuration).
     void look_for_members() {
         auto& attempt = identity_.bootstrapping();
-        attempt.listen(pump_.now(), 3 * redial_pause_max(options_.transport), options_.nobody_else);
+        // An automatic start asks at each tick instead of dialling.
+        bool const asks = attempt.plan().is_automatic;
+        auto patience = 3 * redial_pause_max(options_.transport);
+        if (asks && pilot_) patience = std::max(patience, pilot_->stable_after);
+        attempt.listen(pump_.now(), patience, options_.nobody_else);
         for (auto const& m : attempt.plan().members)
-            if (m.id != identity_.self().id) network_.dial(m.id, m.address);
+            if (m.id != identity_.self().id && !asks) network_.dial(m.id, m.address);
         meet();
     }
     /// A first member was met, or time has passed.
@@ -399,6 +489,9 @@ private:
         says_.notice(std::move(text));
     }
     std::string whom_it_waits_for() const {
+        bool const is_automatic = pilot_ && !pilot_->admissions.listed().empty();
+        if (is_automatic && life_.at() < stage::running)
+            return codecs::concat({"is empty, and ", pilot_->admissions.waiting_text(options_.id)});
         if (life_.at() == stage::unnamed)
             return codecs::concat({"is waiting at ", identity_.address(),
                                    " to be added to a cluster: run `quoratectl add ",
@@ -440,6 +533,7 @@ private:
         says_.leave();
         waiters_.end_all(not_running(pump_.bad()), pump_.raft());
         admin_.end();
+        end_tick(not_running(pump_.bad()));
         snapshots_.end();
         network_.flush();  // the last answers
         network_.close();
@@ -461,6 +555,7 @@ private:
     command_preview preview_;  ///< belongs to the disk while the store opens
     failure scan_failure_;     ///< from `check_store`
     waiting_news waiting_;
+    core::on_demand<pilot_state> pilot_;
 };
 
 }  // namespace quorate::inline v1::driver

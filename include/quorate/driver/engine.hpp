@@ -410,6 +410,10 @@ QUORATE_OF_ENGINE void engine<Policies>::ask(requests::announce r) {
     running(*this).ask(std::move(r));
 }
 template <class Policies>
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::tick r) {
+    running(*this).ask(std::move(r));
+}
+template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::ask(requests::warn r) {
     running(*this).ask(std::move(r));
 }

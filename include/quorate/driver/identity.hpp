@@ -49,7 +49,8 @@ public:
         call_ = call;
         level_most_ = level_most;
         bootstrapping_.get_or_make();
-        if (call == start_call::bootstrap) bootstrapping_->begin(std::move(plan), level_most);
+        if (call == start_call::bootstrap || call == start_call::automatic)
+            bootstrapping_->begin(std::move(plan), level_most);
     }
     /// The node runs in its cluster. Of an attempt to bootstrap, only handshakes need something.
     void end_start() {
@@ -87,7 +88,8 @@ public:
     }
     /// Learns from the log who this node is, and decides how it goes on.
     event read(recovered_log const& log) {
-        auto decision = decide_start(call_, log);
+        auto decision =
+            decide_start(call_, log, bootstrapping_->plan().founder() == log.identity.node);
         report_ = std::move(decision.report);
         if (!log.note.empty()) report_.text += "; " + log.note;
         if (auto const text = without_vote(); decision.on == event::opened_to_bootstrap)
@@ -98,10 +100,13 @@ public:
         // The list says where others find a node that bootstraps. Any other node says where it
         // listens, and not what the configuration says of it: that may be the address that it has
         // left.
-        if (decision.on != event::opened_to_bootstrap) bootstrapping_->end();
-        else if (auto const* listed = bootstrapping_->plan().find(self_.id);
-                 !listed->address.ends_with(":0"))
-            address_ = listed->address;
+        if (decision.on == event::opened_to_bootstrap) {
+            auto const& listed = bootstrapping_->plan().find(self_.id)->address;
+            if (!listed.ends_with(":0")) address_ = listed;
+        } else if (call_ != start_call::automatic || cluster_) {
+            // An empty server of an automatic start still shows its list to the founder.
+            bootstrapping_->end();
+        }
         return decision.on;
     }
 
@@ -119,7 +124,7 @@ public:
             .joined = log.joined};
         auto const level =
             from.configurations.empty() ? 0 : from.configurations.back().value.era.level;
-        if (!levels::covers(level_most_, level) && !is_witness(self_.store) && !bad)
+        if (!levels::supports(level_most_, level) && !is_witness(self_.store) && !bad)
             bad = {errc::wrong_policies,
                    codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
                                    ", but this program supports only ", levels::text(level_most_),
@@ -133,6 +138,9 @@ public:
     /// The addresses for clients and tools that it announces in handshakes.
     announced_addresses& announced() { return announced_.get_or_make(); }
     std::string program_version() const { return announced_ ? announced_->version : ""; }
+    bool wants_zones() const {
+        return announced_ && (announced_->autopilot || !announced_->zone.empty());
+    }
 
     /// What it says in handshakes.
     template <class Raft>
@@ -186,7 +194,8 @@ public:
     }
     /// Nothing as long as this node must not write it.
     std::optional<membership::configuration<quorum>> first_configuration(instant now) const {
-        return bootstrapping_->first_configuration(self_, address_, now);
+        return bootstrapping_->first_configuration(
+            self_, address_, now, announced_ ? *announced_ : announced_addresses{});
     }
     /// Says that the others look for this node elsewhere, or that they do not any more. Empty if
     /// neither is new.
@@ -209,11 +218,12 @@ public:
     /// Says, once, that a message was for another store of this id; otherwise empty.
     std::string misdirected(message const& m) {
         if (m.to.id != self_.id || std::exchange(told_misdirected_, true)) return {};
-        return codecs::concat({"node ", m.from.id.value, " expects different data for node ",
-                               self_.id.value, ": store UUID ", to_text(m.to.store),
-                               ", but this node has ", to_text(self_.store),
-                               "; this node's data directory was emptied or is new, so replace the "
-                               "member (quoratectl replace)"});
+        return codecs::concat(
+            {"node ", m.from.id.value, " expects different data for node ", self_.id.value,
+             ": store UUID ", to_text(m.to.store), ", but this node has ", to_text(self_.store),
+             "; this node's data directory was emptied or is new, so ",
+             announced_ && announced_->autopilot ? "the autopilot will readmit it"
+                                                 : "replace the member (quoratectl replace)"});
     }
 
 private:

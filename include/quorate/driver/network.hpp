@@ -45,6 +45,7 @@ public:
     };
     struct met {
         peer_identity peer;
+        bool only_asked = false;  ///< there is no connection with it
     };
     struct lost {
         node_id id;
@@ -71,6 +72,9 @@ public:
 
     void on_parcel(parcel&& p, cluster_id sender) { put(delivered{std::move(p), sender}); }
     void on_peer(peer_identity const& peer) { put(met{peer}); }
+    void on_asked(peer_identity const& peer) {
+        if (peer.announced.autopilot) put(met{peer, true});
+    }
     void on_lost(node_id id, bool dialled) { put(lost{id, dialled}); }
     void on_refused(node_id id, failure const& why) { put(refused{id, why}); }
     void on_down(node_id id) { put(down{id}); }

@@ -241,7 +241,8 @@ public:
     void on_loaded(core::load_request const& l, entry_runs runs) {
         if (is_witness(l.to.store) && !runs.empty()) runs = {without_commands(runs)};
         auto m = raft_->loaded(l, count_entries(runs), count_bytes(runs));
-        if (m) network_.send(parcel{std::move(*m), std::move(runs), {}});
+        if (m && !is_uncommitted_spare(m->to))
+            network_.send(parcel{std::move(*m), std::move(runs), {}});
     }
     /// The state machine has applied the log up to here.
     void on_applied(log_index upto) { raft_->applied(upto); }
@@ -289,6 +290,14 @@ public:
     }
 
 private:
+    /// A message would bind its store to the cluster (rule: spares-join-after-the-commit).
+    bool is_uncommitted_spare(member_id who) const {
+        if (raft_->is_configuration_committed()) return false;
+        auto const* const before = raft_->state().log.configuration_before();
+        auto const& c = *raft_->configuration();
+        return before && !before->value.is_member(who) && c.is_member(who) &&
+               (c.target ? *c.target : c.current).placement_of(who.id).spare;
+    }
     /// Whether a full member accepts this leader's snapshot, and would get no entries instead
     /// (rule: full-members-take-smaller-snapshots). Precondition: this node leads.
     bool gets_snapshot(node_id id) const {
@@ -336,7 +345,8 @@ private:
             codecs::match(w.what, [&](auto const& what) { stage(what, entries); });
         }
         for (auto& m : effects.messages)
-            if (!waiters_.holds_back(m, *raft_)) network_.send(parcel{std::move(m), {}, {}});
+            if (!waiters_.holds_back(m, *raft_) && !is_uncommitted_spare(m.to))
+                network_.send(parcel{std::move(m), {}, {}});
         // What stays here was sent in part: the rest may go at once (replicate).
         auto& loads = effects.loads;
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),

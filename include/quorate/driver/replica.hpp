@@ -60,7 +60,7 @@ template <class Quorum, class... More>
 using usual_request =
     std::variant<requests::start<Quorum>, requests::transfer, requests::change<Quorum>,
                  requests::report<Quorum>, requests::snapshot, requests::lend, requests::changes,
-                 requests::stop, requests::wait, requests::announce, requests::warn,
+                 requests::stop, requests::wait, requests::announce, requests::warn, requests::tick,
                  requests::cancel, requests::abandon, More...>;
 /// What callers ask of a node as a whole, in the order in which they ask.
 template <class Quorum>
@@ -287,7 +287,9 @@ private:
     }
     void on_request(requests::wait& r) { status_waiters_.add(std::move(r)); }
     void on_request(requests::warn& r) {
-        if (conductor_.runs()) says_.tell(events::notice{r.text});
+        if (conductor_.runs())
+            says_.tell(events::notice{
+                r.text, r.is_info ? events::severity::info : events::severity::warning});
     }
     void on_request(requests::cancel& r) {
         admin_.cancel(r.what);
@@ -318,7 +320,10 @@ private:
         }
         conductor_.on(l);
     }
-    void on_letter(mail::answered& a) { admin_.on_answer(a.id, a.peer, a.why); }
+    void on_letter(mail::answered& a) {
+        admin_.on_answer(a.id, a.peer, a.why);
+        conductor_.on(a);
+    }
     void on_letter(mail::aged& a) {
         says_.show_certificate(a.certificate);
         if (pump_.raft()) decline_if_unfit();
@@ -350,8 +355,10 @@ private:
         batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads->size(),
                               pump_.measure_lag(applied)};
         figures.resting = pump_.raft()->is_resting();
-        if (auto const leader = pump_.raft()->leader(); network_.addresses().take_change(leader))
+        if (auto const leader = pump_.raft()->leader(); network_.addresses().take_change(leader)) {
             figures.leader_client_address = network_.addresses().of(leader).client;
+            conductor_.announce_leader();
+        }
         says_.show(*pump_.raft(), figures);
         conductor_.note_waiting();
     }

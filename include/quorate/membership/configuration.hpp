@@ -10,6 +10,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/membership/era.hpp>
+#include <quorate/membership/placement.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
@@ -45,8 +46,19 @@ template <class Quorum>
 struct electorate {
     Quorum quorum;
     std::vector<member> members;
+    /// Of the ids that have a zone or are spares, in ascending order. A vacant seat keeps its zone.
+    std::vector<placement> placements{};
+    bool autopilot_paused = false;
 
     friend bool operator==(electorate const&, electorate const&) = default;
+
+    placement placement_of(node_id id) const {
+        for (placement const& p : placements)
+            if (p.id == id) return p;
+        return {id};
+    }
+    /// Whether it needs `levels::with_zones`.
+    bool has_placements() const { return !placements.empty() || autopilot_paused; }
 
     /// The member with this id, or null. Valid until `members` changes.
     member const* find(node_id id) const {
@@ -106,6 +118,9 @@ struct configuration {
     bool is_member(member_id who) const { return find(who) != nullptr; }
     /// Whether a member of either half is a witness.
     bool has_witness() const { return current.has_witness() || (target && target->has_witness()); }
+    bool has_placements() const {
+        return current.has_placements() || (target && target->has_placements());
+    }
     /// Calls `f(member const&)` once for each (id, incarnation) of either half.
     template <class F>
     void for_each_member(F&& f) const {
@@ -117,7 +132,7 @@ struct configuration {
 };
 
 template <class Quorum>
-void encode(writer& out, electorate<Quorum> const& e) {
+void encode(writer& out, electorate<Quorum> const& e, bool with_placements = false) {
     quorums::encode_quorum(out, e.quorum);
     out.u32(static_cast<std::uint32_t>(e.members.size()));
     for (auto const& m : e.members) {
@@ -127,6 +142,14 @@ void encode(writer& out, electorate<Quorum> const& e) {
         out.text(m.address);
         out.u8(m.priority);
     }
+    if (!with_placements) return;
+    out.u8(e.autopilot_paused ? 1 : 0);
+    out.u32(static_cast<std::uint32_t>(e.placements.size()));
+    for (placement const& p : e.placements) {
+        out.number(p.id);
+        out.text(p.zone);
+        out.u8(p.spare ? 1 : 0);
+    }
 }
 
 /// Writes the payload of a configuration entry (doc/formats/wire.md). It names the term policy, and
@@ -134,17 +157,34 @@ void encode(writer& out, electorate<Quorum> const& e) {
 /// have two winners (rule: one-winner-per-term).
 template <class Quorum>
 void encode(writer& out, configuration<Quorum> const& c, std::string_view terms) {
-    encode(out, c.era, c.has_witness());
+    encode(out, c.era, c.has_witness(), c.has_placements());
     out.text(terms);
     out.number(c.next_number);
-    encode(out, c.current);
+    encode(out, c.current, c.has_placements());
     out.u8(!c.target ? 0 : c.joint ? 1 : 2);
-    if (c.target) encode(out, *c.target);
+    if (c.target) encode(out, *c.target, c.has_placements());
+}
+
+/// The reader fails unless the placements ascend, and each has a valid zone or is a spare.
+inline void decode_placements(reader& in, std::vector<placement>& all, bool& is_paused) {
+    auto const paused = in.u8();
+    auto const count = in.u32();
+    if (paused > 1 || count > members_max) in.fail();
+    is_paused = paused == 1;
+    for (std::uint32_t i = 0; i < count && in.ok(); ++i) {
+        auto const id = in.number<node_id>();
+        auto const zone = in.text();
+        auto const spare = in.u8();
+        bool const ascending = (all.empty() ? node_id{} : all.back().id) < id;
+        if (!ascending || !is_valid_zone(zone) || spare > 1 || (zone.empty() && spare == 0))
+            in.fail();
+        else all.push_back({id, std::string{zone}, spare == 1});
+    }
 }
 
 /// Total: nothing unless the bytes are an electorate that keeps its invariant.
 template <class Quorum>
-std::optional<electorate<Quorum>> decode_electorate(reader& in) {
+std::optional<electorate<Quorum>> decode_electorate(reader& in, bool with_placements = false) {
     auto quorum = quorums::decode_quorum<Quorum>(in);
     auto const count = in.u32();
     if (!quorum || std::ranges::size(quorum->members()) > quorum_members_max) return std::nullopt;
@@ -162,7 +202,8 @@ std::optional<electorate<Quorum>> decode_electorate(reader& in) {
         if (!in.ok() || !ascending || address.size() > address_size_max) return std::nullopt;
         e.members.push_back({{id, store}, std::string{address}, number, priority});
     }
-    return e.decides() ? std::optional{std::move(e)} : std::nullopt;
+    if (with_placements) decode_placements(in, e.placements, e.autopilot_paused);
+    return in.ok() && e.decides() ? std::optional{std::move(e)} : std::nullopt;
 }
 
 /// Does each id name one store, in both halves together (rule: node-is-its-store; Z56)? Has every
@@ -204,14 +245,16 @@ std::optional<configuration<Quorum>> decode_configuration(bytes_view bytes,
     auto const era = decode_era(in);
     if (in.text() != terms) return std::nullopt;
     auto const next_number = in.number<member_number>();
-    auto current = decode_electorate<Quorum>(in);
+    auto const format = reader{bytes}.u8();
+    auto current = decode_electorate<Quorum>(in, format == placement_format);
     if (!current) return std::nullopt;
     configuration<Quorum> c{std::move(*current), std::nullopt, next_number, false, era};
     auto const kind = in.u8();
     c.joint = kind == 1;
-    if (kind == 1 || kind == 2) c.target = decode_electorate<Quorum>(in);
+    if (kind == 1 || kind == 2)
+        c.target = decode_electorate<Quorum>(in, format == placement_format);
     if (kind > 2 || (kind != 0 && !c.target) || !in.done()) return std::nullopt;
-    if (c.has_witness() != (bytes.front() == std::byte{witness_format})) return std::nullopt;
+    if (format != format_of(era, c.has_witness(), c.has_placements())) return std::nullopt;
     return are_members_lawful(c) ? std::optional{std::move(c)} : std::nullopt;
 }
 

@@ -56,8 +56,10 @@ template <class Quorum>
     std::vector<node_id> learners;
     std::vector<node_id> vacant;
     std::vector<node_id> witnesses;
+    std::vector<node_id> spares;
     for (member const& m : e.members) {
-        if (!e.is_voter(m.who)) learners.push_back(m.who.id);
+        if (!e.is_voter(m.who))
+            (e.placement_of(m.who.id).spare ? spares : learners).push_back(m.who.id);
         if (is_witness(m.who.store)) witnesses.push_back(m.who.id);
     }
     for (node_id id : e.quorum.members())
@@ -66,6 +68,7 @@ template <class Quorum>
     if (!witnesses.empty()) out += codecs::concat({", witnesses ", ids_text(witnesses)});
     if (!vacant.empty()) out += codecs::concat({", vacant ", ids_text(vacant)});
     if (!learners.empty()) out += codecs::concat({", learners ", ids_text(learners)});
+    if (!spares.empty()) out += codecs::concat({", spares ", ids_text(spares)});
     return out;
 }
 template <class Quorum>

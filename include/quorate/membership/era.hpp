@@ -30,9 +30,17 @@ inline constexpr std::uint8_t era_format = 3;
 /// Like `era_format`, but the era may be empty. It is written while a member is a witness, so that
 /// an older program refuses the log (rule: role-is-for-life).
 inline constexpr std::uint8_t witness_format = 4;
+/// Like `era_format`, with placements after each list of members. It is written while there is a
+/// zone or a spare, or the autopilot is paused (rule: zones-need-their-level).
+inline constexpr std::uint8_t placement_format = 5;
 
-inline void encode(writer& out, era const& e, bool has_witness = false) {
-    out.u8(has_witness ? witness_format : e.level == 0 ? plain_format : era_format);
+constexpr std::uint8_t format_of(era const& e, bool has_witness, bool has_placements) {
+    if (has_placements) return placement_format;
+    return has_witness ? witness_format : e.level == 0 ? plain_format : era_format;
+}
+inline void encode(writer& out, era const& e, bool has_witness = false,
+                   bool has_placements = false) {
+    out.u8(format_of(e, has_witness, has_placements));
     if (e.level == 0 && !has_witness) return;
     out.uuid(e.level == 0 ? cluster_id{} : e.cluster);
     out.u32(e.level);
@@ -45,8 +53,8 @@ inline era decode_era(reader& in) {
     e.cluster = in.uuid<cluster_id>();
     e.level = in.u32();
     bool const is_set = e.cluster && e.level != 0;
-    if (format == witness_format ? !is_set && e != era{} : format != era_format || !is_set)
-        in.fail();
+    bool const needs_level = format == era_format || format == placement_format;
+    if (format == witness_format ? !is_set && e != era{} : !needs_level || !is_set) in.fail();
     return e;
 }
 /// That of a configuration entry; none if the bytes begin like no such entry.

@@ -108,8 +108,10 @@ configuration<Quorum> prepared(configuration<Quorum> const& now, configuration<Q
 template <term_policy Terms, class Quorum>
 [[gnu::cold]] std::variant<plan<Quorum>, failure> make_plan(configuration<Quorum> const& now,
                                                             electorate<Quorum> const& next,
-                                                            membership::era const& era = {}) {
+                                                            membership::era era = {}) {
     assert(!now.target);
+    // A program that does not use zones need not know that its cluster does.
+    if (era.level != 0) era.level |= now.era.level & levels::with_zones;
     auto const refused = [](char const* why) { return failure{errc::configuration_invalid, why}; };
     struct place {
         node_id id;
@@ -121,6 +123,8 @@ template <term_policy Terms, class Quorum>
     for (member const& m : next.members)
         places.push_back({m.who.id, m.address, m.priority, is_witness(m.who.store)});
     if (auto bad = check_members<Terms>("membership change", places, next.quorum)) return bad;
+    if (auto bad = check_placements("membership change", next.placements, next.quorum.members()))
+        return bad;
 
     auto to = arrive(now, next);
     if (!to)
@@ -136,6 +140,12 @@ template <term_policy Terms, class Quorum>
             "cannot raise the level, because the cluster has no UUID yet; try again after its "
             "bootstrap");
     if (rises) to->era = {now.era.cluster ? now.era.cluster : era.cluster, era.level};
+    // (rule: zones-need-their-level)
+    if (next.has_placements() && (to->era.level & levels::with_zones) == 0)
+        return failure{errc::level_too_low,
+                       "membership change: zones, spares and the autopilot need a higher level; "
+                       "start the servers with --zone or --autopilot, and run `quoratectl "
+                       "upgrade` (in C++, add levels::with_zones to the level)"};
     if (to->current == now.current && to->era == now.era) return plan<Quorum>{};
 
     bool const new_voters = std::ranges::any_of(next.members, [&](member const& m) {

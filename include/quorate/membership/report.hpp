@@ -27,6 +27,13 @@ struct wanted_member {
     /// Whether it is a witness (doc/witnesses.md). The role belongs to the store, so the change
     /// fails with configuration_invalid if the store has the other role.
     bool witness = false;
+    /// At most 63 ASCII letters, digits, '.', '-' and '_'; an empty string removes the zone.
+    /// Without a value, a member keeps its zone, and a new one gets the zone that it announces.
+    /// Zones and spares need `levels::with_zones`, or the change fails with level_too_low.
+    std::optional<std::string> zone{};
+    /// Whether the autopilot may give it a voter's place; a voter cannot be a spare. Without a
+    /// value, a spare stays one until it votes.
+    std::optional<bool> spare{};
 };
 
 /// The membership that is wanted, as a whole: a member that is not listed leaves. A member that
@@ -47,6 +54,9 @@ struct wanted_membership {
     /// `level_possible` of the report, and never fewer than now. 0: as many as now. There is no way
     /// back, neither to a program that knows fewer, nor to protocol version 2 (doc/upgrading.md).
     std::uint32_t level = 0;
+    /// Pauses or resumes the autopilot; without a value it stays as it is. Needs the same level as
+    /// zones.
+    std::optional<bool> autopilot_paused{};
 };
 
 /// How a change of the membership ended, or why there was none.
@@ -99,6 +109,10 @@ struct member_report {
     /// witness, which works at every level.
     std::optional<std::uint32_t> level_known{};
     bool witness = false;  ///< it stores no command and never leads (doc/witnesses.md)
+    std::string zone{};    ///< as the cluster has stored it; empty if it has none
+    bool spare = false;    ///< the autopilot may give it a voter's place (doc/autopilot.md)
+    /// The zone from its last handshake, which the autopilot stores. Empty if unknown.
+    std::string announced_zone{};
 };
 
 /// The membership, as this node knows it.
@@ -120,6 +134,7 @@ struct membership_report {
     /// counts as `level`.
     std::uint32_t level_possible = 0;
     /// What the program of this node knows: the level that it would have once all are upgraded.
+    /// It has `levels::with_zones` only if the cluster has, or this node has a zone or autopilot.
     std::uint32_t level_known = 0;
     /// For how long the cluster has been exposed under this leader: it needs a witness to commit,
     /// so writes may be on fewer disks than a quorum has members. Empty if it is protected, if it

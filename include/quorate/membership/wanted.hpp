@@ -41,6 +41,15 @@ electorate<Quorum> name_stores(wanted_membership<Quorum> const& w, configuration
                              m.priority});
     }
     std::ranges::sort(e.members, {}, [](member const& m) { return m.who.id; });
+    auto const& voters = w.quorum.members();
+    for (member const& m : e.members) {
+        auto const& wanted = *std::ranges::find(w.members, m.who.id, &wanted_member::id);
+        auto p = now.current.placement_of(m.who.id);
+        bool const votes = std::ranges::find(voters, p.id) != std::ranges::end(voters);
+        p = {p.id, wanted.zone.value_or(p.zone), wanted.spare.value_or(p.spare && !votes)};
+        if (p.spare || !p.zone.empty()) e.placements.push_back(std::move(p));
+    }
+    e.autopilot_paused = w.autopilot_paused.value_or(now.current.autopilot_paused);
     return e;
 }
 

@@ -17,6 +17,11 @@ struct first_member {
     std::uint8_t priority = 0;  ///< a leader hands over to a voter with a higher one
     /// It is started with `node_options::witness`. The bootstrap fails if that differs.
     bool witness = false;
+    /// It has no vote, and the autopilot may give it a voter's place (doc/autopilot.md).
+    bool spare = false;
+    /// See `wanted_member::zone`. Empty: the zone that the node announces, if any. A cluster that
+    /// begins with a zone or a spare has `levels::with_zones`.
+    std::string zone{};
 };
 
 /// What a start turned out to be, whichever call it was.

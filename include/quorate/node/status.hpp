@@ -5,8 +5,10 @@
 
 #include <cstdint>
 #include <quorate/certificate_status.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/node/autopilot_status.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -120,12 +122,18 @@ struct node_status {
     bool witness = false;  ///< see `node_options::witness`
     /// This node leads, and its cluster is exposed: see `membership_report::exposed_for`.
     bool exposed = false;
+    /// No committed configuration that this node knows has its store as a member: the node is being
+    /// admitted, or was removed. False until it belongs to a cluster.
+    bool joining = false;
     /// The free space for this node's log. A host reports it once, in its own status.
     disk_status disk{};
     std::uint32_t level = 0;        ///< see `membership_report`
     std::uint32_t level_known = 0;  ///< likewise
     /// See `admin_options::version`. Empty if the node announces no address.
     std::string program_version{};
+    /// What this node's autopilot reported last. Use it like a `std::optional`, which is empty if
+    /// the node has no autopilot.
+    core::on_demand<autopilot_status> autopilot{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

@@ -103,6 +103,7 @@ public:
         void (*on_refused)(void*, node_id, failure const&);
         void (*on_answer)(void*, node_id, peer_identity const&, failure const&);
         void (*on_certificate)(void*, bool is_expired);
+        void (*on_asked)(void*, peer_identity const&) = nullptr;
     };
 
     network_faults faults;
@@ -478,6 +479,8 @@ private:
                                    : failure{errc::node_not_found, "no node answers at " + address};
         auto const who = transports::to_peer(reachable ? dest.self : local_identity{}, address);
         from.how->on_answer(from.endpoint, id, who, why);
+        if (!why && dest.how->on_asked)
+            dest.how->on_asked(dest.endpoint, transports::to_peer(from.self));
     }
     static failure undecodable(std::string const& what) {
         return {errc::frame_corrupt, "the " + what +

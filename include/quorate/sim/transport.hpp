@@ -123,6 +123,11 @@ private:
                                   .is_expired = is_expired,
                                   .warning = is_expired ? "the certificate has expired" : ""});
             });
+        },
+        [](void* self, peer_identity const& who) {
+            // Any other question changes nothing, and must not change the schedule of a seed.
+            if (who.announced.autopilot)
+                tell(self, [who](Receiver& r) { transports::report_question(r, who); });
         }};
 
     Executor executor_;

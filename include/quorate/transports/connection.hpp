@@ -157,6 +157,8 @@ public:
         return on(event::understood);
     }
     action replied() { return why_ || only_asked_ ? on(event::failed) : on(event::welcome); }
+    /// Whether the dialler only asked who answers, and its handshake was accepted.
+    bool was_asked() const { return only_asked_ && !why_; }
     /// Whether a message may come over it. Each replica of a host is a store of its own.
     failure check(message const& m, bool of_host = false) const {
         if (of_host ? m.from.id != peer_.who.id : m.from != peer_.who)

@@ -40,17 +40,19 @@ inline std::string printable(std::string_view text) {
 /// What a handshake told about a peer. `answered_at` is the address at which the peer was dialled;
 /// empty if the peer dialled.
 inline peer_identity to_peer(local_identity const& who, std::string answered_at = {}) {
-    return {who.self,
-            who.start,
-            who.cluster,
-            printable(who.address),
-            who.configuration,
-            std::move(answered_at),
-            printable(who.first_members),
-            who.commands.level,
-            {printable(who.announced.client), printable(who.announced.admin),
-             printable(who.announced.version)},
-            who.knows_witnesses};
+    return {
+        who.self,
+        who.start,
+        who.cluster,
+        printable(who.address),
+        who.configuration,
+        std::move(answered_at),
+        printable(who.first_members),
+        who.commands.level,
+        {printable(who.announced.client), printable(who.announced.admin),
+         printable(who.announced.version), printable(who.announced.zone), who.announced.autopilot,
+         who.announced.leader, printable(who.announced.leader_address)},
+        who.knows_witnesses};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.
@@ -128,8 +130,12 @@ inline failure check_types(local_identity const& self, local_identity const& oth
             errc::wrong_policies,
             both +
                 ": built with different command or result types; run compatible programs on both"};
+    auto const supports = [&](local_identity const& one) {
+        auto const zones = one.knows_witnesses ? levels::with_zones : 0U;
+        return levels::covers(one.commands.level | zones, newest.level);
+    };
     for (local_identity const* one : {&self, &other})
-        if (by_level && !levels::covers(one->commands.level, newest.level))
+        if (by_level && !supports(*one))
             return {errc::wrong_policies,
                     codecs::concat({name_of(*one), " supports only ",
                                     levels::text(one->commands.level, " kinds of commands"),

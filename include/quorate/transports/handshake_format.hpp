@@ -13,6 +13,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/peer_identity.hpp>
 #include <quorate/quorum_kind.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/frame.hpp>
@@ -113,6 +114,11 @@ inline void write_hello(writer& out, hello const& h) {
     if (h.versions.most < 5) return;
     std::string_view const version = h.sender.announced.version;
     out.text(version.substr(0, announced_addresses::version_size_max));
+    auto const& a = h.sender.announced;
+    out.text(std::string_view{a.zone}.substr(0, announced_addresses::zone_size_max));
+    out.u8(a.autopilot ? 1 : 0);
+    out.number(a.leader);
+    out.text(std::string_view{a.leader_address}.substr(0, peer_address_size_max));
 }
 
 inline std::string read_text(reader& in, std::size_t size_max) {
@@ -154,8 +160,16 @@ inline hello read_hello(reader& in) {
         h.sender.announced.admin = read_text(in, announced_addresses::size_max);
     }
     h.sender.knows_witnesses = 5 <= h.versions.most;
-    if (5 <= h.versions.most)
-        h.sender.announced.version = read_text(in, announced_addresses::version_size_max);
+    if (5 <= h.versions.most) {
+        auto& a = h.sender.announced;
+        a.version = read_text(in, announced_addresses::version_size_max);
+        a.zone = read_text(in, announced_addresses::zone_size_max);
+        auto const autopilot = in.u8();
+        if (autopilot > 1) in.fail();
+        a.autopilot = autopilot == 1;
+        a.leader = in.number<node_id>();
+        a.leader_address = read_text(in, peer_address_size_max);
+    }
     // A later version may say more behind this. An older one can accept or refuse without knowing
     // what that is.
     if (h.versions.most <= protocol_version && in.remaining() != 0) in.fail();

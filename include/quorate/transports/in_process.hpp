@@ -152,7 +152,10 @@ private:
             if (keep->endpoint) keep->receiver.on_parcel(std::move(p), d.cluster);
         }
     }
-    void on(in_process_hub::met& m) { state_->receiver.on_peer(m.peer); }
+    void on(in_process_hub::met& m) {
+        if (m.only_asked) transports::report_question(state_->receiver, m.peer);
+        else state_->receiver.on_peer(m.peer);
+    }
     void on(in_process_hub::connected& c) {
         auto const at = links_.find(c.over->receiver);
         bool const wanted = at != links_.end() && at->second.address == c.peer.answered_at;

@@ -56,6 +56,7 @@ public:
     };
     struct met {
         peer_identity peer;
+        bool only_asked = false;
     };
     struct connected {
         channel_ptr over;
@@ -253,6 +254,7 @@ public:
             auto const& asked = b->second;
             out.peer = to_peer(asked.self, to);
             out.why = judge(asked.self, asked.group, {{}, asker.group, expected, asker.self, true});
+            if (!out.why) asked.box->push(met{to_peer(asker.self), true});
         }
         asker.box->push(std::move(out));
     }

@@ -277,6 +277,7 @@ void tcp_state<Transport, Executor, Receiver>::incoming_ended(incoming& c) {
     bool const is_ours = state.has_lost_peer() && dialler_.reaches(who);
     if (state.why() && (is_ours || complaints_.allows(now)))
         refuse(state.has_lost_peer() ? who.id : node_id{}, state.why());
+    if (receiver_ && state.was_asked()) transports::report_question(*receiver_, state.peer());
     if (!was_first) return;
     if (is_ours) dialler_.dial_now(who.id);
     lose(who.id, false);

@@ -76,6 +76,7 @@ public:
     QUORATE_OF_ENGINE void ask(requests::wait r);
     QUORATE_OF_ENGINE void ask(requests::announce r);
     QUORATE_OF_ENGINE void ask(requests::warn r);
+    QUORATE_OF_ENGINE void ask(requests::tick r);
     QUORATE_OF_ENGINE void ask(requests::abandon r);
     QUORATE_OF_ENGINE void cancel_request(cancellation c);
 

@@ -100,7 +100,8 @@ Quorum majority_of(std::vector<first_member> const& members) {
                   "async_bootstrap: this node's quorum type cannot hold a majority; pass a quorum "
                   "system after the list of members");
     std::vector<node_id> ids;
-    for (auto const& m : members) ids.push_back(m.id);
+    for (auto const& m : members)
+        if (!m.spare) ids.push_back(m.id);
     if constexpr (std::constructible_from<Quorum, majority>)
         return Quorum{majority::make(ids).value_or(majority{})};
     else return {};

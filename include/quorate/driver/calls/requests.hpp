@@ -7,12 +7,15 @@
 #include <memory>
 #include <optional>
 #include <quorate/cluster_time.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/membership/era.hpp>
+#include <quorate/node/autopilot_status.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/node/until.hpp>
 #include <quorate/peer_identity.hpp>
@@ -74,7 +77,26 @@ struct applied_entries {
 };
 using changes_operation = operation_ptr<error_code, applied_entries>;
 
-enum class start_call : std::uint8_t { bootstrap, join, open };
+/// A server that has asked this node to admit it.
+struct applicant {
+    member_id who;
+    std::string address;
+    std::string zone;
+    bool is_empty = false;  ///< it has no configuration, so it was never a member
+    instant first_asked;
+    instant last_asked;
+};
+/// What an autopilot needs of its node, besides the status and the membership report.
+struct autopilot_tick {
+    instant now;                    ///< by the node's clock
+    std::vector<node_id> listed{};  ///< the list of an automatic start; empty without one
+    std::vector<applicant> applicants{};
+    std::vector<node_id> full_disks{};
+};
+using tick_operation = operation_ptr<error_code, autopilot_tick>;
+
+/// `automatic` is `autopilot::async_start`.
+enum class start_call : std::uint8_t { bootstrap, join, open, automatic };
 
 /// What callers ask of a node as a whole, on its way to the node's strand: all but writes and
 /// reads, which go through the inbox. `id` names an operation, so that it can be cancelled.
@@ -85,6 +107,7 @@ struct start {
     start_call call;
     std::vector<first_member> members;
     Quorum quorum;
+    failure refusal{};  ///< the caller's own check failed, so the start only reports this
     start_operation op{};
     std::uint64_t id = 0;
 };
@@ -145,6 +168,16 @@ struct announce {
 /// Gives the observer a warning about work that the library does beside the node.
 struct warn {
     std::string text;
+    bool is_info = false;  ///< it is no warning, but news of a normal step
+};
+/// Publishes the autopilot's status, and completes after `pause`, once the node has started. An
+/// earlier request that still waits is cancelled. Without a status, the node has no autopilot.
+struct tick {
+    core::on_demand<autopilot_status> status;
+    duration pause{};
+    duration stable_after{};
+    tick_operation op{};
+    std::uint64_t id = 0;
 };
 /// Ends the wait of an operation.
 struct cancel {

@@ -115,6 +115,10 @@ public:
     membership_report<quorum> report() const {
         assert(pump_.raft() && pump_.raft()->configuration());
         auto const& raft = *pump_.raft();
+        auto const own = network_.addresses().of(raft.self());
+        auto const zones = own.autopilot || !own.zone.empty()
+                               ? levels::with_zones
+                               : raft.configuration()->era.level & levels::with_zones;
         membership_report<quorum> r{.configuration = *raft.configuration(),
                                     .at = raft.configuration_id(),
                                     .committed = raft.is_configuration_committed(),
@@ -123,8 +127,8 @@ public:
                                     .last_index = raft.last_index(),
                                     .members = {},
                                     .level = raft.configuration()->era.level,
-                                    .level_possible = machine_.commands.level,
-                                    .level_known = machine_.commands.level};
+                                    .level_possible = machine_.commands.level | zones,
+                                    .level_known = machine_.commands.level | zones};
         r.last_term = raft.state().log.last_id().term;
         if (auto const since = raft.exposed_since()) r.exposed_for = pump_.now() - *since;
         if (is_witness(raft.self().store)) r.level_possible = r.level;
@@ -135,13 +139,19 @@ public:
             auto const reachable = seen ? seen->reachable : reachability{};
             bool const repairs = seen ? seen->repairs : m.who == raft.self() && raft.is_repairing();
             auto announced = network_.addresses().of(m.who);
-            r.members.push_back(
-                {m, r.configuration.is_voter(m.who), reachable, seen ? seen->match : log_index{},
-                 other, repairs, reachable, other, network_.round_trip(m.who),
-                 seen && seen->refuses, std::move(announced.client), std::move(announced.admin),
-                 std::move(announced.version), level_of(m.who), is_witness(m.who.store)});
+            auto const level = level_of(m.who, zones);
+            auto const& c = r.configuration;
+            bool const is_new = c.target && !c.current.find(m.who);
+            auto place = (is_new ? *c.target : c.current).placement_of(m.who.id);
+            r.members.push_back({m, r.configuration.is_voter(m.who), reachable,
+                                 seen ? seen->match : log_index{}, other, repairs, reachable, other,
+                                 network_.round_trip(m.who), seen && seen->refuses,
+                                 std::move(announced.client), std::move(announced.admin),
+                                 std::move(announced.version), level, is_witness(m.who.store),
+                                 std::move(place.zone), place.spare && !c.is_voter(m.who),
+                                 std::move(announced.zone)});
             if (is_witness(m.who.store) || is_witness(raft.self().store)) return;
-            r.level_possible = levels::common(r.level_possible, level_of(m.who).value_or(r.level));
+            r.level_possible = levels::common(r.level_possible, level.value_or(r.level));
         });
         return r;
     }
@@ -175,12 +185,16 @@ private:
                                         "leadership first"})};
         return {};
     }
-    /// The highest level that this member knows; nothing if it has not said so.
-    std::optional<std::uint32_t> level_of(member_id who) const {
+    /// The highest level that this member knows; nothing if it has not said so. `zones` is
+    /// `levels::with_zones` if that bit is of interest, and otherwise 0.
+    std::optional<std::uint32_t> level_of(member_id who, std::uint32_t zones) const {
         if (is_witness(who.store)) return std::nullopt;
-        if (who == pump_.raft()->self()) return machine_.commands.level;
-        auto const answered = questions_.level_of(who.id);
-        return answered ? answered : network_.level_of(who);
+        if (who == pump_.raft()->self()) return machine_.commands.level | zones;
+        auto level = questions_.level_of(who.id);
+        if (!level) level = network_.level_of(who);
+        if (level && questions_.knows_witnesses(who.id).value_or(network_.knows_witnesses(who)))
+            *level |= zones;
+        return level;
     }
     /// Says which member does not know the level that is wanted. A quorum that knows it is not
     /// enough: the others would stop at the first command that they do not know
@@ -189,7 +203,7 @@ private:
                         membership::electorate<quorum> const& next) const {
         failure bad;
         auto const own = machine_.commands.level;
-        if (!levels::covers(own, wanted_->level))
+        if (!levels::supports(own, wanted_->level))
             return {errc::configuration_invalid,
                     codecs::concat({"cannot raise the level: the leader's program supports level ",
                                     levels::text(own), " at most, not level ",
@@ -203,7 +217,7 @@ private:
                                     levels::text(least)})};
         if (wanted_->force || levels::covers(now.era.level, wanted_->level)) return {};
         auto const check = [&](membership::member const& m) {
-            auto const known = level_of(m.who);
+            auto const known = level_of(m.who, wanted_->level & levels::with_zones);
             if (bad || is_witness(m.who.store) || (known && levels::covers(*known, wanted_->level)))
                 return;
             auto const name = codecs::concat({"membership change: node ", m.who.id.value});
@@ -221,7 +235,7 @@ private:
     /// The members of a configuration that already has one are not asked again.
     failure check_programs(membership::configuration<quorum> const& now,
                            membership::electorate<quorum> const& next) const {
-        if (!next.has_witness()) return {};
+        if (!next.has_witness() || (now.era.level & levels::with_zones) != 0) return {};
         for (auto const* const side : {&now.current, &next})
             for (auto const& m : side->members) {
                 if (m.who == pump_.raft()->self() || is_witness(m.who.store)) continue;
@@ -263,6 +277,10 @@ private:
         auto const& raft = *pump_.raft();
         // The configuration may have changed while this node asked.
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
+        if (((raft.configuration()->era.level | wanted_->level) & levels::with_zones) != 0)
+            for (wanted_member& m : wanted_->members)
+                if (auto zone = questions_.zone_of(m.id); !m.zone && !zone.empty())
+                    m.zone = std::move(zone);
         auto next = membership::name_stores(*wanted_, *raft.configuration(),
                                             [&](node_id id) { return questions_.store_of(id); });
         auto bad = membership::check_roles(*wanted_, next);

@@ -10,6 +10,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/membership/placement.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
@@ -51,6 +52,7 @@ public:
             q->answer = peer.who.store;
             q->level_most = peer.level_most;
             q->knows_witnesses = peer.knows_witnesses;
+            if (membership::is_valid_zone(peer.announced.zone)) q->zone = peer.announced.zone;
         } else
             q->why = codecs::concat({"store ", to_text(peer.who.store),
                                      " answers there instead of store ", to_text(q->store)});
@@ -69,6 +71,11 @@ public:
     std::optional<bool> knows_witnesses(node_id id) const {
         auto const q = std::ranges::find(all_, id, &question::id);
         return q == all_.end() || !q->answer ? std::nullopt : std::optional{q->knows_witnesses};
+    }
+    /// The zone that it announced; empty likewise.
+    std::string zone_of(node_id id) const {
+        auto const q = std::ranges::find(all_, id, &question::id);
+        return q == all_.end() ? "" : q->zone;
     }
     /// Says of the first node without an answer what is wrong; empty if all have answered.
     std::string missing() const {
@@ -103,6 +110,7 @@ private:
         instant again{};  ///< asked again then
         errc refusal = errc::ok;
         bool knows_witnesses = false;
+        std::string zone{};
     };
     std::vector<question> all_;
 };

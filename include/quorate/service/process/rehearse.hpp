@@ -91,7 +91,7 @@ private:
             driver::decode_configurations<driver::rules_of<Policies>>(log_.configurations, bad));
         auto const level = rehearsals::era_after(log_, log_.last).level;
         auto const known = machine_.traits().commands.level;
-        if (bad || levels::covers(known, level)) return bad;
+        if (bad || levels::supports(known, level)) return bad;
         return {errc::wrong_policies,
                 codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
                                 ", but this program supports only ", levels::text(known),

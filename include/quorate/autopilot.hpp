@@ -1,0 +1,92 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_AUTOPILOT_HPP
+#define QUORATE_AUTOPILOT_HPP
+
+#include <concepts>
+#include <memory>
+#include <quorate/driver/calls/engine_access.hpp>
+#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/fwd.hpp>
+#include <quorate/node.hpp>
+#include <quorate/node/autopilot_status.hpp>
+#include <quorate/piloting/node_link.hpp>
+#include <quorate/piloting/options.hpp>
+#include <quorate/piloting/shell.hpp>
+#include <quorate/quorums/renaming.hpp>
+#include <type_traits>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1 {
+
+/// Lets a cluster repair itself (doc/autopilot.md). While its node leads, it readmits members that
+/// lost their disks, gives the places of dead voters to spares, and admits new servers as spares.
+/// Give one to every node of the cluster:
+///
+///     quorate::autopilot pilot{node, {.zone = "east"}};
+///     co_await pilot.async_start(members, token);
+///
+/// It uses the node's executor and clock, logs through the node's observer, and ends when the node
+/// stops. All functions may be called from any thread. A node has at most one autopilot at a time,
+/// which must be destroyed before the node's execution context.
+template <class Node>
+class autopilot {
+public:
+    using quorum = typename Node::quorum;
+    using default_token = typename Node::default_token;
+
+    /// Construct it before the node starts, so that peers learn the zone, and a new cluster gets
+    /// `levels::with_zones`. If `validate(options)` fails, the autopilot never acts, and both its
+    /// status and `async_start` report the error.
+    explicit autopilot(Node& node, autopilot_options options = {})
+        : node_{node}, invalid_{validate(options)} {
+        if (!invalid_ && !options.zone.empty()) invalid_ = node.announce_zone(options.zone);
+        shell_ = std::make_shared<piloting::shell>(
+            piloting::link_to(driver::engine_access::of(node)), std::move(options));
+        shell_->start();
+    }
+    autopilot(autopilot const&) = delete;
+    autopilot& operator=(autopilot const&) = delete;
+    /// The node goes on without an autopilot. A change in progress continues.
+    ~autopilot() { shell_->stop(); }
+
+    /// Starts the node, in place of `async_bootstrap`, `async_join` and `async_open`. Every server
+    /// makes this call with the same list at every start, also a server that is not in the list:
+    ///
+    /// - A server with data opens it.
+    /// - An empty server asks the listed ones for their cluster, and waits to be admitted.
+    /// - If all listed servers answer and stay empty for `stable_after`, the voter with the lowest
+    ///   ID that is no witness bootstraps the cluster. A majority of those that are no spares
+    ///   decides.
+    ///
+    /// Completes when the node listens, which may be before it belongs to a cluster. Signature,
+    /// errors and cancellation as `node::async_bootstrap`. The node must be alive for this call.
+    template <class Token = default_token>
+        requires(!std::convertible_to<Token, quorum>)
+    auto async_start(std::vector<first_member> members, Token&& token = default_token()) {
+        auto all = driver::majority_of<quorum>(members);
+        return async_start(std::move(members), std::move(all), std::forward<Token>(token));
+    }
+    /// The same with the quorum system for a new cluster.
+    template <class Token = default_token>
+    auto async_start(std::vector<first_member> members, quorum q, Token&& token = default_token()) {
+        auto const& engine = driver::engine_access::of(node_);
+        using engine_type = typename std::remove_cvref_t<decltype(engine)>::element_type;
+        return driver::initiate<Token, void(error_code, start_report)>(
+            driver::initiate_request<engine_type, driver::requests::start<quorum>>{engine}, token,
+            driver::start_call::automatic, std::move(members), std::move(q), invalid_);
+    }
+
+    /// What it sees and plans, as of its last tick. `node_status::autopilot` has the same.
+    autopilot_status status() const { return shell_->status(); }
+
+private:
+    Node& node_;
+    failure invalid_;
+    std::shared_ptr<piloting::shell> shell_;
+};
+
+}  // namespace quorate::inline v1
+
+#endif

@@ -1,0 +1,182 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_PILOTING_DECISION_HPP
+#define QUORATE_PILOTING_DECISION_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/membership/report.hpp>
+#include <quorate/piloting/change.hpp>
+#include <quorate/piloting/options.hpp>
+#include <quorate/piloting/reasons.hpp>
+#include <quorate/piloting/seat_search.hpp>
+#include <quorate/piloting/seating.hpp>
+#include <quorate/piloting/situation.hpp>
+#include <quorate/quorums/renaming.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::piloting {
+
+/// A change that changes nothing yet.
+inline change begin_change(situation const& s, autopilot_action action, std::string reason) {
+    change c{action, std::move(reason)};
+    for (server const& m : s.servers)
+        if (m.role != server_role::applicant)
+            c.members.push_back({m.id, m.address, m.store, m.priority, m.witness});
+    return c;
+}
+
+/// Voters come first, because they restore the margin.
+inline std::optional<change> readmit(situation const& s, autopilot_options const& o) {
+    server const* found = nullptr;
+    for (server const& m : s.servers)
+        if (m.health == server_health::new_disk && o.stable_after <= m.since &&
+            m.retry_in == duration{} && why_not_readmitted(s, m).empty() &&
+            (!found || m.role < found->role))
+            found = &m;
+    if (!found) return std::nullopt;
+    auto c = begin_change(
+        s, autopilot_action::readmit,
+        codecs::concat({"readmit ", name_of(*found), ", which has answered with another disk for ",
+                        time_text(found->since)}));
+    c.member(found->id).store = found->other_store;
+    c.relies_on = {found->id};
+    return c;
+}
+
+/// One change moves all seats, and makes their former holders spares, so the number of voters
+/// never changes (rule: autopilot-never-worsens).
+inline std::optional<change> move_seats(situation const& s, autopilot_options const& o,
+                                        seating const& now) {
+    auto const best = seat_search{s, o, now}.run();
+    auto c = begin_change(s, autopilot_action::spread, "");
+    for (std::size_t slot = 0; slot < now.size(); ++slot) {
+        server const& from = *now[slot];
+        server const& to = *best[slot];
+        if (&from == &to) continue;
+        if (from.is_failing()) c.action = autopilot_action::replace;
+        c.reason += codecs::concat(
+            {c.seats.empty() ? "" : "; ", "give the place of ", name_of(from), " to ", name_of(to),
+             !from.is_failing() ? ", so that the cluster survives more"
+             : from.health == server_health::silent
+                 ? ", after a silence of " + time_text(from.failed_for)
+                 : ", after it has not stored the log for " + time_text(from.failed_for)});
+        c.seats.push_back({from.id, to.id});
+        c.member(from.id).spare = true;
+        c.relies_on.push_back(to.id);
+    }
+    if (c.seats.empty() || !s.quorum.can_rename(c.seats)) return std::nullopt;
+    return c;
+}
+
+inline std::optional<change> store_zones(situation const& s) {
+    auto c = begin_change(s, autopilot_action::store_zones, "");
+    for (server const& m : s.servers) {
+        bool const differs = !m.announced_zone.empty() && m.announced_zone != m.zone;
+        if (!differs || m.is_failing() || m.retry_in != duration{}) continue;
+        c.reason += codecs::concat({c.reason.empty() ? "" : "; ", "store that node ", m.id.value,
+                                    " is in zone ", m.announced_zone, ", as it announces"});
+        c.member(m.id).zone = m.announced_zone;
+        c.relies_on.push_back(m.id);
+    }
+    if (c.reason.empty()) return std::nullopt;
+    return c;
+}
+
+inline std::optional<change> admit(situation const& s, autopilot_options const& o) {
+    for (server const& a : s.servers) {
+        if (a.role != server_role::applicant || a.since < o.stable_after ||
+            a.retry_in != duration{} || !why_not_admitted(s, o, a).empty())
+            continue;
+        auto c = begin_change(
+            s, autopilot_action::admit,
+            codecs::concat({"admit ", name_of(a), " at ", a.address,
+                            " as a spare, after it has asked for ", time_text(a.since)}));
+        c.members.push_back({a.id, a.address, a.store, 0, a.witness, a.zone, true});
+        c.relies_on = {a.id};
+        return c;
+    }
+    return std::nullopt;
+}
+
+inline std::optional<change> remove_spare(situation const& s, autopilot_options const& o) {
+    for (server const& m : s.servers) {
+        if (o.remove_after == duration{} || m.role != server_role::spare ||
+            m.health != server_health::silent || m.since < o.remove_after)
+            continue;
+        auto c =
+            begin_change(s, autopilot_action::remove,
+                         codecs::concat({"remove ", name_of(m), ", a spare, after a silence of ",
+                                         time_text(m.since)}));
+        std::erase_if(c.members, [&](wanted_member const& w) { return w.id == m.id; });
+        return c;
+    }
+    return std::nullopt;
+}
+
+/// Why the autopilot can make no change at all, however long it waits; empty if it can.
+inline std::string why_blocked(situation const& s) {
+    if (!s.has_level)
+        return "the cluster's level is too low for the autopilot; upgrade all servers, and run "
+               "`quoratectl upgrade`";
+    auto const now = seating_of(s);
+    if (now.empty()) return "a voter's place is vacant; fill it with `quoratectl replace`";
+    // (rule: autopilot-leaves-lost-quorums)
+    auto const answers = [](server const& v) {
+        return v.health != server_health::silent && v.health != server_health::new_disk;
+    };
+    if (s.quorum.commits(seats_where(now, answers))) return "";
+    return "the voters that answer are no quorum; start the others with their data";
+}
+
+/// The autopilot's one decision: the change to make now, if any.
+inline std::optional<change> decide(situation const& s, autopilot_options const& o) {
+    // (rule: autopilot-is-patient)
+    if (s.is_paused || s.is_changing || s.quiet_for < o.stable_after) return std::nullopt;
+    if (!why_blocked(s).empty()) return std::nullopt;
+    auto readmission = readmit(s, o);
+    auto const is_voter = [&](node_id id) { return s.member(id)->role == server_role::voter; };
+    if (readmission && is_voter(readmission->relies_on.front())) return readmission;
+    auto moved = move_seats(s, o, seating_of(s));
+    if (moved && moved->action == autopilot_action::replace) return moved;
+    if (readmission) return readmission;
+    if (auto c = store_zones(s)) return c;
+    if (auto c = admit(s, o)) return c;
+    return moved ? moved : remove_spare(s, o);
+}
+
+struct planned_change {
+    piloting::change change;
+    duration due_in{};
+};
+
+/// The first change that `decide` makes from now on, if every server stays as it is.
+inline std::optional<planned_change> plan_ahead(situation const& s, autopilot_options const& o) {
+    std::vector<duration> waits{o.stable_after - s.quiet_for};
+    for (server const& each : s.servers) {
+        waits.push_back(o.stable_after - each.since);
+        waits.push_back(each.retry_in);
+        if (!each.is_failing()) continue;
+        waits.push_back(o.dead_after - each.failed_for);
+        waits.push_back(o.remove_after - each.since);
+    }
+    for (duration& wait : waits) wait = std::max(wait, duration{});
+    std::ranges::sort(waits);
+    waits.erase(std::unique(waits.begin(), waits.end()), waits.end());
+    for (duration const wait : waits)
+        if (auto c = decide(advanced(s, wait), o)) return planned_change{std::move(*c), wait};
+    return std::nullopt;
+}
+
+}  // namespace quorate::inline v1::piloting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

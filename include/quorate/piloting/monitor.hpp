@@ -1,0 +1,180 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_PILOTING_MONITOR_HPP
+#define QUORATE_PILOTING_MONITOR_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <quorate/driver/calls/requests.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/membership/report.hpp>
+#include <quorate/node/status.hpp>
+#include <quorate/piloting/observation.hpp>
+#include <quorate/piloting/options.hpp>
+#include <quorate/piloting/situation.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::piloting {
+
+/// Turns the observations of one leadership into situations: it judges the health of each member,
+/// and keeps the timers. They all start at zero (rule: autopilot-is-patient).
+class monitor {
+public:
+    situation observe(observation const& seen, autopilot_options const& o) {
+        // The time in which this process stood still is nobody's silence.
+        auto const passed =
+            std::min(seen.tick.now - last_tick_.value_or(seen.tick.now), 2 * tick_of(o));
+        last_tick_ = seen.tick.now;
+        bool const is_new = std::exchange(configuration_, seen.configuration) != seen.configuration;
+        quiet_for_ = is_new || seen.is_changing ? duration{} : quiet_for_ + passed;
+        situation s{seen.quorum,
+                    {},
+                    (seen.status.level & levels::with_zones) != 0,
+                    seen.is_paused,
+                    seen.is_changing,
+                    quiet_for_};
+        for (member_report const& m : seen.members) s.servers.push_back(judge(m, seen, o, passed));
+        for (driver::applicant const& a : seen.tick.applicants) {
+            auto const* const member = s.member(a.who.id);
+            if (!member || (member->store != a.who.store && member->other_store != a.who.store))
+                s.servers.push_back(server_of(a));
+        }
+        auto const is_gone = [&](auto const& each) {
+            return std::ranges::find(s.servers, each.first, &server::id) == s.servers.end();
+        };
+        std::erase_if(tracks_, [&](auto const& each) { return !s.member(each.first); });
+        std::erase_if(retries_, is_gone);
+        for (auto& [id, r] : retries_) r.left -= std::min(r.left, passed);
+        auto const& listed = seen.tick.listed;
+        for (server& each : s.servers) {
+            each.is_listed = listed.empty() || std::ranges::find(listed, each.id) != listed.end();
+            if (auto const r = retries_.find(each.id); r != retries_.end())
+                each.retry_in = r->second.left;
+        }
+        return s;
+    }
+
+    /// A change that relied on these servers has ended. After each failure in a row, they wait
+    /// twice as long, up to twice `dead_after`.
+    void on_change_ended(std::vector<node_id> const& servers, bool has_failed,
+                         autopilot_options const& o) {
+        quiet_for_ = {};
+        for (node_id const id : servers) {
+            auto& r = retries_[id];
+            r.pause =
+                has_failed ? 2 * std::clamp(r.pause, o.stable_after, o.dead_after) : duration{};
+            r.left = r.pause;
+        }
+    }
+
+private:
+    struct track {
+        incarnation store{};
+        incarnation other_store{};
+        server_health health = server_health::catching_up;
+        duration since{};
+        duration failed_for{};
+        duration sound_for{};  ///< without a failure
+        log_index goal{};      ///< the commit index when it last reached its goal
+        duration chasing_for{};
+        bool kept_up = false;        ///< it reached its last goal in time
+        std::uint64_t progress = 0;  ///< changes when it stores entries or snapshot chunks
+        duration stuck_for{};
+    };
+    struct retry {
+        duration pause{};
+        duration left{};
+    };
+
+    static server server_of(driver::applicant const& a) {
+        server s{{a.who.id, a.address, a.zone, server_role::applicant, is_witness(a.who.store),
+                  server_health::working, a.last_asked - a.first_asked}};
+        s.store = a.who.store;
+        s.is_empty = a.is_empty;
+        return s;
+    }
+    server judge(member_report const& m, observation const& seen, autopilot_options const& o,
+                 duration passed) {
+        auto const who = m.what.who;
+        auto& t = tracks_[who.id];
+        // The timer of failures belongs to the ID: it goes on through a readmission that fails.
+        if (t.store != who.store) {
+            t = {.store = who.store, .failed_for = t.failed_for, .goal = seen.status.commit};
+            passed = {};
+        }
+        follow_log(t, m, seen.status, o, passed);
+        auto const health = health_of(t, m, seen.tick, o);
+        auto const other = health == server_health::new_disk ? *m.other_store : incarnation{};
+        t.since = health == t.health && other == t.other_store ? t.since + passed : duration{};
+        t.health = health;
+        t.other_store = other;
+
+        auto const role = m.votes   ? server_role::voter
+                          : m.spare ? server_role::spare
+                                    : server_role::learner;
+        server s{{who.id, m.what.address, m.zone, role, m.witness, health, t.since}};
+        // A new store has yet to show that it works.
+        bool const is_sound = !s.is_failing() && (health == server_health::working || m.match);
+        t.sound_for = is_sound ? t.sound_for + passed : duration{};
+        if (o.stable_after <= t.sound_for) t.failed_for = {};
+        else if (s.is_failing() || t.failed_for != duration{}) t.failed_for += passed;
+        s.store = who.store;
+        s.priority = m.what.priority;
+        s.leads = who.id == seen.status.id;
+        s.other_store = other;
+        s.announced_zone = m.announced_zone;
+        s.failed_for = t.failed_for;
+        return s;
+    }
+    static void follow_log(track& t, member_report const& m, node_status const& leader,
+                           autopilot_options const& o, duration passed) {
+        t.chasing_for += passed;
+        bool const is_in_time = t.chasing_for <= o.stable_after / 2;
+        bool const has_reached = t.goal <= m.match;
+        t.kept_up = is_in_time && (has_reached || t.kept_up);
+        if (has_reached) {
+            t.goal = leader.commit;
+            t.chasing_for = {};
+        }
+        auto progress = m.match.value;
+        bool waits_for_turn = false;
+        for (sent_snapshot const& sent : leader.snapshots.sends)
+            if (sent.to == m.what.who.id) {
+                progress += sent.done;
+                waits_for_turn = sent.waits;
+            }
+        bool const moves = std::exchange(t.progress, progress) != progress;
+        t.stuck_for = moves || has_reached || waits_for_turn ? duration{} : t.stuck_for + passed;
+    }
+    static server_health health_of(track const& t, member_report const& m,
+                                   driver::autopilot_tick const& tick, autopilot_options const& o) {
+        if (m.other_store && m.reachable != reachability::yes) return server_health::new_disk;
+        if (m.reachable == reachability::no) return server_health::silent;
+        if (m.refuses || std::ranges::find(tick.full_disks, m.what.who.id) != tick.full_disks.end())
+            return server_health::cannot_store;
+        if (m.reachable == reachability::yes && t.kept_up && !m.repairs)
+            return server_health::working;
+        return t.stuck_for < o.stable_after ? server_health::catching_up
+                                            : server_health::cannot_store;
+    }
+
+    std::map<node_id, track> tracks_;
+    std::map<node_id, retry> retries_;
+    std::optional<instant> last_tick_;
+    log_id configuration_;
+    duration quiet_for_{};
+};
+
+}  // namespace quorate::inline v1::piloting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

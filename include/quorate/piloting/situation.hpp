@@ -1,0 +1,94 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_PILOTING_SITUATION_HPP
+#define QUORATE_PILOTING_SITUATION_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <quorate/node/autopilot_status.hpp>
+#include <quorate/quorum_system.hpp>
+#include <quorate/quorums/renaming.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <span>
+#include <string>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// The autopilot (doc/autopilot.md). `monitor` turns reports into a `situation`, `decide` turns
+/// that into at most one change, and `shell` submits it.
+namespace quorate::inline v1::piloting {
+
+/// A member or an applicant.
+struct server : autopilot_server {
+    incarnation store{};
+    std::uint8_t priority = 0;
+    bool leads = false;
+    /// It is in the list of the automatic start, or there is no such list.
+    bool is_listed = true;
+    bool is_empty = false;         ///< an applicant that was never a member
+    incarnation other_store{};     ///< with `new_disk`
+    std::string announced_zone{};  ///< empty if it announces none
+    /// Since it began to fail. Only `stable_after` without a failure resets this, so a server
+    /// that keeps crashing is dead in the end.
+    duration failed_for{};
+    duration retry_in{};  ///< until a change may use it again, after one that failed
+
+    bool is_failing() const {
+        return health != server_health::working && health != server_health::catching_up;
+    }
+};
+
+/// A quorum system of any type. Slots are indexes of `seats`.
+struct quorum_view {
+    std::vector<node_id> seats;
+    std::function<bool(question, slot_set)> decides;
+    std::function<bool(std::span<renaming const>)> can_rename;
+
+    bool commits(slot_set s) const { return decides(question::commits, s); }
+    bool elects(slot_set s) const { return decides(question::elects, s); }
+};
+template <class Quorum>
+quorum_view view_of(Quorum const& q) {
+    auto const& members = q.members();
+    return {{std::ranges::begin(members), std::ranges::end(members)},
+            [q](question which, slot_set s) { return quorums::decides(q, which, s); },
+            [q](std::span<renaming const> all) { return quorate::renamed(q, all).has_value(); }};
+}
+
+/// All that a leader's autopilot knows.
+struct situation {
+    quorum_view quorum;
+    std::vector<server> servers;  ///< the members, and then the applicants
+    bool has_level = true;        ///< `levels::with_zones`
+    bool is_paused = false;
+    bool is_changing = false;  ///< anyone's membership change is in progress
+    duration quiet_for{};      ///< since the last change or attempt, or the election
+
+    /// Null if the ID is no member's.
+    server const* member(node_id id) const {
+        for (server const& s : servers)
+            if (s.id == id && s.role != server_role::applicant) return &s;
+        return nullptr;
+    }
+};
+
+/// The situation after `d`, if every server stays as it is.
+inline situation advanced(situation s, duration d) {
+    s.quiet_for += d;
+    for (server& each : s.servers) {
+        each.since += d;
+        if (each.is_failing()) each.failed_for += d;
+        each.retry_in -= std::min(each.retry_in, d);
+    }
+    return s;
+}
+
+}  // namespace quorate::inline v1::piloting
+
+#include <quorate/macros/pop.hpp>
+
+#endif
