@@ -9,6 +9,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
@@ -51,13 +52,6 @@ inline constexpr cluster_verb membership_verbs[] = {
 inline bool changes_membership(cluster_verb verb) {
     return verb != cluster_verb::members && verb != cluster_verb::transfer;
 }
-
-/// Nodes that fail together, for a plan.
-struct named_zone {
-    std::string name;
-    std::vector<node_id> nodes;
-    friend bool operator==(named_zone const&, named_zone const&) = default;
-};
 
 struct cluster_request {
     cluster_verb verb = cluster_verb::members;

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_ADMIN_CLUSTER_VIEW_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -57,6 +58,8 @@ struct member_view {
     std::optional<std::uint32_t> level_known{};
     bool witness = false;
     log_index match{};
+    std::string zone{};
+    bool spare = false;
     friend bool operator==(member_view const&, member_view const&) = default;
 };
 
@@ -108,12 +111,47 @@ struct cluster_view {
     std::string protection{};          ///< see `protection_text`
     std::vector<node_id> newest_on{};  ///< see `newest_holders`
 
+    bool autopilot_paused = false;
+    /// Empty unless the reporting node leads and has an autopilot.
+    std::optional<autopilot_status> autopilot{};
+
     /// Null if there is no such member.
     member_view const* find(node_id id) const {
         auto const found = std::ranges::find(members, id, &member_view::id);
         return found == members.end() ? nullptr : &*found;
     }
 };
+
+/// Nodes that fail together.
+struct named_zone {
+    std::string name;
+    std::vector<node_id> nodes;
+    friend bool operator==(named_zone const&, named_zone const&) = default;
+};
+
+/// Adds a node to the zone `name`, unless the name is empty or the node is in it already.
+inline void add_to_zone(std::vector<named_zone>& zones, std::string const& name, node_id id) {
+    if (name.empty()) return;
+    auto zone = std::ranges::find(zones, name, &named_zone::name);
+    if (zone == zones.end()) zone = zones.insert(zone, {name, {}});
+    if (std::ranges::find(zone->nodes, id) == zone->nodes.end()) zone->nodes.push_back(id);
+}
+
+/// The zones that the cluster has stored, in the order of their first members.
+inline std::vector<named_zone> zones_of(cluster_view const& view) {
+    std::vector<named_zone> zones;
+    for (auto const& m : view.members) add_to_zone(zones, m.zone, m.id);
+    return zones;
+}
+
+/// The slots of `quorum.voters` that are in the zone.
+inline slot_set voters_in(quorum_view const& quorum, named_zone const& zone) {
+    slot_set voters;
+    for (std::size_t slot = 0; slot < quorum.voters.size(); ++slot)
+        if (std::ranges::find(zone.nodes, quorum.voters[slot].id) != zone.nodes.end())
+            voters.insert(slot);
+    return voters;
+}
 
 }  // namespace quorate::inline v1::service
 

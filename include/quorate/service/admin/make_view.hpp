@@ -42,6 +42,8 @@ inline member_view view_of(member_report const& m, bool leads, log_index last_in
     v.level_known = m.level_known;
     v.witness = is_witness(v.store);
     v.match = m.match;
+    v.zone = m.zone;
+    v.spare = m.spare;
     if (v.witness && v.lag) {
         // A witness is not owed uncommitted entries (rule: witness-trails).
         auto const lag = std::max(status.commit, m.match) - m.match;
@@ -88,6 +90,8 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     v.level_known = r.level_known;
     v.last = {r.last_term, r.last_index};
     v.exposed_for = r.exposed_for;
+    v.autopilot_paused = r.configuration.current.autopilot_paused;
+    if (r.leads && status.autopilot) v.autopilot = *status.autopilot;
     for (auto const& m : r.members) v.members.push_back(view_of(m, r.leads, r.last_index, status));
     return v;
 }
