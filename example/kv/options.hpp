@@ -24,6 +24,7 @@ struct server_options : process_options {
 inline flag_table flags_of(server_options& o) {
     flag_table t;
     add_start_flags(t, o, kv_names);
+    add_autopilot_flags(t, o);
     add_address_flags(t, o, kv_names);
     t.add({"--timeout", "SECONDS",
            "closes the connection of a Redis client that is idle for this long; default 0: never",
@@ -36,6 +37,10 @@ inline flag_table flags_of(server_options& o) {
     add_tls_flags(t, o);
     add_admin_port_flags(t, o);
     add_access_flags(t, o, "--admin");
+    t.add({"--trust-network", "",
+           "lets other hosts reach --admin without TLS or without --access, and with --autopilot "
+           "also --peer without TLS",
+           assign_to(o.trust_network, true)});
     add_tuning_flags(t, o);
     return t;
 }

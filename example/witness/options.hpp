@@ -24,6 +24,7 @@ struct options : service::process_options {
 inline service::flag_table flags_of(options& o) {
     service::flag_table t;
     add_start_flags(t, o, names);
+    add_autopilot_flags(t, o);
     add_address_flags(t, o, names);
     t.add({"--terms", "POLICY",
            "the term policy of the servers: sequential_terms, which is the default here as there, "
@@ -40,17 +41,29 @@ inline service::flag_table flags_of(options& o) {
     add_access_flags(t, o, "--admin");
     add_tuning_flags(t, o);
     for (auto const* const for_servers :
-         {"--bootstrap", "--found", "--nobody-else", "--witness", "--restore", "--skip-ahead",
+         {"--bootstrap", "--nobody-else", "--witness", "--restore", "--skip-ahead",
           "--recover-lost-quorum", "--yes-lose-data", "--client", "--advertise-client",
           "--maxclients", "--client-tls", "--heartbeat", "--election-wait", "--snapshot-log",
           "--stop-delay", "--stop-timeout"})
         t.remove(for_servers);
+    std::string const once = "give only one of --found and --join";
     // The help of these differs from that of a server.
     t.add({"--join", "",
            "if --dir has no data, waits to be added to a cluster, by the server that bootstraps it "
            "or by quoratectl add or replace",
-           service::assign_to(o.mode, service::start_mode::join)});
-    t.add({"--peer", "ADDR", "the address to listen on for other nodes; default 127.0.0.1:7479",
+           service::assign_to(o.mode, service::start_mode::join), once});
+    t.add({"--found", "LIST",
+           "the same list as the servers have. With --autopilot, a witness that has no data asks "
+           "them to admit it. It never creates a cluster",
+           [&o](std::string const& name, std::string const& value) {
+               o.mode = service::start_mode::bootstrap;
+               o.may_have_data = true;
+               return service::parse_members(name, value, o.members);
+           },
+           once});
+    t.add({"--peer", "ADDR",
+           "the address to listen on for other nodes; default: this node's address in --found, or "
+           "127.0.0.1:7479",
            service::text_into(o.peer)});
     t.add({"--admin-tls", "CERTIFICATE,KEY[,AUTHORITIES]",
            "requires TLS at --admin. SIGHUP reloads these PEM files. With AUTHORITIES, each client "
@@ -65,7 +78,8 @@ inline service::flag_table flags_of(options& o) {
 inline std::string usage() {
     options defaults;
     return "quorate_witness: a witness for any cluster with a built-in quorum type\n\n"
-           "  quorate_witness --id N --dir PATH --peer ADDR --join\n\n" +
+           "  quorate_witness --id N --dir PATH --peer ADDR --join\n"
+           "  quorate_witness --id N --dir PATH --autopilot --found LIST [--zone NAME]\n\n" +
            flags_of(defaults).help() +
            "\nExit codes:\n"
            "  0  stopped by SIGINT or SIGTERM\n"

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/service/process/client_port.hpp>
 #include <quorate/service/process/operator_ports.hpp>
+#include <quorate/service/process/serve_flags.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_watch.hpp>
@@ -30,6 +31,7 @@ public:
            server_options const& o, peer_place const& place)
         : network_{network},
           options_{o},
+          peer_port_{place.listen},
           process_{network, log, kv_names, o, place},
           clients_{network.get_executor()},
           node_{network.get_executor(), make_node_options(disk), make_store(o.directory, &clock_)},
@@ -51,6 +53,9 @@ public:
     int run() {
         auto error = clients_.limit(options_, kept_values::descriptors_max);
         if (error.empty()) error = load_files();
+        // The autopilot would send the data to anybody who asks at that port.
+        if (error.empty() && options_.autopilot)
+            error = refuse_open_peer_port(options_, peer_port_, true);
         if (error.empty()) error = open_ports();
         if (!error.empty()) return process_.fail(error);
         watch_certificate();
@@ -156,6 +161,7 @@ private:
 
     asio::io_context& network_;
     server_options options_;
+    std::string peer_port_;
     server_process process_;
     client_port<session, asio::io_context::executor_type> clients_;
     credentials client_tls_{credentials_of<credentials>(options_.client_tls, false)};

@@ -103,8 +103,9 @@ public:
         if (decision.on == event::opened_to_bootstrap) {
             auto const& listed = bootstrapping_->plan().find(self_.id)->address;
             if (!listed.ends_with(":0")) address_ = listed;
-        } else if (call_ != start_call::automatic || cluster_) {
-            // An empty server of an automatic start still shows its list to the founder.
+        } else if (call_ != start_call::automatic || cluster_ || is_witness(self_.store)) {
+            // An empty server of an automatic start still shows its list to the founder. A witness
+            // does not, because its program may not know the first quorum system.
             bootstrapping_->end();
         }
         return decision.on;

@@ -3,13 +3,14 @@
 #ifndef QUORATE_SERVICE_SRC_HPP
 #define QUORATE_SERVICE_SRC_HPP
 
-/// The HTTP ports, their routes and the JSON mapping, for a program that compiles them once:
-/// it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in all. The
-/// CMake target `quorate::service` does that (doc/admin.md).
+/// The HTTP ports, their routes, the JSON mapping and a server's autopilot, for a program that
+/// compiles them once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in
+/// all. The CMake target `quorate::service` does that (doc/admin.md).
 #include <quorate/service/admin/admin_service.hpp>
 #include <quorate/service/admin/metrics_port.hpp>
 #include <quorate/service/json/mapping.hpp>
 #include <quorate/service/machine/machine_service.hpp>
+#include <quorate/service/process/start_autopilot.hpp>
 
 namespace quorate::inline v1::service {
 
@@ -24,6 +25,7 @@ template failure open_metrics_port<void>(boost::asio::any_io_executor const&, st
 template failure read_json<void>(std::string_view, json_type const&, void*, json_limits const&);
 template std::string write_json<void>(json_type const&, void const*, json_integers);
 template std::string write_json_schema<void>(json_type const&, json_schema_for);
+template void start_autopilot<void>(piloting::node_link, autopilot_options);
 
 }  // namespace quorate::inline v1::service
 

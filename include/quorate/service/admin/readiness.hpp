@@ -30,7 +30,13 @@ inline std::string why_not_ready(node_status const& status) {
         case run_state::waiting:
         case run_state::running: break;
     }
-    if (is_removed(status)) return removal_text;
+    if (is_removed(status))
+        return status.autopilot ? "this node was removed from its cluster: stop it, or restart it "
+                                  "with an empty data directory to join as a spare"
+                                : removal_text;
+    if (status.autopilot && status.state == run_state::waiting)
+        return "this node has no data yet: it waits for the autopilot to admit it, or for all "
+               "listed servers to create a cluster; if this lasts, see its log";
     if (status.stalled.disk) return "this node's disk is stalled; check the disk";
     if (status.stalled.machine)
         return "this node's state machine is stalled; look for a slow command or query";

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_COMPLETE_OPTIONS_HPP
 
 #include <algorithm>
+#include <quorate/service/process/autopilot_flags.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <string>
@@ -82,7 +83,8 @@ inline std::string complete_addresses(process_options& o) {
 inline std::string refuse_rehearsal_flags(process_options const& o) {
     if (!o.rehearse && !o.save_results.empty()) return "--save-results needs --rehearse";
     if (!o.rehearse && !o.compare_results.empty()) return "--compare-results needs --rehearse";
-    bool const opens = o.salvage.empty() && (o.mode == start_mode::open || o.may_have_data);
+    bool const is_found = o.mode == start_mode::bootstrap && o.may_have_data;
+    bool const opens = o.salvage.empty() && (o.mode == start_mode::open || is_found);
     if (!o.rehearse || opens) return "";
     return "--rehearse reads the data that --dir has: give it without --bootstrap, --join, "
            "--restore, --salvage and --recover-lost-quorum";
@@ -91,6 +93,7 @@ inline std::string refuse_rehearsal_flags(process_options const& o) {
 /// Checks the flags that depend on the role, and fills in a witness's defaults. `self` is this node
 /// in the list of first members, or null.
 inline std::string complete_role(process_options& o, first_member const* self) {
+    if (self && self->witness && o.starts_automatically()) o.witness = true;
     if (self && self->witness && !o.witness)
         return "the list of members has this node as a witness: give --witness, or remove /witness";
     if (!o.witness) return "";
@@ -110,8 +113,36 @@ inline std::string complete_role(process_options& o, first_member const* self) {
     return "";
 }
 
+/// Checks the list of first members. `self` is this node in it, or null.
+inline std::string refuse_members(process_options const& o, first_member const* self) {
+    std::string const flag = o.may_have_data ? "--found" : "--bootstrap";
+    auto const id = std::to_string(o.id.value);
+    if (o.mode == start_mode::bootstrap && !self && !o.starts_automatically())
+        return flag + ": the list must contain this node, " + id;
+    if (o.nobody_else && o.members.size() != 1)
+        return "--nobody-else needs a --bootstrap list with only this node";
+    if (o.nobody_else && o.starts_automatically())
+        return "--nobody-else would let a server that lost its disk create a second cluster: omit "
+               "it with --autopilot --found";
+    auto const can_lead = [](first_member const& m) { return !m.spare && !m.witness; };
+    if (!o.members.empty() && std::ranges::none_of(o.members, can_lead))
+        return flag + ": the list needs a member that is neither a spare nor a witness";
+    if (self || !o.starts_automatically()) return "";
+    if (o.peer.empty())
+        return "--found: this node, " + id +
+               ", is not in the list: give its own address with --peer HOST:PORT, or correct --id";
+    auto const& reached = o.advertise.empty() ? o.peer : o.advertise;
+    auto const other = std::ranges::find(o.members, reached, &first_member::address);
+    if (other == o.members.end()) return "";
+    return "--found: the list has node " + std::to_string(other->id.value) + " at " + reached +
+           ", but this is node " + id + ": correct --id, or give this node an address of its own";
+}
+
 /// Checks the options against each other, and fills in the defaults that depend on others.
 inline std::string complete_options(process_options& o) {
+    // The usual command of a server with an autopilot may be extended by any offline command.
+    if (o.may_have_data && o.mode != start_mode::bootstrap && !o.autopilot)
+        return start_flags_conflict;
     if (!o.id) return "--id is needed: this node's ID, a number of 1 or more";
     if (o.directory.empty()) return "--dir is needed: the data directory";
     first_member const* self = nullptr;
@@ -122,21 +153,21 @@ inline std::string complete_options(process_options& o) {
         return "--yes-lose-data needs --recover-lost-quorum";
     if (o.skip_ahead != 0 && o.mode != start_mode::restore) return "--skip-ahead needs --restore";
     if (!o.skipped_commands.empty() && o.salvage.empty()) return "--skip-command needs --salvage";
-    if (!o.salvage.empty() && o.mode != start_mode::open)
+    bool const is_usual_start = o.mode == start_mode::bootstrap && o.starts_automatically();
+    if (!o.salvage.empty() && o.mode != start_mode::open && !is_usual_start)
         return "--salvage reads the data that --dir has: give it without --bootstrap, --found, "
                "--join, --restore and --recover-lost-quorum";
     if (auto error = refuse_rehearsal_flags(o); !error.empty()) return error;
-    if (o.mode == start_mode::bootstrap && !self)
-        return std::string{o.may_have_data ? "--found" : "--bootstrap"} +
-               ": the list must contain this node, " + std::to_string(o.id.value);
-    if (o.nobody_else && o.members.size() != 1)
-        return "--nobody-else needs a --bootstrap list with only this node";
+    if (auto error = refuse_members(o, self); !error.empty()) return error;
     if (o.plain_peers && o.peer_tls.certificate.empty()) return "--plain-peers needs --peer-tls";
     if (o.peer.empty()) o.peer = self ? self->address : "127.0.0.1:7479";
     if (auto error = complete_addresses(o); !error.empty()) return error;
-    if (o.mode != start_mode::restore && o.mode != start_mode::recover && o.salvage.empty())
+    bool const is_offline =
+        o.mode == start_mode::restore || o.mode == start_mode::recover || !o.salvage.empty();
+    if (!is_offline || o.starts_automatically())
         if (auto error = complete_advertised(o, self); !error.empty()) return error;
-    return complete_times(o);
+    if (auto error = complete_times(o); !error.empty()) return error;
+    return complete_autopilot(o);
 }
 
 /// For a program whose only HTTP routes are those of `--admin`: the flags of that port need it, and
@@ -150,7 +181,7 @@ inline std::string refuse_admin_flags(process_options const& o, std::string cons
               {"--admin-tls", !o.admin_tls.certificate.empty()},
               {"--advertise-admin", !o.advertise_admin.empty()},
               {"--host", !o.hosts.empty()},
-              {"--trust-network", o.trust_network},
+              {"--trust-network", o.trust_network && !o.autopilot},  // which is for --peer then
               {"--unknown-status", o.unknown_status != process_options{}.unknown_status},
               {"--max-headers", differs(&server_limits::head_bytes_max)},
               {"--max-new-connections", differs(&server_limits::new_connections_max)},

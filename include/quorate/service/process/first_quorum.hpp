@@ -12,6 +12,7 @@
 #include <quorate/node/start.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/service/admin/system_text.hpp>
+#include <quorate/service/process/options.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -19,13 +20,24 @@
 
 namespace quorate::inline v1::service {
 
-/// A program's choice of the quorum system for the members of a new cluster; it may be empty.
+/// A program's choice of the quorum system for the members of a new cluster; it may be empty. It
+/// does not get the spares.
 template <class Quorum>
 using quorum_choice = std::function<Quorum(std::vector<first_member> const&)>;
 
 inline constexpr char const* no_first_quorum =
     "this program's quorum type cannot express a majority of the first members: its developer must "
     "choose their quorum system in serve_options::first_quorum";
+
+/// What to do with the other servers after a restore or a recovery.
+inline std::string further_nodes_text(process_options const& o, program_names const& names) {
+    if (o.starts_automatically())
+        return "Start each further server with its usual command and an empty directory. The "
+               "autopilot admits it\nas a spare, and " +
+               names.tool + " system gives it a vote.\n";
+    return "Start each further node with " + names.program + " --join, and add it with " +
+           names.tool + " add.\n";
+}
 
 /// The last lines after a restore or a recovery: how to set the quorum system of the old cluster's
 /// configuration entry again.
@@ -46,8 +58,9 @@ std::string first_quorum_warning(std::string const& tool, bytes_view old_configu
 /// The quorum system of a cluster that is bootstrapped, or restored or recovered with one member.
 /// Without a choice it is a majority or `Quorum::of(members)`, and nothing if the type has neither.
 template <class Quorum>
-std::optional<Quorum> first_quorum(std::vector<first_member> const& members,
+std::optional<Quorum> first_quorum(std::vector<first_member> members,
                                    quorum_choice<Quorum> const& choice) {
+    std::erase_if(members, [](first_member const& m) { return m.spare; });
     if (choice) return choice(members);
     if constexpr (std::constructible_from<Quorum, majority>) {
         return driver::majority_of<Quorum>(members);

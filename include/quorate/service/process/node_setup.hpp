@@ -8,13 +8,20 @@
 #include <functional>
 #include <quorate/failure.hpp>
 #include <quorate/node.hpp>
+#include <quorate/piloting/node_link.hpp>
+#include <quorate/piloting/options.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/process/autopilot_flags.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/peer_place.hpp>
 #include <string>
 #include <utility>
+
+#ifndef QUORATE_SEPARATE_SERVICE
+#include <quorate/service/process/start_autopilot.hpp>
+#endif
 
 /// From the options of a process to its node.
 namespace quorate::inline v1::service {
@@ -59,10 +66,14 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     return n;
 }
 
+/// Defined in start_autopilot.hpp.
+template <class>
+void start_autopilot(piloting::node_link link, autopilot_options options);
+
 /// How a process starts and stops its node, as a table of functions, so that `server_process` does
 /// not depend on the state machine. Callbacks run on the node's executor.
 struct node_controls {
-    /// Bootstraps with `first_quorum`, joins or opens, as the options say.
+    /// Bootstraps with `first_quorum`, joins or opens, and starts the autopilot, as the options say.
     std::function<void(process_options const&, callback<error_code, start_report>)> start;
     std::function<void(callback<error_code, node_status>)> when_stopped;
     std::function<void(callback<error_code>)> stop;
@@ -82,9 +93,13 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
         using enum driver::start_call;
         auto const how = o.mode == start_mode::join   ? join
                          : o.mode == start_mode::open ? open
+                         : o.starts_automatically()   ? automatic
                                                       : bootstrap;
-        auto first = how == bootstrap ? service::first_quorum(o.members, choice) : quorum{};
+        bool const has_list = how == bootstrap || how == automatic;
+        auto first = has_list ? service::first_quorum(o.members, choice) : quorum{};
         if (!first) return done(errc::configuration_invalid, {.text = no_first_quorum});
+        if (!o.zone.empty()) engine->ask(requests::announce{&announced_addresses::zone, o.zone});
+        if (o.autopilot) start_autopilot<void>(piloting::link_to(engine), autopilot_options_of(o));
         ask_engine<requests::start<quorum>>(engine, std::move(done), how, o.members,
                                             std::move(*first));
     };

@@ -101,7 +101,21 @@ struct process_options {
 
     bool witness = false;
     bool has_disk_reserve = false;  ///< `--disk-reserve` was given
+
+    // See autopilot_flags.hpp. Zero means that the flag was not given.
+    bool autopilot = false;
+    std::string zone{};
+    std::chrono::milliseconds stable_after{};
+    std::chrono::milliseconds dead_after{};
+    std::chrono::milliseconds remove_after{};
+    std::uint32_t members_max = 0;
+
+    /// `--autopilot --found LIST`: the command line is the same for all servers and all starts.
+    bool starts_automatically() const { return autopilot && may_have_data; }
 };
+
+inline constexpr char const* start_flags_conflict =
+    "give only one of --bootstrap, --found, --join, --restore and --recover-lost-quorum";
 
 }  // namespace quorate::inline v1::service
 

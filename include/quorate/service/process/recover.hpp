@@ -45,8 +45,8 @@ int recover_command(process_options const& o, program_names const& names,
     if (o.yes_lose_data) {
         std::printf(
             "%snext: start this node without --recover-lost-quorum. Wipe the directories of all "
-            "other members.\nStart each further node with %s --join, and add it with %s add.\n",
-            text.c_str(), names.program.c_str(), names.tool.c_str());
+            "other members.\n%s",
+            text.c_str(), further_nodes_text(o, names).c_str());
         std::fputs(
             first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
                 .c_str(),

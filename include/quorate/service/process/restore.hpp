@@ -93,10 +93,8 @@ int restore_command(process_options const& o, program_names const& names,
                                        trial);
     }();
     if (bad) return print_error(names.program, bad.text);
-    std::printf(
-        "%snext: start this node without --restore.\nStart each further node with %s --join, and "
-        "add it with %s add.\n",
-        backups::to_text(report).c_str(), names.program.c_str(), names.tool.c_str());
+    std::printf("%snext: start this node without --restore.\n%s", backups::to_text(report).c_str(),
+                further_nodes_text(o, names).c_str());
     if (o.skip_ahead == 0)
         std::puts(
             "Log indexes and terms will repeat those that the old cluster used after the "

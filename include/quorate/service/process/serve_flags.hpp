@@ -54,6 +54,7 @@ inline flag_table serve_flags(process_options& o, program_names const& names, bo
            "with --rehearse, compares the results and states with those that the old program "
            "wrote with --save-results",
            file_name_into(o.compare_results)});
+    add_autopilot_flags(t, o);
     add_address_flags(t, o, names);
     if (has_tls) add_tls_flags(t, o);
     add_access_flags(t, o, "--client");

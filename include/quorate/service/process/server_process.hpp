@@ -32,6 +32,7 @@ inline std::string start_error(process_options const& o, boost::system::error_co
         auto text = report.text.empty() ? message_of(ec) : report.text;
         bool const is_new = ec == errc::store_not_found;
         if (!is_new) return text;
+        if (o.autopilot) return text + "; to let the autopilot admit it, give --found LIST";
         return text + "; to start a new one, give " + (o.witness ? "" : "--bootstrap or ") +
                "--join";
     }

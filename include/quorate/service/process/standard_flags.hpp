@@ -4,7 +4,11 @@
 #define QUORATE_SERVICE_PROCESS_STANDARD_FLAGS_HPP
 
 #include <algorithm>
+#include <boost/asio/ip/host_name.hpp>
+#include <boost/system/error_code.hpp>
+#include <cstdint>
 #include <quorate/service/admin/options.hpp>
+#include <quorate/service/process/autopilot_flags.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/options.hpp>
@@ -13,6 +17,7 @@
 #include <quorate/service/text/members.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
+#include <string_view>
 #include <utility>
 
 /// The flags that all servers share, in groups. The table refers to `o`, which must outlive it.
@@ -33,38 +38,59 @@ inline flag_reader files_into(certificate_files& out, bool needs_authorities) {
     };
 }
 
+/// Reads `--id hostname`: the number that ends the first label of the host name, plus one, because
+/// a StatefulSet counts its pods from 0. Returns one line that says what is wrong, or an empty
+/// string.
+inline std::string read_host_id(std::string_view host, node_id& id) {
+    auto const label = host.substr(0, host.find('.'));
+    auto const digits = label.substr(label.find_last_not_of("0123456789") + 1);
+    auto const number = parse_digits<std::uint32_t>(digits);
+    id = number ? node_id{*number + std::uint64_t{1}} : node_id{};
+    if (id) return "";
+    return "--id hostname: the host name " + in_quotes(label) +
+           " does not end in a usable number, as stock-0 does: rename the host, or give --id N";
+}
+
 /// Which node this is, and how it starts.
 inline void add_start_flags(flag_table& t, process_options& o, program_names const& names) {
-    std::string const once =
-        "give only one of --bootstrap, --found, --join, --restore and --recover-lost-quorum";
+    std::string const once = start_flags_conflict;
     auto const read_id = [&o](std::string const& name, std::string const& value) {
+        boost::system::error_code ignored;
+        if (value == "hostname") return read_host_id(boost::asio::ip::host_name(ignored), o.id);
         o.id = parse_id(value).value_or(node_id{});
         return o.id ? "" : name + ": " + in_quotes(value) + " is not a number of 1 or more";
     };
-    auto const read_members = [&o](bool may_have_data) {
-        return [&o, may_have_data](std::string const& name, std::string const& value) {
-            o.mode = start_mode::bootstrap;
-            o.may_have_data = may_have_data;
-            return parse_members(name, value, o.members);
-        };
+    // `complete_options` decides whether --restore or --recover-lost-quorum may come with --found.
+    auto const read_members = [&o, once](std::string const& name, std::string const& value) {
+        if (!o.members.empty() || o.mode == start_mode::join) return once;
+        if (o.mode == start_mode::open) o.mode = start_mode::bootstrap;
+        o.may_have_data = name == "--found";
+        return parse_members(name, value, o.members);
+    };
+    auto const read_join = [&o, once](std::string const&, std::string const&) {
+        o.mode = start_mode::join;
+        return o.members.empty() ? "" : once;
     };
     auto const read_backup = [&o](std::string const& name, std::string const& value) {
         o.mode = start_mode::restore;
         return text_into(o.backup)(name, value);
     };
-    t.add({"--id", "N", "this node's ID in the cluster: a number of 1 or more", read_id});
+    t.add({"--id", "N",
+           "this node's ID in the cluster: a number of 1 or more. With --id hostname, it is the "
+           "number at the end of the host name plus one: 1 on stock-0.example.com",
+           read_id});
     t.add({"--dir", "PATH", "this node's own data directory, which is created if it is missing",
            text_into(o.directory)});
     t.add({"--bootstrap", "LIST",
            "creates a cluster with these members and peer addresses: "
            "1=127.0.0.1:7479,2=127.0.0.1:7480,... Use it on one node, at its first start. That "
            "node must be in the list, and may be the only member. Fails if --dir has data. Append "
-           "/witness to the address of a witness",
-           read_members(false), once});
+           "/witness to the address of a witness, and /spare to that of a spare",
+           read_members, once});
     t.add({"--found", "LIST",
            "like --bootstrap, but opens --dir if it has data, so that every start can use the same "
-           "command",
-           read_members(true), once});
+           "command. With --autopilot, give all servers the same list",
+           read_members});
     t.add({"--nobody-else", "",
            "bootstraps a single-node cluster immediately. By default the node first waits 3 s, in "
            "case it is a member that has lost its disk and its cluster contacts it",
@@ -73,7 +99,7 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
            "waits to be added to a cluster, by the node that bootstraps it or by " + names.tool +
                " add or replace. At later starts, omit --bootstrap and --join: the node then opens "
                "the data in --dir",
-           assign_to(o.mode, start_mode::join), once});
+           read_join, once});
     t.add({"--witness", "",
            "runs this node as a witness, which votes, but stores no data, never leads and serves "
            "no clients (doc/witnesses.md). Give it at every start: --dir keeps its role",
@@ -276,6 +302,8 @@ inline std::string usage_text(flag_table const& flags, program_names const& name
     auto const start = "  " + names.program + " --id N --dir PATH ";
     return start + "[--client ADDR] [--peer ADDR] [--advertise ADDR]\n" +
            "      at the first start of a node, add --bootstrap LIST or --join\n" + start +
+           "--autopilot --found LIST [--zone NAME] [--peer ADDR]\n" +
+           "      the same command for all servers, at every start\n" + start +
            "--restore FILE [--skip-ahead N] [--peer ADDR] [--advertise ADDR]\n" + start +
            "--recover-lost-quorum [--yes-lose-data]\n\n" + flags.help() +
            "\nExit codes:\n"

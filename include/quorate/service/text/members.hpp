@@ -13,8 +13,8 @@
 
 namespace quorate::inline v1::service {
 
-/// Parses "1=host:port,2=host:port,3=host:port/witness" and appends it to `members`. Returns one
-/// line that begins with `name` and says what is wrong, or an empty string.
+/// Parses "1=host:port,2=host:port/witness,3=host:port/spare" and appends it to `members`. Returns
+/// one line that begins with `name` and says what is wrong, or an empty string.
 inline std::string parse_members(std::string const& name, std::string_view list,
                                  std::vector<first_member>& members) {
     if (list.empty()) return name + ": needs at least one member";
@@ -26,12 +26,15 @@ inline std::string parse_members(std::string const& name, std::string_view list,
         auto const place = item.substr(equals + 1);
         auto const address = place.substr(0, place.find('/'));
         auto const suffix = place.substr(address.size());
+        bool const is_both = suffix == "/witness/spare" || suffix == "/spare/witness";
+        bool const is_witness = is_both || suffix == "/witness";
+        bool const is_spare = is_both || suffix == "/spare";
         // A URL is reported as a whole, and not as a misspelled suffix.
         if (!parse_strict_address(address))
-            return refuse_address(name, suffix == "/witness" ? address : place);
-        if (!suffix.empty() && suffix != "/witness")
+            return refuse_address(name, is_witness || is_spare ? address : place);
+        if (!suffix.empty() && !is_witness && !is_spare)
             return name + ": " + in_quotes(item) + " has an unknown suffix: give id=host:port " +
-                   "for a server, or id=host:port/witness";
+                   "for a server, or append /witness, /spare or both";
         for (auto const& m : members)
             if (m.id == *id)
                 return name + ": member " + std::to_string(id->value) + " is listed twice";
@@ -43,7 +46,8 @@ inline std::string parse_members(std::string const& name, std::string_view list,
             return name +
                    ": the list has more members than a quorum system supports: give at most " +
                    std::to_string(quorum_members_max);
-        members.push_back({.id = *id, .address = std::string{address}, .witness = !suffix.empty()});
+        members.push_back(
+            {.id = *id, .address = std::string{address}, .witness = is_witness, .spare = is_spare});
     }
     return "";
 }
