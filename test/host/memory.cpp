@@ -92,7 +92,7 @@ BOOST_FIXTURE_TEST_CASE(a_resting_replica_is_small_even_if_it_was_busy, measured
     BOOST_REQUIRE(eventually([&] {
         return at(2).status().resting == groups + 1 && at(3).status().resting == groups + 1;
     }));
-    BOOST_REQUIRE(shrinks_to(11'850));
+    BOOST_REQUIRE(shrinks_to(11'770));
 
     // The log and the snapshots grow. The second round also fails if a replica has forgotten, at
     // rest, how many writes it has forwarded.

@@ -239,18 +239,19 @@ public:
         if (a.bad || a.unusable) return;
         // Commands that need not be applied again are checked only if there is no record.
         auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
-        scan_failure_ = guarded("the log store", [&] {
+        auto bad = guarded("the log store", [&] {
             return scan_commands(disk_.store(), types.has_matched() ? applied : a.log.base.index,
                                  a.log.last, {machine_.traits(), applied}, preview_,
                                  says_.board().opening());
         });
+        if (bad) scan_failure_.get_or_make(std::move(bad));
     }
     void on_opened(disk_answer a) {
         if (!is_open()) return advance(a.bad ? event::not_opened : event::opened_in_vain);
         if (a.bad) return advance(event::not_opened, std::move(a.bad));
         auto const opened = identity_.read(a.log);
         auto from = identity_.restore(a.log, a.unusable);
-        if (!a.unusable) a.unusable = std::exchange(scan_failure_, {});
+        if (auto const bad = std::move(scan_failure_); bad && !a.unusable) a.unusable = *bad;
         if (a.unusable) return advance(event::opened_in_vain, std::move(a.unusable));
         std::tie(from.snapshot, from.held) = snapshots_.begin(a.log);
         log_past past{.era = {}, .payload_bytes = snapshots_.payload_bytes()};
@@ -552,8 +553,8 @@ private:
     lifecycle life_;
     identity<rules_of<Policies>> identity_;
     call_waiters calls_;
-    command_preview preview_;  ///< belongs to the disk while the store opens
-    failure scan_failure_;     ///< from `check_store`
+    command_preview preview_;                ///< belongs to the disk while the store opens
+    core::on_demand<failure> scan_failure_;  ///< from `check_store`
     waiting_news waiting_;
     core::on_demand<pilot_state> pilot_;
 };

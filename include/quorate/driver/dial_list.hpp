@@ -48,7 +48,7 @@ class dial_list {
 public:
     void begin(node_id self, std::map<node_id, std::string> hints) {
         self_ = self;
-        hints_ = std::move(hints);
+        if (!hints.empty()) hints_.get_or_make(std::move(hints));
     }
 
     /// An address from the list that bootstrap was given; it counts until there is a configuration.
@@ -193,20 +193,21 @@ private:
         node_id id;
         std::string listed;     ///< its address in the newest configuration; empty: it is no member
         std::string elsewhere;  ///< of a node that is no member any more: its last address as one
-        bool connected = false;  ///< it introduced itself, and no connection with it broke since
-        handshake told;          ///< what it said in that handshake
-        std::string place;       ///< where it is, as far as this node knows
-        std::string dialled;     ///< what the endpoint was told: that, and what the operator said
+        handshake told;         ///< what it said in its handshake
+        std::string place;      ///< where it is, as far as this node knows
+        std::string dialled;    ///< what the endpoint was told: that, and what the operator said
         std::optional<incarnation> answered;  ///< the store that answered at `dialled`
         bool answers = false;                 ///< and no connection with it broke since
+        bool connected = false;  ///< it introduced itself, and no connection with it broke since
         core::on_demand<dial_list::trouble> trouble;
     };
 
     static bool is_wanted(target const& t) { return !t.listed.empty() || t.connected; }
 
     std::string with_hint(node_id id, std::string const& place) const {
-        auto const hint = hints_.find(id);
-        if (hint == hints_.end() || hint->second == place) return place;
+        if (!hints_) return place;
+        auto const hint = hints_->find(id);
+        if (hint == hints_->end() || hint->second == place) return place;
         return place.empty() ? hint->second : codecs::concat({place, ",", hint->second});
     }
     std::string place_of(target const& t) const {
@@ -230,7 +231,7 @@ private:
     }
 
     std::vector<target> targets_;
-    std::map<node_id, std::string> hints_;
+    core::on_demand<std::map<node_id, std::string>> hints_;
     node_id self_;
     log_id newest_;
 };

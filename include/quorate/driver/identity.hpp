@@ -42,7 +42,10 @@ public:
     bootstrap_attempt<quorum>& bootstrapping() { return *bootstrapping_; }
     bootstrap_attempt<quorum> const& bootstrapping() const { return *bootstrapping_; }
     /// What the call that started the node is told; it can be taken once.
-    start_report take_report() { return std::move(report_); }
+    start_report take_report() {
+        auto const report = std::move(report_);
+        return report ? std::move(*report) : start_report{};
+    }
 
     /// `level_most`: the highest level that this program knows.
     void begin(start_call call, bootstrap_plan<quorum> plan, std::uint32_t level_most) {
@@ -90,10 +93,10 @@ public:
     event read(recovered_log const& log) {
         auto decision =
             decide_start(call_, log, bootstrapping_->plan().founder() == log.identity.node);
-        report_ = std::move(decision.report);
-        if (!log.note.empty()) report_.text += "; " + log.note;
+        auto& report = report_.get_or_make() = std::move(decision.report);
+        if (!log.note.empty()) report.text += "; " + log.note;
         if (auto const text = without_vote(); decision.on == event::opened_to_bootstrap)
-            report_.text += text;
+            report.text += text;
         self_ = {log.identity.node, log.identity.store};
         start_ = log.start;
         if (decision.on == event::opened_as_member) cluster_ = log.identity.cluster;
@@ -132,7 +135,7 @@ public:
                                    "; run a newer program"})};
         if (call_ != start_call::bootstrap || from.configurations.empty()) return from;
         auto const differs = differences(bootstrapping_->plan(), from.configurations.back().value);
-        if (!differs.empty()) report_.text += "; the bootstrap list differs: " + differs;
+        if (!differs.empty()) report_->text += "; the bootstrap list differs: " + differs;
         return from;
     }
 
@@ -228,16 +231,16 @@ public:
     }
 
 private:
-    start_call call_ = start_call::open;
-    std::uint32_t level_most_ = 0;
     core::on_demand<bootstrap_attempt<quorum>> bootstrapping_;
-    std::string first_members_;  ///< its text, after `end_start`
-    start_report report_;
+    std::string first_members_;             ///< its text, after `end_start`
+    core::on_demand<start_report> report_;  ///< from `read` until `take_report`
     member_id self_;
     start_number start_;
     cluster_id cluster_;
     std::string address_;
     core::on_demand<announced_addresses> announced_;  ///< none in the replicas of a host
+    std::uint32_t level_most_ = 0;
+    start_call call_ = start_call::open;
     bool told_misdirected_ = false;
     bool sought_elsewhere_ = false;
 };

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/match.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/calls/operation.hpp>
@@ -448,7 +449,8 @@ private:
     void run_disk() {
         if (disk_use_ == disk_use::space) return measure();
         if (disk_use_ == disk_use::types) {
-            types_failure_ = guarded("the file policy", [&] { return types_.write(); });
+            if (auto bad = guarded("the file policy", [&] { return types_.write(); }))
+                types_failure_.get_or_make(std::move(bad));
             return;
         }
         disk_.run();
@@ -513,9 +515,10 @@ private:
     }
     /// The log does not depend on the record. If the disk has failed, its next sync says so.
     void end_types() {
-        if (types_failure_ && types_pause_.length == duration{})
-            says_.notice("cannot record the command types yet, will retry: " + types_failure_.text);
-        if (types_failure_) types_pause_.begin(pump_.now());
+        auto const bad = std::move(types_failure_);
+        if (bad && types_pause_.length == duration{})
+            says_.notice("cannot record the command types yet, will retry: " + bad->text);
+        if (bad) types_pause_.begin(pump_.now());
         else types_pause_ = {};
     }
 
@@ -621,7 +624,7 @@ private:
     std::conditional_t<measures_disk, measured_space, unmeasured_space> space_;
     stuck_log stuck_;
     status_waiters status_waiters_;
-    failure types_failure_;       ///< from the job that writes the record
+    core::on_demand<failure> types_failure_;  ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure
     disk_use disk_use_ = disk_use::none;
 };

@@ -134,7 +134,7 @@ public:
     }
     /// Blocks.
     void run(hosted_machine& machine) {
-        failed_ = guarded("the snapshot store", [&]() -> failure {
+        auto bad = guarded("the snapshot store", [&]() -> failure {
             switch (job_) {
                 case job::none: return {};
                 case job::open: return open(*now_);
@@ -146,6 +146,7 @@ public:
             }
             return {};
         });
+        if (bad) failed_.get_or_make(std::move(bad));
     }
     /// Takes what the job gave. Gives the failure that ended the transfer.
     failure end() {
@@ -153,7 +154,8 @@ public:
         if (done == job::make_room) lacks_room_ = false;
         if (done == job::tidy) is_tidy_ = true;
         if (done == job::discard || done == job::load) has_leftovers_ = done == job::load;
-        auto bad = std::exchange(failed_, {});
+        auto bad = failed_ ? std::move(*failed_) : failure{};
+        failed_.reset();
         if (!is_wanted()) return {};
         if (done == job::write && bad.code == errc::store_corrupt &&
             now_->damaged != now_->draft.chunks()) {
@@ -281,14 +283,14 @@ private:
     snapshot_shelf<Policies>& shelf_;
     std::optional<core::fetch_request> wanted_;
     core::on_demand<transfer> now_;
-    job job_ = job::none;
-    failure failed_;
+    core::on_demand<failure> failed_;
     work_progress loading_;
+    kept_snapshots kept_;
+    bool is_tidy_ = true;  ///< none was left that is older than these
+    job job_ = job::none;
     bool has_leftovers_ = false;  ///< a machine stands beside the one at work
     bool lacks_room_ = false;
     bool is_witness_;
-    kept_snapshots kept_;
-    bool is_tidy_ = true;  ///< none was left that is older than these
 };
 
 }  // namespace quorate::inline v1::driver

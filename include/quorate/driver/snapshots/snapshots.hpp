@@ -327,10 +327,10 @@ private:
     void lose(std::pair<snapshot_id, failure> const& unreadable) {
         auto const& [what, bad] = unreadable;
         if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
-        failure_ = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
-                                              "; a new snapshot will replace it"})};
+        failure_.get_or_make() = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
+                                                            "; a new snapshot will replace it"})};
         next_try_ = pump_.now();
-        says_.notice(failure_.text);
+        says_.notice(failure_->text);
     }
     snapshot_status const& shown() const { return says_.board().now().snapshots; }
     /// Tells the status, if it has changed.
@@ -343,7 +343,7 @@ private:
         now.from = r ? r->from.id : node_id{};
         now.done = receiver_.done();
         now.of = r ? 2 * r->what.digest.bytes : 0;
-        now.failure = failure_;
+        if (failure_) now.failure = *failure_;
         now.next_try = next_try_;
         now.differences = differences_;
         if (sender_)
@@ -354,12 +354,12 @@ private:
     }
     /// `what`: what was tried in vain.
     void tell_failure(char const* what, failure const& bad, duration pause) {
-        failure_ = {bad.code, what + bad.text};
+        failure_.get_or_make() = {bad.code, what + bad.text};
         next_try_ = pump_.now() + pause;
-        says_.notice(failure_.text + "; retrying in " + in_seconds(pause));
+        says_.notice(failure_->text + "; retrying in " + in_seconds(pause));
     }
     void tell_success() {
-        failure_ = {};
+        failure_.reset();
         next_try_ = {};
     }
     static std::string in_seconds(duration d) {
@@ -519,7 +519,7 @@ private:
     std::optional<instant> rests_since_;  ///< the machine, at a point
     messages::state_report saved_;        ///< of the newest snapshot that was made here
     state_comparison states_;             ///< while this node leads
-    failure failure_;                     ///< see snapshot_status
+    core::on_demand<failure> failure_;    ///< see snapshot_status
     instant next_try_;
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
