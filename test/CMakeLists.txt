@@ -165,6 +165,9 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(locks 600 "${here}/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
+    foreach(kind kubernetes compose)
+        quorate_check(deployment_${kind} 600 "${here}/deployment/run" ${kind} <stock> <quoratectl>)
+    endforeach()
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)

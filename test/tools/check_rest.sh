@@ -49,6 +49,7 @@ queue_checks() {
     later measure_echo_server
     later test/install/run
     later test/spec/run
+    later test/deployment/validate
     later compiling python3 test/tools/must_not_compile.py g++ clang++-16
     later "${fixed_addresses[@]}" test/coroutines/run g++ clang++-16
 }

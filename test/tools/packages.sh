@@ -17,7 +17,7 @@ packages_of() { # packages_of GROUP...
         python3 iproute2 curl ;; # for test/run --all
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     book) echo python3-sphinx python3-myst-parser furo ;; # for doc/build
-    python) echo python3 python3-pip python3-redis ;;
+    python) echo python3 python3-pip python3-redis python3-yaml ;;
     clients) echo libhiredis-dev ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     sqlite) echo libsqlite3-dev ;;
@@ -113,6 +113,26 @@ z3_install() {
 etcd_install() { # etcd_install PREFIX: the benchmarks compare with PREFIX/bin/etcd
     [ -x "$1/bin/etcd" ] ||
         micromamba create --yes --quiet --prefix "$1" --override-channels -c conda-forge etcd
+}
+
+# The release is fixed, because it decides which versions of Kubernetes are known.
+kubernetes_validate_folder=${packages_beside%/*}/kubernetes-validate-1.37.0
+kubernetes_validate_install() {
+    [ -d "$kubernetes_validate_folder/kubernetes_validate" ] ||
+        PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --no-compile \
+            --target "$kubernetes_validate_folder" "kubernetes-validate==1.37.0"
+}
+
+# Sets the array `compose` to the command. Debian 12's Compose is too old for our file.
+# shellcheck disable=SC2034  # for the caller
+compose_install() {
+    local to=${packages_beside%/*}/compose
+    compose=(docker compose)
+    "${compose[@]}" version >/dev/null 2>&1 && return
+    compose=("$to/bin/docker-compose")
+    [ -x "${compose[0]}" ] ||
+        micromamba create --yes --quiet --prefix "$to" --override-channels -c conda-forge \
+            docker-compose
 }
 
 # packages_exist GROUP...: whether apt knows their packages; 77 if it knows none at all.
