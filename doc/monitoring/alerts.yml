@@ -13,22 +13,52 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: there is no leader, so clients can neither read nor write"
+      # An autopilot is blocked as soon as a voter fails that it cannot replace. While it is not,
+      # a server that is down or cut off raises only QuorateServerMissing.
       - alert: QuorateNodeDown
         expr: >
-          up{job=~"quorate.*"} == 0
-          or changes(process_start_time_seconds{job=~"quorate.*"}[10m]) > 2
+          changes(process_start_time_seconds{job=~"quorate.*"}[10m]) > 2
           or changes(quorate_service_start_time_seconds[10m]) > 2
+          or (up{job=~"quorate.*"} == 0
+            unless on (job) quorate_autopilot_state{state=~"idle|waiting|changing"} == 1)
         for: 2m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is down, or keeps restarting"
       # It runs without its cluster: it has stopped by itself, lost its disk, or reaches nobody.
       - alert: QuorateNodeAlone
-        expr: quorate_leader_id == 0 and on (job) max by (job) (quorate_leader_id) > 0
+        expr: >
+          quorate_leader_id == 0 and on (job) max by (job) (quorate_leader_id) > 0
+          unless on (job) quorate_autopilot_state{state=~"idle|waiting|changing"} == 1
         for: 5m
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is cut off from its cluster; run quoratectl status"
+      # The autopilot also sees a dead server that service discovery has forgotten.
+      - alert: QuorateServerMissing
+        expr: >
+          (count by (job) (up{job=~"quorate.*"} == 0 or quorate_leader_id == 0)
+            or sum by (job) (quorate_autopilot_servers{health!~"working|catching_up"}) > 0)
+          and on (job) quorate_autopilot_state{state=~"idle|waiting|changing"} == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"
+      - alert: QuorateCannotRepairItself
+        expr: max by (job) (quorate_autopilot_needs_operator) == 1
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: a voter is dead, and the autopilot cannot replace it; run quoratectl autopilot"
+      # Only the leader reports these states. The range keeps an election from restarting the hour.
+      - alert: QuorateAutopilotInactive
+        expr: >
+          max by (job, state)
+            (max_over_time(quorate_autopilot_state{state=~"paused|blocked"}[5m])) == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the autopilot has been {{ $labels.state }} for an hour; run quoratectl autopilot"
       # A planned restart of a server exposes the cluster too, but not for so long.
       - alert: QuorateExposed
         expr: quorate_exposed == 1 or quorate_host_groups_exposed > 0

@@ -71,7 +71,22 @@ tests:
         values: '0+60x30'
       - series: 'quorate_port_certificate_needs_renewal{job="quorate", instance="a", port="client"}'
         values: '0x30'
+      # Server b dies, and a spare takes its place at the second attempt. Spare c is cut off.
+      - {series: 'up{job="quorate-3", instance="b"}', values: '1x17 0x12'}
+      - {series: 'quorate_leader_id{job="quorate-3", instance="a"}', values: '1x30'}
+      - {series: 'quorate_leader_id{job="quorate-3", instance="c"}', values: '1x17 0x12'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="idle"}', values: '1x17 0x11 1'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="waiting"}', values: '0x17 1x9 0x2'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="changing"}', values: '0x27 1x1 0'}
+      - {series: 'quorate_autopilot_needs_operator{job="quorate-3"}', values: '0x27 1x1 0'}
+      - {series: 'quorate_autopilot_servers{job="quorate-3", health="working"}', values: '4x17 2x12'}
+      - {series: 'quorate_autopilot_servers{job="quorate-3", health="silent"}', values: '0x17 2x12'}
+      # An operator pauses the autopilot for some work.
+      - {series: 'quorate_autopilot_state{job="quorate-4", state="paused"}', values: '1x30'}
     alert_rule_test:
+      - {eval_time: 29m, alertname: QuorateServerMissing}
+      - {eval_time: 29m, alertname: QuorateCannotRepairItself}
+      - {eval_time: 29m, alertname: QuorateAutopilotInactive}
       - {eval_time: 29m, alertname: QuorateWatchesNearLimit}
       - {eval_time: 29m, alertname: QuorateSessionsRefused}
       - {eval_time: 29m, alertname: QuorateNoLeader}
@@ -98,6 +113,8 @@ tests:
       - {series: 'up{job="quorate", instance="b"}', values: '0x30'}
       - {series: 'process_start_time_seconds{job="quorate", instance="q"}', values: '0+60x30'}
       - {series: 'quorate_leader_id{job="quorate", instance="b"}', values: '3x30'}
+      - {series: 'quorate_autopilot_state{job="quorate", state="idle"}', values: '0x30'}
+      - {series: 'quorate_autopilot_state{job="quorate", state="blocked"}', values: '1x30'}
       - {series: 'quorate_leader_id{job="quorate", instance="c"}', values: '0x30'}
       - {series: 'quorate_stalled{job="quorate", instance="d", work="disk"}', values: '1x30'}
       - {series: 'quorate_node_info{job="quorate", instance="e", cluster="x"}', values: '1x30'}
@@ -343,3 +360,42 @@ tests:
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, severity: page}
             exp_annotations: {summary: "a is full, so it rejects writes; free space or move groups"}
+  # Clusters with an autopilot. The leader of "quorate-5" changes from a to b at minute 40.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="quorate-1", instance="b"}', values: '0x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-1", state="idle"}', values: '1x70'}
+      - {series: 'quorate_autopilot_servers{job="quorate-2", health="silent"}', values: '1x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-2", state="waiting"}', values: '1x70'}
+      - {series: 'quorate_leader_id{job="quorate-3", instance="b"}', values: '0x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="idle"}', values: '1x70'}
+      - {series: 'up{job="quorate-4", instance="b"}', values: '0x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-4", state="blocked"}', values: '1x70'}
+      - {series: 'quorate_autopilot_needs_operator{job="quorate-4", instance="a"}', values: '1x70'}
+      - {series: 'quorate_autopilot_needs_operator{job="quorate-4", instance="c"}', values: '0x70'}
+      - series: 'quorate_autopilot_state{job="quorate-5", instance="a", state="paused"}'
+        values: '1x39 0x30'
+      - series: 'quorate_autopilot_state{job="quorate-5", instance="b", state="paused"}'
+        values: '0x40 1x29'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: QuorateServerMissing
+        exp_alerts:
+          - exp_labels: {job: quorate-1, severity: ticket}
+            exp_annotations: {summary: "quorate-1: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"}
+          - exp_labels: {job: quorate-2, severity: ticket}
+            exp_annotations: {summary: "quorate-2: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"}
+          - exp_labels: {job: quorate-3, severity: ticket}
+            exp_annotations: {summary: "quorate-3: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"}
+      - eval_time: 5m
+        alertname: QuorateCannotRepairItself
+        exp_alerts:
+          - exp_labels: {job: quorate-4, severity: page}
+            exp_annotations: {summary: "quorate-4: a voter is dead, and the autopilot cannot replace it; run quoratectl autopilot"}
+      - eval_time: 65m
+        alertname: QuorateAutopilotInactive
+        exp_alerts:
+          - exp_labels: {job: quorate-4, state: blocked, severity: ticket}
+            exp_annotations: {summary: "quorate-4: the autopilot has been blocked for an hour; run quoratectl autopilot"}
+          - exp_labels: {job: quorate-5, state: paused, severity: ticket}
+            exp_annotations: {summary: "quorate-5: the autopilot has been paused for an hour; run quoratectl autopilot"}

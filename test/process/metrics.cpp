@@ -89,13 +89,15 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
     has("quorate_kv_command_seconds_count{kind=\"write\"} 1");
     has("quorate_kv_clients 1");
     BOOST_TEST(scrape.find("\nprocess_start_time_seconds ") != scrape.npos);
-    quorate::observers::exposition of_host;
+    BOOST_TEST(scrape.find("autopilot") == scrape.npos);
+    quorate::observers::exposition of_others;
+    quorate::observers::put_autopilot(of_others, {.servers = {{{1}}}}, true);
     quorate::host_status linked;
     linked.links.emplace_back();
-    quorate::observers::put_host(of_host, linked);
+    quorate::observers::put_host(of_others, linked);
     static constexpr quorate::service::machine_operations any_service;
     auto const all =
-        scrape + of_host.take() + quorate::service::service_metrics{any_service}.text();
+        scrape + of_others.take() + quorate::service::service_metrics{any_service}.text();
     for (auto const* file : {"dashboard.json", "alerts.yml"}) {
         auto const text = file_text(std::string{QUORATE_TEST_DIR "/../doc/monitoring/"} + file);
         BOOST_TEST(text.find("quorate_leader_id") != text.npos);

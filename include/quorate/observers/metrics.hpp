@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/node/autopilot_status.hpp>
 #include <quorate/node/program_version.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
@@ -149,7 +150,46 @@ inline void put_certificate(exposition& out, certificate_status const& own) {
               "1 if the peer certificate expires soon or has expired.", !own.warning.empty());
 }
 
-/// The gauges that tell who the node is and what it does.
+/// What only a leader's autopilot knows. Other nodes have no such samples, because a 0 would look
+/// like a cluster without a margin.
+inline void put_autopilot_servers(exposition& out, autopilot_status const& pilot) {
+    out.gauge("quorate_autopilot_failures_survived",
+              "Number of working voters that may fail now, whichever they are.",
+              pilot.failures_survived);
+    out.begin("gauge", "quorate_autopilot_servers",
+              "Number of servers that the leader's autopilot sees, by role and health.");
+    using enum server_health;
+    for (auto const r :
+         {server_role::voter, server_role::spare, server_role::learner, server_role::applicant})
+        for (auto const h : {working, catching_up, silent, cannot_store, new_disk}) {
+            std::uint64_t count = 0;
+            for (auto const& s : pilot.servers) count += s.role == r && s.health == h ? 1U : 0U;
+            out.sample(count, {{"role", to_string(r)}, {"health", to_string(h)}});
+        }
+}
+
+inline void put_autopilot(exposition& out, autopilot_status const& pilot, bool leads) {
+    // A node that has stopped keeps the last report of its autopilot.
+    bool const is_outdated = !leads && !pilot.servers.empty();
+    using enum autopilot_state;
+    out.begin("gauge", "quorate_autopilot_state",
+              "1 for the current state of the node's autopilot, otherwise 0.");
+    for (auto const s : {standby, idle, waiting, changing, paused, blocked})
+        out.sample(s == (is_outdated ? standby : pilot.state), {{"state", to_string(s)}});
+    out.gauge("quorate_autopilot_needs_operator",
+              "1 if the node leads, and its autopilot cannot replace a dead voter.",
+              leads && pilot.needs_operator);
+    if (leads && !pilot.servers.empty()) put_autopilot_servers(out, pilot);
+    out.begin("counter", "quorate_autopilot_changes_total",
+              "Number of membership changes that this node's autopilot made or failed to make.");
+    for (std::size_t i = 0; i < autopilot_action_count; ++i) {
+        auto const* const action = to_string(static_cast<autopilot_action>(i));
+        out.sample(pilot.changes_made[i], {{"action", action}, {"result", "done"}});
+        out.sample(pilot.changes_failed[i], {{"action", action}, {"result", "failed"}});
+    }
+}
+
+/// The metrics that tell who the node is and what it does.
 inline void put_node(exposition& out, node_status const& now) {
     out.begin("gauge", "quorate_node_info", "Always 1; the labels identify the node.");
     out.sample(1, {{"id", std::to_string(now.id.value)},
@@ -186,6 +226,7 @@ inline void put_node(exposition& out, node_status const& now) {
     out.sample(now.stalled.disk, {{"work", "disk"}});
     out.sample(now.stalled.machine, {{"work", "machine"}});
     put_disk(out, now.disk);
+    if (now.autopilot) put_autopilot(out, *now.autopilot, now.is_leader());
 }
 
 /// The gauges of its log, its work and its snapshots.

@@ -46,6 +46,34 @@ std::string counted(Tell tell) {
     return to_prometheus(numbers, node_status{});
 }
 
+/// A leader whose paused autopilot sees a dead voter and two working spares.
+node_status leader_with_autopilot() {
+    node_status now;
+    now.state = run_state::running;
+    now.role = role::leader;
+    auto& pilot = now.autopilot.get_or_make();
+    pilot.state = autopilot_state::paused;
+    pilot.needs_operator = true;
+    pilot.failures_survived = 1;
+    pilot.servers = {{.id = {1}},
+                     {.id = {2}, .health = server_health::silent},
+                     {.id = {3}, .role = server_role::spare},
+                     {.id = {4}, .role = server_role::spare}};
+    pilot.changes_made[static_cast<std::size_t>(autopilot_action::remove)] = 3;
+    pilot.changes_failed[static_cast<std::size_t>(autopilot_action::replace)] = 4;
+    return now;
+}
+
+/// The autopilot's samples that are not 0, without the common beginning of their names.
+std::string autopilot_samples(node_status const& now) {
+    std::string const prefix = "quorate_autopilot_";
+    std::string out;
+    for (auto const& line : lines_of(to_prometheus(observers::metrics::numbers{}, now)))
+        if (line.starts_with(prefix) && !line.ends_with(" 0"))
+            out += line.substr(prefix.size()) + '\n';
+    return out;
+}
+
 /// The metrics in this text, each as "type name{label,label}".
 std::set<std::string> metrics_of(std::string const& text) {
     std::set<std::string> out;
@@ -263,6 +291,29 @@ quorate_role{role="leader"} 1
     BOOST_TEST(text.find("quorate_failed 1\n") != text.npos);
 }
 
+BOOST_AUTO_TEST_CASE(only_a_running_leader_exports_what_its_autopilot_sees) {
+    std::string const history = R"(changes_total{action="replace",result="failed"} 4
+changes_total{action="remove",result="done"} 3
+)";
+    auto now = leader_with_autopilot();
+    BOOST_TEST(autopilot_samples(now) == R"(state{state="paused"} 1
+needs_operator 1
+failures_survived 1
+servers{role="voter",health="working"} 1
+servers{role="voter",health="silent"} 1
+servers{role="spare",health="working"} 2
+)" + history);
+    now.state = run_state::stopped;
+    BOOST_TEST(autopilot_samples(now) == "state{state=\"standby\"} 1\n" + history);
+
+    observers::metrics::numbers const none;
+    now.state = run_state::running;
+    *now.autopilot = {};  // a new leader's autopilot has not looked yet
+    BOOST_TEST(samples(to_prometheus(none, now), "quorate_autopilot_failures_survived") == "");
+    now.autopilot.reset();
+    BOOST_TEST(to_prometheus(none, now).find("autopilot") == std::string::npos);
+}
+
 BOOST_AUTO_TEST_CASE(a_host_exports_the_numbers_that_its_alerts_use) {
     host_status now;
     now.repairing = 1;
@@ -282,7 +333,8 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     host_status of_host;
     of_host.links.emplace_back();
     static constexpr service::machine_operations any_service;
-    check_page("metrics.md", counted([](observers::metrics&) {}) + to_prometheus(none, of_host) +
+    check_page("metrics.md", to_prometheus(none, leader_with_autopilot()) +
+                                 to_prometheus(none, of_host) +
                                  service::service_metrics{any_service}.text());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, 0, 0);
