@@ -76,6 +76,22 @@ inline cluster_view exposed(cluster_view v, std::initializer_list<std::uint64_t>
     for (auto const id : stale) member(v, id).match = {99};
     return v;
 }
+/// The members get these zones, in the order of their IDs.
+inline cluster_view with_zones(cluster_view v, std::initializer_list<char const*> zones) {
+    std::uint64_t id = 0;
+    for (auto const* const zone : zones) member(v, ++id).zone = zone;
+    return v;
+}
+/// Adds a spare that answers, with the next ID.
+inline cluster_view with_spare(cluster_view v) {
+    auto spare = v.members.back();
+    spare.id = {spare.id.value + 1};
+    spare.address = "10.0.0." + std::to_string(spare.id.value) + ":7479";
+    spare.votes = false;
+    spare.spare = true;
+    v.members.push_back(spare);
+    return v;
+}
 /// As if the quorum type did not describe itself by gates.
 inline cluster_view without_gates(cluster_view v) {
     for (auto& system : v.quorum.systems)

@@ -5,26 +5,17 @@
 
 #include <algorithm>
 #include <cassert>
-#include <chrono>
 #include <cstddef>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/piloting/options.hpp>
 #include <quorate/piloting/seat_search.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
-#include <quorate/time.hpp>
+#include <quorate/piloting/time_text.hpp>
 #include <string>
 
 /// What the autopilot says about servers, and why it cannot help one.
 namespace quorate::inline v1::piloting {
-
-/// Such as "300 ms", "45 s" or "5 min", rounded down.
-inline std::string time_text(duration d) {
-    using namespace std::chrono_literals;
-    if (d < 1s) return codecs::concat({d / 1ms, " ms"});
-    if (d < 2min) return codecs::concat({d / 1s, " s"});
-    return d < 2h ? codecs::concat({d / 1min, " min"}) : codecs::concat({d / 1h, " h"});
-}
 
 /// Such as "node 4 (zone east)".
 inline std::string name_of(server const& s) {

@@ -11,12 +11,14 @@
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/page/autopilot_section.hpp>
 #include <quorate/service/page/failure_margin.hpp>
 #include <quorate/service/page/gate_drawing.hpp>
 #include <quorate/service/page/html.hpp>
 #include <quorate/service/page/member_table.hpp>
 #include <quorate/service/page/style.hpp>
 #include <quorate/service/page/verdict.hpp>
+#include <quorate/service/page/zone_margin.hpp>
 #include <string>
 
 /// The status page (doc/status_page.md). Pure.
@@ -49,12 +51,6 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
                 class_of(verdict.severity), verdict.headline, verdict.detail, more};
 }
 
-/// An item of a list of facts. `style` is "", "half" or "whole". `value` is what `html` can insert.
-template <class Value>
-html fact(char const* style, char const* name, Value const& value) {
-    return html{"<div class='{}'><dt>{}</dt><dd>{}</dd></div>", style, name, value};
-}
-
 inline http_response page_response(std::string const& title, html const& header,
                                    html const& sections) {
     // The empty icon keeps browsers from requesting /favicon.ico.
@@ -73,6 +69,22 @@ inline http_response page_response(std::string const& title, html const& header,
     return {200, "text/html; charset=utf-8", page.markup(), page_policy()};
 }
 
+/// What is being repaired, and what the cluster survives besides the verdict's failures.
+inline html margin_notes(node_status const& status, cluster_view const& view) {
+    html notes;
+    auto const add = [&](char const* style, std::string const& text) {
+        if (!text.empty()) notes += html{"<p class='{}'>{}</p>", style, text};
+    };
+    if (knows_health(status, view)) {
+        if (status.autopilot) add("", planned_repair_text(*status.autopilot));
+        add("", current_zones_text(view));
+        add("", silent_spares_text(view));
+    }
+    add("muted", full_strength_text(view.quorum));
+    add("muted", full_strength_zones_text(view));
+    return notes;
+}
+
 /// What follows the verdict on a node.
 inline html verdict_notes(node_status const& status, std::optional<cluster_view> const& view,
                           page_place const& place) {
@@ -81,8 +93,7 @@ inline html verdict_notes(node_status const& status, std::optional<cluster_view>
         more = html{
             "<p>This node is a witness. It votes, but stores no data, serves no client and never "
             "leads. It cannot be backed up, and cannot recover a lost quorum.</p>"};
-    if (view && !is_removed(status))
-        more += html{"<p class='muted'>{}</p>", full_strength_text(view->quorum)};
+    if (view && !is_removed(status)) more += margin_notes(status, *view);
     if (auto const* const leader = view ? view->find(followed_leader(status, *view)) : nullptr) {
         auto const link = page_link(leader->admin_address, place, "Open the leader's page");
         more += link.empty() ? html{"<p>The leader has announced no admin address that you can "
@@ -176,6 +187,7 @@ inline http_response status_page(node_status const& status, std::optional<cluste
         sections += html{"<section><h2>Members{}</h2>{}</section>\n",
                          is_removed(status) ? ", as this node last knew them" : "",
                          member_table(status, *view, place)};
+        if (!is_removed(status)) sections += autopilot_section(status, *view);
         sections += html{"<section><h2>Programs</h2><p>Feature level in use: {}.</p>{}</section>\n",
                          announcements::level_text(view->level), program_table(view->members)};
         sections += quorum_section(status, *view);

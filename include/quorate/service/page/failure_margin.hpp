@@ -57,18 +57,6 @@ inline slot_set newest_holders(cluster_view const& view) {
     return holders.empty() || view.quorum.commits(holders) ? slot_set{} : holders;
 }
 
-/// The fewest data voters that commit together with `helpers`. Empty if they cannot, or if there
-/// are more than 12 data voters.
-inline std::optional<int> fewest_copies(quorum_view const& quorum, slot_set helpers) {
-    auto const data = all_working(quorum).any() - witnesses_of(quorum);
-    std::optional<int> fewest;
-    if (data.size() > 12) return fewest;
-    for (auto some = data; !some.empty(); some = slot_set{some.bits() - 1} & data)
-        if ((!fewest || some.size() < *fewest) && quorum.commits(some | helpers))
-            fewest = some.size();
-    return fewest;
-}
-
 /// The voters that work according to a leader's view.
 inline working_voters working_now(cluster_view const& view) {
     working_voters working;

@@ -63,6 +63,12 @@ private:
     std::string markup_;
 };
 
+/// An item of a list of facts. `style` is "", "half" or "whole". `value` is what `html` can insert.
+template <class Value>
+html fact(char const* style, char const* name, Value const& value) {
+    return html{"<div class='{}'><dt>{}</dt><dd>{}</dd></div>", style, name, value};
+}
+
 }  // namespace quorate::inline v1::service
 
 #endif

@@ -50,15 +50,27 @@ inline html address_code(std::string_view address) {
     return html{"<code>{}<span class='brief'>{}</span></code>", host, address.substr(host.size())};
 }
 
+/// Whether this node's autopilot sees the member's new disk, and is free to readmit it.
+inline bool will_be_readmitted(node_id id, node_status const& status) {
+    auto const& pilot = status.autopilot;
+    if (!pilot || pilot->state == autopilot_state::paused ||
+        pilot->state == autopilot_state::blocked)
+        return false;
+    for (auto const& s : pilot->servers)
+        if (s.id == id && s.health == server_health::new_disk) return s.note.empty();
+    return false;
+}
+
 inline html member_state(member_view const& m, node_status const& status, bool is_known) {
     bool const is_self = m.id == status.id;
     html out;
     auto const note = [&](html const& text) { out += html{"<small>{}</small>", text}; };
     if (is_known && !is_self && m.answers == reachability::no) {
-        out = state_label(severity::bad, "Down");
+        out = state_label(m.spare && !m.votes ? severity::warning : severity::bad, "Down");
     } else if (m.refuses) {
         out = state_label(severity::warning, "Refuses entries");
-        note(html{"If this lasts, its data directory is an older copy: replace this member."});
+        note(html{"If this lasts, its data directory is an older copy: {}.",
+                  status.autopilot ? "restart it with an empty one" : "replace this member"});
     } else if (m.repairs) {
         out = state_label(severity::warning, "Repairing its log");
         note(html{"It has no vote until the repair is complete."});
@@ -70,7 +82,13 @@ inline html member_state(member_view const& m, node_status const& status, bool i
     }
     if (m.waits_for_snapshot) note(html{"Waiting for its turn to receive a snapshot."});
     else if (m.snapshot_percent) note(html{"Receiving a snapshot: {}%.", *m.snapshot_percent});
-    if (m.other_store)
+    if (m.other_store && is_known && will_be_readmitted(m.id, status))
+        note(html{"It has another data directory, which the autopilot will readmit."});
+    else if (m.other_store && status.autopilot && !is_known)
+        note(
+            html{"A server with another data directory uses this ID. The leader's page shows "
+                 "whether the autopilot will readmit it."});
+    else if (m.other_store)
         note(
             html{"A server with another data directory uses this ID. If its disk was wiped, run "
                  "<code>quoratectl replace {} {}</code>.",
@@ -78,13 +96,17 @@ inline html member_state(member_view const& m, node_status const& status, bool i
     return out;
 }
 
+inline char const* role_of(member_view const& m) {
+    if (m.votes) return m.witness ? "Witness" : "Voter";
+    if (m.spare) return m.witness ? "Witness (spare)" : "Spare";
+    return m.witness ? "Witness (learner)" : "Learner";
+}
+
 inline html member_row(member_view const& m, node_status const& status, cluster_view const& view,
                        page_place const& place) {
     bool const is_known = knows_health(status, view);
     bool const is_self = m.id == status.id;
     bool const leads = m.id == (is_known ? status.id : followed_leader(status, view));
-    auto const* const role =
-        m.witness ? (m.votes ? "Witness" : "Witness (learner)") : (m.votes ? "Voter" : "Learner");
     auto const name = "Node " + std::to_string(m.id.value);
     auto const link = is_self ? html{} : page_link(m.admin_address, place, name);
     auto const lag = is_known && m.lag ? html{"{}", counted(*m.lag, "entry", "entries")}
@@ -93,14 +115,15 @@ inline html member_row(member_view const& m, node_status const& status, cluster_
         "<tr><th scope='row'>{}{}</th><td class='health'>{}</td><td>{}</td>"
         "<td class='number' data-label='Lag'>{}</td>"
         "<td class='number' data-label='Priority'>{}</td>"
-        "<td class='address'>{}</td></tr>\n",
+        "<td class='address'>{}{}</td></tr>\n",
         link.empty() ? html{"{}", name} : link,
         is_self ? html{" <span class='tag'>this node</span>"} : html{},
         member_state(m, status, is_known),
-        leads ? html{"<b>Leader</b>"} : html{"{}", role},
+        leads ? html{"<b>Leader</b>"} : html{"{}", role_of(m)},
         lag,
         m.priority,
-        address_code(m.address)};
+        address_code(m.address),
+        m.zone.empty() ? html{} : html{"<small>Zone {}</small>", m.zone}};
 }
 
 inline html member_table(node_status const& status, cluster_view const& view,
@@ -110,9 +133,9 @@ inline html member_table(node_status const& status, cluster_view const& view,
     return html{
         "<table><thead><tr><th scope='col'>Member</th><th scope='col'>State</th>"
         "<th scope='col'>Role</th><th scope='col' class='number'>Lag</th>"
-        "<th scope='col' class='number'>Priority</th><th scope='col'>Peer address</th></tr>"
+        "<th scope='col' class='number'>Priority</th><th scope='col'>Peer address{}</th></tr>"
         "</thead>\n<tbody>{}</tbody></table>",
-        rows};
+        zones_of(view).empty() ? "" : " and zone", rows};
 }
 
 /// A row for each program that members run.

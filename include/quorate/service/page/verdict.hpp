@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/analysis/write_copies.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/readiness.hpp>
@@ -83,12 +84,12 @@ inline std::string survived_text(quorum_view const& quorum, failure_margin const
 inline std::string copies_text(quorum_view const& quorum) {
     auto const witnesses = witnesses_of(quorum);
     if (witnesses.empty()) return "";
-    auto const alone = fewest_copies(quorum, {});
-    auto const helped = fewest_copies(quorum, witnesses);
-    if (!alone || !helped) return " while protected";
-    return " while protected; a write is on " +
-           counted(static_cast<std::uint64_t>(*alone), "disk", "disks") +
-           (alone == helped ? "" : ", or on " + std::to_string(*helped) + " while exposed");
+    auto const count = quorum.voters.size();
+    // `copies_of` tries all sets of data voters, and the page reloads often.
+    if (count - static_cast<std::size_t>(witnesses.size()) > 12) return " while protected";
+    auto const copies = analysis::copies_of(quorum.commits, count, witnesses, {});
+    if (copies.while_protected == 0) return " while protected";
+    return " while protected; " + analysis::disks_text(copies);
 }
 
 /// What the configuration survives when all its members work. Every member knows this.
@@ -210,6 +211,17 @@ inline node_id followed_leader(node_status const& status, cluster_view const& vi
     return follows && view.leader != view.asked ? view.leader : node_id{};
 }
 
+/// What an empty server with an autopilot waits for.
+inline page_verdict admission_verdict(node_status const& status) {
+    // After a few seconds, the node's latest message says whom it waits for.
+    auto detail = status.text.starts_with("is ")
+                      ? "It " + status.text + "."
+                      : "Its data directory is empty. The leader's autopilot admits it to an "
+                        "existing cluster, and a new cluster starts when all listed servers run.";
+    std::ranges::replace(detail, '`', '\'');
+    return {severity::neutral, "This node is waiting for its cluster", detail};
+}
+
 inline page_verdict verdict_of(node_status const& status, std::optional<cluster_view> const& view) {
     switch (status.state) {
         case run_state::idle:
@@ -219,6 +231,7 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
                         std::to_string(percent_of(status.opened_bytes, status.opening_bytes)) +
                         "% of its data."};
         case run_state::waiting:
+            if (status.autopilot) return admission_verdict(status);
             return {severity::neutral, "This node is waiting to be added",
                     std::string{"It belongs to no cluster yet. If it is new, add it with "
                                 "'quoratectl add"} +
@@ -237,7 +250,9 @@ inline page_verdict verdict_of(node_status const& status, std::optional<cluster_
     if (view && view->leads) return leader_verdict(*view);
     if (is_removed(status))
         return {severity::bad, "This node was removed",
-                "The cluster continues without it. Use another member, and stop this node."};
+                std::string{"The cluster continues without it. Use another member, and stop this "
+                            "node."} +
+                    (status.autopilot ? " With an empty data directory, it can join again." : "")};
     if (!view)
         return {severity::warning, "The membership is not available",
                 "This node could not report its members just now."};
