@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <concepts>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <quorate/codecs/splitmix64.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/any_of.hpp>
@@ -18,6 +20,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/sets.hpp>
+#include <quorate/quorums/slot_map.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/quorums/tie_break.hpp>
 #include <quorate/quorums/weighted.hpp>
@@ -140,9 +143,9 @@ struct renamer {
         if constexpr (requires { std::optional<Q>{q.renamed(all)}; }) {
             return q.renamed(all);
         } else {
-            QUORATE_WARN_IF_DECLARED(Q, renamed,
-                                     "quorum_system: renamed is ignored; it must be public "
-                                     "std::optional<Q> renamed(std::span<renaming const>) const");
+            QUORATE_WARN_IF_PUBLIC(Q, renamed,
+                                   "quorum_system: renamed is ignored; it must be public "
+                                   "std::optional<Q> renamed(std::span<renaming const>) const");
             if constexpr (requires { Q::from_tree(*threshold_tree::from(q)); })
                 if (auto const before = threshold_tree::from(q))
                     if (auto const after = of(*before)) return Q::from_tree(*after);
@@ -161,8 +164,8 @@ private:
     }
 };
 
-/// Whether `after` has the renamed members of `before`, and decides alike. The decisions are
-/// compared for up to 12 members.
+/// Whether `after` has the renamed members of `before`, and decides alike. With more than 12
+/// members, the decisions are compared for a sample of the sets.
 template <quorum_rule Q>
 bool is_renaming_of(Q const& after, Q const& before, renamings all) {
     auto const ids = new_names(before, all);
@@ -171,11 +174,14 @@ bool is_renaming_of(Q const& after, Q const& before, renamings all) {
         return false;
     slot_map const places{after,
                           [&](node_id id) { return std::ranges::find(ids, id) - ids.begin(); }};
-    for (std::uint64_t bits = 0; ids.size() <= 12 && bits >> ids.size() == 0; ++bits)
+    bool const is_small = ids.size() <= 12;
+    std::uint64_t seed = 0;
+    for (std::uint64_t i = 0; i < (is_small ? std::uint64_t{1} << ids.size() : 256); ++i) {
+        auto const s =
+            slot_set{is_small ? i : codecs::splitmix64(seed)} & slot_set::first(ids.size());
         for (auto const which : {question::commits, question::elects})
-            if (decides(before, which, slot_set{bits}) !=
-                decides(after, which, places(slot_set{bits})))
-                return false;
+            if (decides(before, which, s) != decides(after, which, places(s))) return false;
+    }
     return true;
 }
 
@@ -188,7 +194,8 @@ namespace quorate::inline v1 {
 /// `std::optional<Q> renamed(std::span<renaming const>) const`, or `gates` and `from_tree`.
 ///
 /// Returns nothing if the type has neither, if two members would have the same ID, or if the
-/// type's function returns a system that decides differently.
+/// type's function returns a system that decides differently. With more than 12 members, only a
+/// sample of the sets is compared.
 template <quorum_system Q>
 std::optional<Q> renamed(Q const& q, std::span<renaming const> all) {
     if (!id_list::make(quorums::new_names(q, all))) return std::nullopt;
