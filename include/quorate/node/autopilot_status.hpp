@@ -86,7 +86,8 @@ struct autopilot_status {
     autopilot_state state = autopilot_state::standby;
     std::string text{};  ///< one line for people
     /// A voter has failed for `dead_after`, and the autopilot is paused, has no way to replace it,
-    /// or has failed to.
+    /// has failed to, or has waited as long for a change to end. Also set if a voter's place is
+    /// vacant. It stays set until a voter that returns has worked for `stable_after`.
     bool needs_operator = false;
     /// The change in progress, or the one that it will make if every server stays as it is.
     std::optional<autopilot_action> next{};

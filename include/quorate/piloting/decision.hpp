@@ -51,6 +51,14 @@ inline std::optional<change> readmit(situation const& s, autopilot_options const
     return c;
 }
 
+inline std::string why_moved(server const& voter) {
+    if (!voter.is_failing()) return "so that the cluster survives the loss of more zones";
+    if (voter.health == server_health::silent)
+        return "after a silence of " + time_text(voter.failed_for);
+    return codecs::concat({"because node ", voter.id.value, " has not stored the log for ",
+                           time_text(voter.failed_for)});
+}
+
 /// One change moves all seats, and makes their former holders spares, so the number of voters
 /// never changes (rule: autopilot-never-worsens).
 inline std::optional<change> move_seats(situation const& s, autopilot_options const& o,
@@ -62,12 +70,8 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
         server const& to = *best[slot];
         if (&from == &to) continue;
         if (from.is_failing()) c.action = autopilot_action::replace;
-        c.reason += codecs::concat(
-            {c.seats.empty() ? "" : "; ", "give the place of ", name_of(from), " to ", name_of(to),
-             !from.is_failing() ? ", so that the cluster survives more"
-             : from.health == server_health::silent
-                 ? ", after a silence of " + time_text(from.failed_for)
-                 : ", after it has not stored the log for " + time_text(from.failed_for)});
+        c.reason += codecs::concat({c.seats.empty() ? "" : "; ", "give the place of ",
+                                    name_of(from), " to ", name_of(to), ", ", why_moved(from)});
         c.seats.push_back({from.id, to.id});
         c.member(from.id).spare = true;
         c.relies_on.push_back(to.id);
@@ -109,13 +113,15 @@ inline std::optional<change> admit(situation const& s, autopilot_options const& 
 inline std::optional<change> remove_spare(situation const& s, autopilot_options const& o) {
     for (server const& m : s.servers) {
         if (o.remove_after == duration{} || m.role != server_role::spare ||
-            m.health != server_health::silent || m.since < o.remove_after)
+            m.health != server_health::silent || m.since < o.remove_after ||
+            m.retry_in != duration{})
             continue;
         auto c =
             begin_change(s, autopilot_action::remove,
                          codecs::concat({"remove ", name_of(m), ", a spare, after a silence of ",
                                          time_text(m.since)}));
         std::erase_if(c.members, [&](wanted_member const& w) { return w.id == m.id; });
+        c.relies_on = {m.id};
         return c;
     }
     return std::nullopt;
@@ -159,20 +165,30 @@ struct planned_change {
 
 /// The first change that `decide` makes from now on, if every server stays as it is.
 inline std::optional<planned_change> plan_ahead(situation const& s, autopilot_options const& o) {
-    std::vector<duration> waits{o.stable_after - s.quiet_for};
+    auto const earliest = std::max(o.stable_after - s.quiet_for, duration{});
+    std::vector<duration> waits{earliest};
     for (server const& each : s.servers) {
         waits.push_back(o.stable_after - each.since);
         waits.push_back(each.retry_in);
         if (!each.is_failing()) continue;
-        waits.push_back(o.dead_after - each.failed_for);
-        waits.push_back(o.remove_after - each.since);
+        if (each.role == server_role::voter) waits.push_back(o.dead_after - each.failed_for);
+        else waits.push_back(o.remove_after - each.since);
     }
-    for (duration& wait : waits) wait = std::max(wait, duration{});
+    for (duration& wait : waits) wait = std::max(wait, earliest);
     std::ranges::sort(waits);
     waits.erase(std::unique(waits.begin(), waits.end()), waits.end());
-    for (duration const wait : waits)
-        if (auto c = decide(advanced(s, wait), o)) return planned_change{std::move(*c), wait};
-    return std::nullopt;
+    // Time only adds to what it may do, so a binary search finds the moment. Mostly there is
+    // nothing to do, which the longest wait shows at once.
+    std::optional<planned_change> first;
+    std::size_t begin = 0;
+    for (auto end = waits.size(); begin < end;) {
+        auto const at = first ? (begin + end) / 2 : end - 1;
+        auto c = decide(advanced(s, waits[at]), o);
+        if (c) first = planned_change{std::move(*c), waits[at]};
+        if (c) end = at;
+        else begin = at + 1;
+    }
+    return first;
 }
 
 }  // namespace quorate::inline v1::piloting

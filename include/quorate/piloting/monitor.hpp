@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/membership/placement.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/piloting/observation.hpp>
@@ -35,29 +36,29 @@ public:
         last_tick_ = seen.tick.now;
         bool const is_new = std::exchange(configuration_, seen.configuration) != seen.configuration;
         quiet_for_ = is_new || seen.is_changing ? duration{} : quiet_for_ + passed;
+        changing_for_ = seen.is_changing ? changing_for_ + passed : duration{};
         situation s{seen.quorum,
                     {},
                     (seen.status.level & levels::with_zones) != 0,
                     seen.is_paused,
                     seen.is_changing,
-                    quiet_for_};
+                    quiet_for_,
+                    changing_for_};
         for (member_report const& m : seen.members) s.servers.push_back(judge(m, seen, o, passed));
         for (driver::applicant const& a : seen.tick.applicants) {
             auto const* const member = s.member(a.who.id);
             if (!member || (member->store != a.who.store && member->other_store != a.who.store))
                 s.servers.push_back(server_of(a));
         }
-        auto const is_gone = [&](auto const& each) {
-            return std::ranges::find(s.servers, each.first, &server::id) == s.servers.end();
-        };
         std::erase_if(tracks_, [&](auto const& each) { return !s.member(each.first); });
-        std::erase_if(retries_, is_gone);
-        for (auto& [id, r] : retries_) r.left -= std::min(r.left, passed);
+        for (auto& [id, r] : retries_) r.left -= passed;
+        std::erase_if(retries_, [&](auto const& r) { return r.second.left < -o.dead_after; });
         auto const& listed = seen.tick.listed;
         for (server& each : s.servers) {
             each.is_listed = listed.empty() || std::ranges::find(listed, each.id) != listed.end();
-            if (auto const r = retries_.find(each.id); r != retries_.end())
-                each.retry_in = r->second.left;
+            auto const r = retries_.find(each.id);
+            each.has_failed_change = r != retries_.end();
+            if (each.has_failed_change) each.retry_in = std::max(r->second.left, duration{});
         }
         return s;
     }
@@ -67,11 +68,17 @@ public:
     void on_change_ended(std::vector<node_id> const& servers, bool has_failed,
                          autopilot_options const& o) {
         quiet_for_ = {};
+        duration delay{};
         for (node_id const id : servers) {
+            if (!has_failed) {
+                retries_.erase(id);
+                continue;
+            }
             auto& r = retries_[id];
-            r.pause =
-                has_failed ? 2 * std::clamp(r.pause, o.stable_after, o.dead_after) : duration{};
-            r.left = r.pause;
+            r.pause = 2 * std::clamp(r.pause, o.stable_after, o.dead_after);
+            // They return one by one. Otherwise one bad spare would fail every later change too.
+            r.left = r.pause + delay;
+            delay += o.stable_after;
         }
     }
 
@@ -91,7 +98,7 @@ private:
     };
     struct retry {
         duration pause{};
-        duration left{};
+        duration left{};  ///< negative when the pause is over
     };
 
     static server server_of(driver::applicant const& a) {
@@ -130,7 +137,7 @@ private:
         s.priority = m.what.priority;
         s.leads = who.id == seen.status.id;
         s.other_store = other;
-        s.announced_zone = m.announced_zone;
+        if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.failed_for = t.failed_for;
         return s;
     }
@@ -152,7 +159,9 @@ private:
                 waits_for_turn = sent.waits;
             }
         bool const moves = std::exchange(t.progress, progress) != progress;
-        t.stuck_for = moves || has_reached || waits_for_turn ? duration{} : t.stuck_for + passed;
+        // A server that returns needs a moment before it stores entries again.
+        bool const is_excused = has_reached || waits_for_turn || m.reachable == reachability::no;
+        t.stuck_for = moves || is_excused ? duration{} : t.stuck_for + passed;
     }
     static server_health health_of(track const& t, member_report const& m,
                                    driver::autopilot_tick const& tick, autopilot_options const& o) {
@@ -171,6 +180,7 @@ private:
     std::optional<instant> last_tick_;
     log_id configuration_;
     duration quiet_for_{};
+    duration changing_for_{};
 };
 
 }  // namespace quorate::inline v1::piloting

@@ -55,10 +55,9 @@ public:
             warn_once(invalid_.text);
             return std::nullopt;
         }
-        if (std::exchange(term_, seen.status.term) != seen.status.term) {
-            monitor_ = {};
-            has_failed_ = false;
-        }
+        if (std::exchange(term_, seen.status.term) != seen.status.term) monitor_ = {};
+        if (std::exchange(configuration_, seen.configuration) != seen.configuration)
+            renames_.reset();
         auto s = monitor_.observe(seen, options_);
         s.is_changing = s.is_changing || submitted_;
         auto decided = decide(s, options_);
@@ -66,7 +65,8 @@ public:
             submitted_ = decided;
             log("decided to " + decided->reason, decided->action > autopilot_action::replace);
         }
-        describe(s);
+        s.is_changing = s.is_changing || submitted_;
+        describe(std::move(s));
         return decided;
     }
     /// Precondition: `observe` has returned a change that has not ended yet.
@@ -79,16 +79,14 @@ public:
                               bad.code == errc::transfer_in_progress ||
                               bad.code == errc::not_leader || bad.code == errc::no_leader ||
                               bad.code == errc::outcome_unknown || bad.code == errc::not_running;
-        has_failed_ = bad && !gave_way;
-        monitor_.on_change_ended(c.relies_on, has_failed_, options_);
+        monitor_.on_change_ended(gave_way ? std::vector<node_id>{} : c.relies_on, bool{bad},
+                                 options_);
         auto const action = static_cast<std::size_t>(c.action);
         if (!gave_way) ++(bad ? status_.changes_failed : status_.changes_made)[action];
-        status_.last_change = codecs::concat({c.reason,
-                                              !bad       ? ": done; "
-                                              : gave_way ? ": interrupted; "
-                                                         : ": failed; ",
-                                              bad.text});
-        log(status_.last_change, !has_failed_);
+        auto const* const outcome = !bad ? ": done" : gave_way ? ": interrupted" : ": failed";
+        status_.last_change =
+            codecs::concat({c.reason, outcome, bad.text.empty() ? "" : "; ", bad.text});
+        log(status_.last_change, !bad || gave_way);
     }
 
 private:
@@ -99,61 +97,107 @@ private:
                    .changes_made = status_.changes_made,
                    .changes_failed = status_.changes_failed};
     }
-    void describe(situation const& s) {
+    /// What stands in the way of repairing the voters.
+    struct troubles {
+        std::string obstacle{};  ///< that it cannot overcome
+        std::string awaited{};   ///< a spare that is not ready yet
+        bool strands_dead_voter = false;
+    };
+
+    void describe(situation s) {
+        bool const needed_operator = status_.needs_operator;
         reset_status(autopilot_state::idle, "there is nothing to do");
-        auto unpaused = s;
-        unpaused.is_paused = false;
-        auto const planned = plan_ahead(unpaused, options_);
-        describe_margin(s);
-        auto const trouble = describe_servers(s, !planned && !s.is_changing && !submitted_);
-        bool const has_dead_voter = std::ranges::any_of(s.servers, [&](server const& each) {
-            return each.role == server_role::voter && is_dead(each, options_);
-        });
-        auto const blocked = s.is_changing ? std::string{} : why_blocked(s);
+        bool const is_paused = std::exchange(s.is_paused, false);
+        // Renaming a large system takes milliseconds, so the status asks once per configuration.
+        s.quorum.can_rename = [this, ask = s.quorum.can_rename](quorums::renamings all) {
+            if (!renames_) renames_ = ask(all);
+            return *renames_;
+        };
+        describe_servers(s);
+        auto const planned = plan_ahead(s, options_);
+        auto const found = s.is_changing ? troubles{} : find_troubles(s, planned.has_value());
         if (submitted_) {
             set(autopilot_state::changing, "in progress: " + submitted_->reason);
             status_.next = submitted_->action;
-        } else if (s.is_paused) {
+        } else if (is_paused) {
             set(autopilot_state::paused,
                 "paused by an operator; `quoratectl autopilot resume` continues" +
                     (planned ? ", and would " + planned->change.reason : ""));
         } else if (s.is_changing) {
             set(autopilot_state::waiting, "another membership change is in progress");
-        } else if (planned) {
-            set(autopilot_state::waiting, codecs::concat({"in ", time_text(planned->due_in),
-                                                          ", it will ", planned->change.reason}));
+        } else {
+            describe_plan(planned, found);
+        }
+        status_.needs_operator = needs_operator(s, is_paused, found, needed_operator);
+        if (!found.obstacle.empty() && (status_.needs_operator || !s.has_level))
+            warn_once(found.obstacle);
+        else if (!status_.needs_operator) warned_.clear();
+    }
+    void describe_plan(std::optional<planned_change> const& planned, troubles const& found) {
+        if (planned) {
             status_.next = planned->change.action;
             status_.next_in = planned->due_in;
-        } else if (!blocked.empty() || !trouble.empty()) {
-            set(autopilot_state::blocked, blocked.empty() ? trouble : blocked);
         }
-        bool const is_blocked = status_.state == autopilot_state::blocked;
-        status_.needs_operator = has_dead_voter && (is_blocked || s.is_paused || has_failed_);
-        if (is_blocked && (has_dead_voter || !s.has_level)) warn_once(status_.text);
-        else if (!has_dead_voter) warned_.clear();
+        // A plan for a spare must not hide a voter that it cannot help.
+        bool const is_urgent = planned && planned->change.action <= autopilot_action::replace;
+        if (!found.obstacle.empty() && !is_urgent) set(autopilot_state::blocked, found.obstacle);
+        else if (planned)
+            set(autopilot_state::waiting, codecs::concat({"in ", time_text(planned->due_in),
+                                                          ", it will ", planned->change.reason}));
+        else if (!found.awaited.empty()) set(autopilot_state::waiting, found.awaited);
     }
-    void describe_margin(situation const& s) {
-        auto const seats = seating_of(s);
-        if (seats.empty()) return;
-        auto const zones = zones_of(s);
-        margin const m{s.quorum, seats, zones};
-        status_.failures_survived = static_cast<std::uint32_t>(std::max(m.failures_survived(), 0));
-        for (std::size_t z = 0; z < zones.size(); ++z)
-            (m.survives_zone(z) ? status_.zones_survived : status_.zones_needed)
-                .push_back(zones[z]);
-    }
-    /// Returns what is wrong with the first voter that it cannot help.
-    std::string describe_servers(situation const& s, bool has_no_plan) {
-        std::string trouble;
+    void describe_servers(situation const& s) {
         for (server const& each : s.servers) {
             auto& note = status_.servers.emplace_back(each).note;
             if (each.role == server_role::applicant) note = why_not_admitted(s, options_, each);
             if (each.health == server_health::new_disk) note = why_not_readmitted(s, each);
-            if (each.role != server_role::voter || !each.is_failing() || !has_no_plan) continue;
-            if (note.empty()) note = why_not_replaced(s, each);
-            if (trouble.empty()) trouble = codecs::concat({failure_text(each), ", but ", note});
         }
-        return trouble;
+        auto const seats = seating_of(s);
+        if (seats.empty()) return;
+        margin m{s.quorum, seats};
+        status_.failures_survived = static_cast<std::uint32_t>(std::max(m.failures_survived(), 0));
+        for (auto const& zone : zones_of(s))
+            (m.survives(seats_in(seats, zone)) ? status_.zones_survived : status_.zones_needed)
+                .push_back(zone);
+    }
+    /// Also writes the notes of the voters that it cannot help.
+    troubles find_troubles(situation const& s, bool has_plan) {
+        if (auto why = why_blocked(s); !why.empty()) return {std::move(why), "", true};
+        troubles found;
+        for (prospect p : prospects_of(s, options_)) {
+            if (p.successor && has_plan) continue;
+            if (p.successor && p.successor->health != server_health::working) {
+                found.awaited = codecs::concat({failure_text(*p.voter), "; ", name_of(*p.successor),
+                                                " can take its place once it has caught up"});
+                continue;
+            }
+            if (p.successor)
+                p.obstacle =
+                    "no spare can take its place without lowering what the cluster survives; "
+                    "start this server again, or a new one that is no witness";
+            if (found.obstacle.empty())
+                found.obstacle = codecs::concat({failure_text(*p.voter), ", but ", p.obstacle});
+            found.strands_dead_voter = found.strands_dead_voter || is_dead(*p.voter, options_);
+            std::ranges::find(status_.servers, p.voter->id, &autopilot_server::id)->note =
+                std::move(p.obstacle);
+        }
+        return found;
+    }
+    /// It stays set while a voter that keeps crashing is up, and during other changes. Otherwise an
+    /// alert that waits for a few minutes would never fire.
+    bool needs_operator(situation const& s, bool is_paused, troubles const& found,
+                        bool needed_before) const {
+        if (!s.is_changing && seating_of(s).empty()) return true;
+        bool has_dead = false;
+        bool has_overdue = false;
+        for (server const& each : s.servers) {
+            if (each.role != server_role::voter) continue;
+            has_dead = has_dead || is_dead(each, options_);
+            has_overdue = has_overdue || options_.dead_after <= each.failed_for;
+        }
+        if (!has_dead) return needed_before && has_overdue;
+        if (s.is_changing) return needed_before || options_.dead_after <= s.changing_for;
+        return is_paused || found.strands_dead_voter;
     }
     void set(autopilot_state state, std::string text) {
         status_.state = state;
@@ -172,7 +216,8 @@ private:
     term term_;  ///< of the leadership that `monitor_` observes
     monitor monitor_;
     std::optional<change> submitted_;
-    bool has_failed_ = false;  ///< the last change
+    log_id configuration_;
+    std::optional<bool> renames_;  ///< whether its quorum system can be renamed
     std::string warned_;
     std::vector<driver::requests::warn> lines_;
 };

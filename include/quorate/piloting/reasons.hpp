@@ -13,6 +13,8 @@
 #include <quorate/piloting/situation.hpp>
 #include <quorate/piloting/time_text.hpp>
 #include <string>
+#include <tuple>
+#include <vector>
 
 /// What the autopilot says about servers, and why it cannot help one.
 namespace quorate::inline v1::piloting {
@@ -58,30 +60,88 @@ inline std::string why_not_admitted(situation const& s, autopilot_options const&
                            " members; remove one, or raise --max-members"});
 }
 
-/// Why no spare takes this voter's place, given that `decide` finds none.
-inline std::string why_not_replaced(situation const& s, server const& voter) {
-    auto const seats = seating_of(s);
-    std::string why = "there is no working spare; start this server again, or a new one";
-    for (server const& spare : s.servers) {
-        if (spare.role != server_role::spare || spare.health != server_health::working) continue;
-        auto after = seats;
-        std::ranges::replace(after, &voter, &spare);
-        renaming const move{voter.id, spare.id};
-        if (spare.witness && !voter.witness)
-            why = "a witness cannot take the place of a server; start a new server";
-        else if (!s.quorum.can_rename({&move, 1}))
-            return "the quorum type cannot rename its members; give it renamed() or from_tree(), "
-                   "or change the membership yourself";
-        else if (!after.empty() && unlisted_decide(s.quorum, after) &&
-                 !unlisted_decide(s.quorum, seats))
-            return "servers outside the --found list would be a quorum; start a listed server "
-                   "again, or add the spare to the list";
-        else
-            why =
-                "no spare can take its place without lowering what the cluster survives; start a "
-                "server in another zone";
+/// What will become of a failing voter.
+struct prospect {
+    server const* voter;
+    /// The server that can have its seat: a spare, an applicant, or the voter with its new disk.
+    server const* successor = nullptr;
+    std::string obstacle{};  ///< why there is no successor, and what to do
+};
+
+/// The spares that work or will soon, and the applicants that will be spares. Those that fit fewer
+/// seats or need less time come first.
+inline std::vector<server const*> candidates_of(situation const& s, autopilot_options const& o) {
+    std::vector<server const*> all;
+    for (server const& each : s.servers) {
+        bool const is_coming =
+            each.health == server_health::catching_up
+                ? each.since < o.dead_after
+                : !each.is_failing() || (each.health == server_health::new_disk &&
+                                         why_not_readmitted(s, each).empty());
+        if (each.role == server_role::applicant ? why_not_admitted(s, o, each).empty()
+                                                : each.role == server_role::spare && is_coming)
+            all.push_back(&each);
     }
-    return why;
+    std::ranges::sort(all, {}, [](server const* c) {
+        return std::tuple{!c->is_listed, !c->witness, c->role, c->health, c->id};
+    });
+    return all;
+}
+
+/// Gives the voter's seat in `seats` to the first candidate that may have it.
+inline prospect find_successor(situation const& s, server const& voter, seating& seats,
+                               std::vector<server const*>& candidates) {
+    char const* why = "there is no working spare; start this server again, or a new one";
+    bool const may_be_unlisted = unlisted_decide(s.quorum, seats);
+    auto& seat = *std::ranges::find(seats, &voter);
+    for (server const* const c : candidates) {
+        renaming const move{voter.id, c->id};
+        seat = c;
+        if (!can_replace(*c, voter)) {
+            why = "a witness cannot take the place of a server; start a new server";
+        } else if (c->has_failed_change) {
+            why = "the last change that used a spare failed; the leader's log has the reason";
+        } else if (!may_be_unlisted && unlisted_decide(s.quorum, seats)) {
+            why =
+                "servers outside the --found list would be a quorum; start a listed server again, "
+                "or add the spare to the list";
+            break;
+        } else if (!s.quorum.can_rename({&move, 1})) {
+            why =
+                "the quorum type cannot rename its members; give it renamed() or from_tree(), or "
+                "change the membership yourself";
+            break;
+        } else {
+            std::erase(candidates, c);
+            return {&voter, c};
+        }
+    }
+    seat = &voter;
+    return {&voter, nullptr, why};
+}
+
+/// The failing voters, the longest failure first. A server is the successor of at most one.
+/// Precondition: no seat is vacant.
+inline std::vector<prospect> prospects_of(situation const& s, autopilot_options const& o) {
+    auto seats = seating_of(s);
+    assert(!seats.empty());
+    auto failing = seats;
+    std::erase_if(failing, [](server const* v) { return !v->is_failing(); });
+    std::ranges::sort(failing, {}, [](server const* v) {
+        return std::tuple{-v->failed_for, v->id};
+    });
+    auto candidates = candidates_of(s, o);
+    std::vector<prospect> all;
+    for (server const* const voter : failing) {
+        bool const has_new_disk = voter->health == server_health::new_disk;
+        auto why = has_new_disk ? why_not_readmitted(s, *voter) : "";
+        if (has_new_disk && why.empty() && voter->has_failed_change)
+            why = "its readmission failed; the leader's log has the reason";
+        all.push_back(has_new_disk && why.empty() ? prospect{voter, voter}
+                                                  : find_successor(s, *voter, seats, candidates));
+        if (!why.empty() && !all.back().successor) all.back().obstacle = why;
+    }
+    return all;
 }
 
 }  // namespace quorate::inline v1::piloting

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -30,37 +32,62 @@ inline bool is_ready_spare(server const& s, autopilot_options const& o) {
     return s.role == server_role::spare && is_steady(s, o) && s.retry_in == duration{};
 }
 
+/// (rule: autopilot-keeps-roles)
+inline bool can_replace(server const& spare, server const& dead) {
+    return dead.witness || !spare.witness;
+}
+
 /// Finds the best way to give seats to spares. It may move several seats at once, because a zone
-/// that holds four of five seats must lose two before the cluster survives its failure. Refers to
-/// its arguments.
+/// that holds four of five seats must lose two before the cluster survives its failure.
+///
+/// It runs on the node's executor, so its work is bounded. It examines every seating of up to nine
+/// voters and spares. In a larger cluster it may return a smaller improvement, from which the next
+/// search continues, or miss a way to spread the seats. Refers to its arguments.
 class seat_search {
 public:
     /// `now` is `seating_of(s)`, without a vacant seat.
     seat_search(situation const& s, autopilot_options const& o, seating const& now)
-        : situation_{s},
+        : quorum_{s.quorum},
           options_{o},
-          zones_{zones_of(s)},
           now_{now},
-          margin_now_{s.quorum, now, zones_},
           tried_{now},
           best_{now},
           unlisted_decide_{unlisted_decide(s.quorum, now)} {
-        for (server const& each : s.servers)
-            if (is_ready_spare(each, o)) spares_.push_back(&each);
+        auto const zones = zones_of(s);
+        assert(zones.size() <= 64);
+        auto const index_of = [&](server const& each) {
+            return static_cast<std::size_t>(std::ranges::find(zones, each.zone) - zones.begin());
+        };
+        no_zone_ = zones.size();
+        zone_seats_.resize(no_zone_ + 1);
         // (rule: autopilot-is-patient)
-        is_settled_ = std::ranges::all_of(
+        bool const is_settled = std::ranges::all_of(
             now, [&](server const* v) { return is_steady(*v, o) || is_dead(*v, o); });
+        for (std::size_t slot = 0; slot < now.size(); ++slot) {
+            seat const each{slot, index_of(*now[slot]), is_dead(*now[slot], o)};
+            zone_seats_[each.zone].insert(slot);
+            if (each.is_dead) movable_.insert(movable_.begin() + dead_++, each);
+            else if (is_settled) movable_.push_back(each);
+        }
+        for (server const& each : s.servers)
+            if (is_ready_spare(each, o)) add_spare(each, index_of(each));
     }
 
     /// The best seating that it finds; the present one if no other is better.
     seating run() {
-        bool const has_dead =
-            std::ranges::any_of(now_, [&](server const* v) { return is_dead(*v, options_); });
-        bool const needs_zone = margin_now_.zones_survived() < static_cast<int>(zones_.size());
-        if (spares_.empty() || (!has_dead && !(is_settled_ && needs_zone))) return best_;
-        best_score_ = score_of(margin_now_);
-        for (std::size_t moves = 1; moves <= std::min(spares_.size(), now_.size()); ++moves)
+        auto const most = std::min(spare_count_, movable_.size());
+        if (most == 0) return best_;
+        margin before{quorum_, now_};
+        zones_now_ = zones_survived_by(before);
+        best_score_[zones_survived] = std::popcount(zones_now_);
+        if (is_perfect()) return best_;
+        best_score_[failures_survived] = failures_survived_by(before);
+        // Half of the work is shared out, so that seatings with many moves are tried too.
+        for (std::size_t moves = 1; moves <= most && !is_perfect(); ++moves) {
+            work_limit_ = work_max / 2 + work_max / 2 * moves / most;
             try_moves(moves, 0);
+            if (work_limit_ <= work_ && best_ != now_) break;
+        }
         return best_;
     }
 
@@ -78,54 +105,99 @@ private:
         criteria
     };
     using score = std::array<int, criteria>;
-    /// Seatings with fewer moves come first, and a later search goes on from their result.
-    static constexpr int seatings_max = 20'000;
+    struct seat {
+        std::size_t slot;
+        std::size_t zone;
+        bool is_dead;
+    };
+    /// Spares that are equally good in every seat.
+    struct spare_group {
+        std::vector<server const*> spares;
+        std::size_t zone;
+        std::size_t seated = 0;
+    };
+    /// A unit is about one remembered answer of the quorum system.
+    static constexpr std::size_t work_max = 50'000;
+
+    static bool are_alike(server const& a, server const& b) {
+        return a.witness == b.witness && a.is_listed == b.is_listed;
+    }
+    void add_spare(server const& spare, std::size_t zone) {
+        ++spare_count_;
+        for (spare_group& g : groups_)
+            if (g.zone == zone && are_alike(*g.spares.front(), spare))
+                return g.spares.push_back(&spare);
+        groups_.push_back({{&spare}, zone});
+    }
+    bool is_perfect() const {
+        return best_score_[dead_replaced] == dead_ &&
+               best_score_[zones_survived] == static_cast<int>(no_zone_);
+    }
 
     void try_moves(std::size_t moves, std::size_t from) {
         if (moves == 0) return consider();
-        for (auto slot = from; slot + moves <= now_.size(); ++slot)
-            for (std::size_t i = 0; i < spares_.size() && count_ < seatings_max; ++i) {
-                auto const* const spare = spares_[i];
-                if (!spare || !may_take(*spare, *now_[slot]) || has_twin_before(i)) continue;
-                tried_[slot] = std::exchange(spares_[i], nullptr);
-                try_moves(moves - 1, slot + 1);
-                spares_[i] = std::exchange(tried_[slot], now_[slot]);
+        for (auto at = from; at + moves <= movable_.size(); ++at)
+            for (spare_group& g : groups_) {
+                if (work_limit_ <= ++work_) return;
+                seat const& s = movable_[at];
+                if (g.seated == g.spares.size() || !may_take(g, s)) continue;
+                put(*g.spares[g.seated++], s.slot, s.zone, g.zone);
+                try_moves(moves - 1, at + 1);
+                put(*now_[s.slot], s.slot, g.zone, s.zone);
+                --g.seated;
             }
     }
-    /// (rule: autopilot-keeps-roles)
-    bool may_take(server const& spare, server const& voter) const {
-        if (is_dead(voter, options_)) return voter.witness || !spare.witness;
-        return is_settled_ && spare.witness == voter.witness && !spare.zone.empty() &&
-               !are_alike(spare, voter);
+    bool may_take(spare_group const& g, seat const& s) const {
+        server const& spare = *g.spares.front();
+        server const& voter = *now_[s.slot];
+        if (s.is_dead) return can_replace(spare, voter);
+        // (rule: autopilot-keeps-roles)
+        return spare.witness == voter.witness && g.zone != no_zone_ &&
+               (g.zone != s.zone || !are_alike(spare, voter));
     }
-    static bool are_alike(server const& a, server const& b) {
-        return a.zone == b.zone && a.witness == b.witness && a.is_listed == b.is_listed;
-    }
-    bool has_twin_before(std::size_t i) const {
-        for (std::size_t before = 0; before < i; ++before)
-            if (spares_[before] && are_alike(*spares_[before], *spares_[i])) return true;
-        return false;
+    void put(server const& who, std::size_t slot, std::size_t old_zone, std::size_t new_zone) {
+        tried_[slot] = &who;
+        zone_seats_[old_zone] = zone_seats_[old_zone] - slot_set{std::uint64_t{1} << slot};
+        zone_seats_[new_zone].insert(slot);
     }
 
     void consider() {
-        ++count_;
+        work_ += now_.size() + cost_of(1);
         // (rule: one-command-one-cluster)
-        if (!unlisted_decide_ && unlisted_decide(situation_.quorum, tried_)) return;
-        margin const after{situation_.quorum, tried_, zones_};
-        auto const s = score_of(after);
-        if (s <= best_score_) return;
-        // (rule: autopilot-never-worsens)
-        if (!after.covers(margin_now_)) return;
+        if (!unlisted_decide_ && unlisted_decide(quorum_, tried_)) return;
+        margin after{quorum_, tried_};
+        auto const zones = zones_survived_by(after);
+        auto s = score_of_moves();
+        s[failures_survived] = failures_survived_by(after);
+        s[zones_survived] = std::popcount(zones);
+        work_ += cost_of(after.checks());
+        // Pairs of zones are not compared: seats in zones a, a, b survive the loss of b and c
+        // together, and could then never be spread over all three (rule: autopilot-never-worsens).
+        bool const loses_zone = (zones_now_ & ~zones) != 0;
+        if (loses_zone || s <= best_score_) return;
         best_ = tried_;
         best_score_ = s;
     }
-    score score_of(margin const& m) {
-        score s{};
+    std::size_t cost_of(int checks) const {
+        return static_cast<std::size_t>(checks) * (quorum_.answers ? 2U : 32U);
+    }
+    /// One bit for each zone.
+    std::uint64_t zones_survived_by(margin& m) const {
+        std::uint64_t zones = 0;
+        bool const has_quorum = m.survives({});
+        for (std::size_t z = 0; has_quorum && z < no_zone_; ++z)
+            if ((zone_seats_[z] & m.working()).empty() || m.survives(zone_seats_[z]))
+                zones |= std::uint64_t{1} << z;
+        return zones;
+    }
+    int failures_survived_by(margin& m) {
         auto const [known, is_new] =
             failures_.try_emplace({m.working().bits(), m.witnesses().bits()});
         if (is_new) known->second = m.failures_survived();
-        s[failures_survived] = known->second;
-        s[zones_survived] = m.zones_survived();
+        return known->second;
+    }
+    score score_of_moves() const {
+        score s{};
         for (std::size_t slot = 0; slot < now_.size(); ++slot) {
             server const& from = *now_[slot];
             server const& to = *tried_[slot];
@@ -140,20 +212,24 @@ private:
         return s;
     }
 
-    situation const& situation_;
+    quorum_view const& quorum_;
     autopilot_options const& options_;
-    std::vector<std::string> zones_;
     seating const& now_;
-    margin margin_now_;
-    std::vector<server const*> spares_;  ///< null while one has a seat in `tried_`
     seating tried_;
     seating best_;
+    bool unlisted_decide_;
     score best_score_{};
+    std::vector<seat> movable_;  ///< those of dead voters first
+    int dead_ = 0;
+    std::vector<spare_group> groups_;
+    std::size_t spare_count_ = 0;
+    std::size_t no_zone_ = 0;           ///< the number of zones, and the index for "unknown"
+    std::vector<slot_set> zone_seats_;  ///< in `tried_`, by the index of the zone
+    std::uint64_t zones_now_ = 0;       ///< that the present seating survives
     /// The failures survived, by the seats that work and those of them that are witnesses.
     std::map<std::pair<std::uint64_t, std::uint64_t>, int> failures_;
-    int count_ = 0;
-    bool unlisted_decide_;
-    bool is_settled_ = false;  ///< every voter is steady or dead, so working ones may be moved
+    std::size_t work_ = 0;
+    std::size_t work_limit_ = 0;
 };
 
 }  // namespace quorate::inline v1::piloting

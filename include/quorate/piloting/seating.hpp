@@ -7,7 +7,6 @@
 #include <cstddef>
 #include <quorate/piloting/situation.hpp>
 #include <quorate/quorum_system.hpp>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -44,51 +43,44 @@ inline std::vector<std::string> zones_of(situation const& s) {
     return zones;
 }
 
+inline slot_set seats_in(seating const& all, std::string const& zone) {
+    return seats_where(all, [&](server const& s) { return s.zone == zone; });
+}
+
 /// Which further failures a seating survives. A server that is not working counts as failed.
 /// Refers to the quorum system.
 class margin {
 public:
-    margin(quorum_view const& quorum, seating const& all, std::span<std::string const> zones)
+    margin(quorum_view const& quorum, seating const& all)
         : quorum_{quorum},
           working_{
               seats_where(all, [](server const& s) { return s.health == server_health::working; })},
           witnesses_{working_ & seats_where(all, [](server const& s) { return s.witness; })},
-          leans_{!witnesses_.empty() && !quorum.commits(working_ - witnesses_)} {
-        for (auto const& zone : zones)
-            zones_.push_back(seats_where(all, [&](server const& s) { return s.zone == zone; }));
-    }
+          leans_{!witnesses_.empty() && !quorum.commits(working_ - witnesses_)} {}
 
     slot_set working() const { return working_; }
     slot_set witnesses() const { return witnesses_; }
+    /// How many failures it has examined, as a measure of its work.
+    int checks() const { return checks_; }
+
     /// If the cluster needs its witnesses to commit, the failed servers must not be the only ones
     /// with a write (rule: witness-keeps-positions).
-    bool survives(slot_set failed) const {
+    bool survives(slot_set failed) {
+        ++checks_;
         auto const up = working_ - failed;
         return quorum_.commits(up) && quorum_.elects(up) &&
                !(leans_ && quorum_.commits((working_ & failed) | witnesses_));
     }
-    bool survives_zone(std::size_t zone) const { return survives(zones_[zone]); }
-    int zones_survived() const {
-        return static_cast<int>(
-            std::ranges::count_if(zones_, [&](slot_set z) { return survives(z); }));
-    }
     /// How many servers may fail, whichever they are; -1 if it has no quorum even now.
-    int failures_survived() const {
-        int const most = quorum_.seats.size() <= 12 ? working_.size() : 2;
+    int failures_survived() {
+        int const most = quorum_.seats.size() <= quorum_view::few_seats ? working_.size() : 2;
         int count = -1;
         while (count < most && survives_any(count + 1, {}, 0)) ++count;
         return count;
     }
-    /// Whether it survives each zone that `other` survives. Pairs are not compared: seats in zones
-    /// a, a, b survive the loss of b and c together, and could then never be spread over all three.
-    bool covers(margin const& other) const {
-        for (std::size_t z = 0; z < zones_.size(); ++z)
-            if (other.survives_zone(z) && !survives_zone(z)) return false;
-        return true;
-    }
 
 private:
-    bool survives_any(int count, slot_set failed, std::size_t from) const {
+    bool survives_any(int count, slot_set failed, std::size_t from) {
         if (count == 0) return survives(failed);
         for (auto slot = from; slot < quorum_.seats.size(); ++slot) {
             auto more = failed;
@@ -102,7 +94,7 @@ private:
     slot_set working_;
     slot_set witnesses_;  ///< that work
     bool leans_;
-    std::vector<slot_set> zones_;
+    int checks_ = 0;
 };
 
 /// Whether the servers outside the list of the automatic start can commit or elect alone.

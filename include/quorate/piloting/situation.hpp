@@ -4,8 +4,10 @@
 #define QUORATE_PILOTING_SITUATION_HPP
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <quorate/node/autopilot_status.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/renaming.hpp>
@@ -35,21 +37,37 @@ struct server : autopilot_server {
     /// Since it began to fail. Only `stable_after` without a failure resets this, so a server
     /// that keeps crashing is dead in the end.
     duration failed_for{};
-    duration retry_in{};  ///< until a change may use it again, after one that failed
+    duration retry_in{};             ///< until a change may use it again, after one that failed
+    bool has_failed_change = false;  ///< the last change that relied on it failed, not long ago
 
     bool is_failing() const {
         return health != server_health::working && health != server_health::catching_up;
     }
 };
 
-/// A quorum system of any type. Slots are indexes of `seats`.
+/// A quorum system of any type. Slots are indexes of `seats`. Copies share their remembered
+/// answers, so they belong to one thread.
 struct quorum_view {
+    /// Up to this many seats, all sets of them can be examined.
+    static constexpr std::size_t few_seats = 12;
+
     std::vector<node_id> seats;
     std::function<bool(question, slot_set)> decides;
     std::function<bool(std::span<renaming const>)> can_rename;
+    /// With few seats, two bytes for each set: 0 if not asked yet, 1 for no, 2 for yes.
+    std::shared_ptr<std::vector<std::uint8_t>> answers =
+        seats.size() <= few_seats
+            ? std::make_shared<std::vector<std::uint8_t>>(std::size_t{2} << seats.size())
+            : nullptr;
 
-    bool commits(slot_set s) const { return decides(question::commits, s); }
-    bool elects(slot_set s) const { return decides(question::elects, s); }
+    bool commits(slot_set s) const { return answer(question::commits, s); }
+    bool elects(slot_set s) const { return answer(question::elects, s); }
+    bool answer(question which, slot_set s) const {
+        if (!answers) return decides(which, s);
+        auto& known = (*answers)[2 * s.bits() + (which == question::commits ? 0U : 1U)];
+        if (known == 0) known = decides(which, s) ? 2 : 1;
+        return known == 2;
+    }
 };
 template <class Quorum>
 quorum_view view_of(Quorum const& q) {
@@ -67,6 +85,7 @@ struct situation {
     bool is_paused = false;
     bool is_changing = false;  ///< anyone's membership change is in progress
     duration quiet_for{};      ///< since the last change or attempt, or the election
+    duration changing_for{};   ///< since the change in progress began
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {
