@@ -3,6 +3,10 @@
 
 // A host whose groups are served over HTTP and to quorate::client (doc/serve.md). It starts without
 // groups; quoratectl creates, moves and backs them up.
+
+// The only server here is for a host with the default policies, which quorate::hosted has compiled.
+#define QUORATE_SEPARATE_HOST_SERVER
+
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <chrono>

@@ -15,12 +15,18 @@
 #include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
 #include <quorate/right.hpp>
-#include <quorate/service/machine/open_host_server.hpp>
-#include <quorate/service/machine/open_server.hpp>
 #include <quorate/service/machine/options.hpp>
+#include <quorate/service/machine/port_openers.hpp>
 #include <quorate/service/machine/table_of.hpp>
 #include <string>
 #include <utility>
+
+// What connects the port to a node or a host. host_src.hpp compiles it for hosts with the default
+// policies, and a file that serves only those may leave it out (doc/compile_time.md).
+#if !defined(QUORATE_SEPARATE_HOST) || !defined(QUORATE_SEPARATE_HOST_SERVER)
+#include <quorate/service/machine/open_host_server.hpp>
+#include <quorate/service/machine/open_server.hpp>
+#endif
 
 // The port itself. A program may compile it in one file (service/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVICE

@@ -12,13 +12,11 @@
 #include <quorate/peer_identity.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/port/callback.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <string>
 
 namespace quorate::inline v1::service {
-
-template <class... Arguments>
-using callback = std::function<void(Arguments...)>;
 
 /// An open snapshot of any snapshot store.
 struct open_backup {

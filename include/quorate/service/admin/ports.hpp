@@ -10,29 +10,14 @@
 #include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/admin/opened_port.hpp>
 #include <quorate/service/admin/options.hpp>
-#include <quorate/service/port/drain.hpp>
-#include <quorate/service/process/options.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <string>
 
 /// Declares the functions that open the HTTP ports. They are templates only so that a program can
 /// compile them once, in service/src.hpp, and its other files need neither Beast nor Boost.JSON.
 namespace quorate::inline v1::service {
-
-/// Controls an open port. The functions may be called from any thread.
-struct opened_port {
-    std::string address;  ///< where it listens, with the port that the system chose for port 0
-    std::function<void()> close;      ///< takes effect on the port's strand
-    std::function<failure()> reload;  ///< reads its files again; blocks
-    /// Closes after the answers that are owed, and then calls its argument on the port's strand.
-    std::function<void(callback<>)> finish{};
-    port_drainer drain{};
-    /// See `server::stop_on_signal`. The callback stops the node or the host.
-    std::function<void(stop_options, callback<>)> stop_on_signal{};
-    /// The port's `more_metrics`. For a `server`, they begin with those of the service.
-    std::function<std::string()> metrics{};
-};
 
 /// Gives the service layer the port of an `admin_server`.
 struct port_access {

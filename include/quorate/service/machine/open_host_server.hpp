@@ -13,16 +13,16 @@
 #include <quorate/service/admin/make_host_handle.hpp>
 #include <quorate/service/machine/make_calls.hpp>
 #include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/machine/port_openers.hpp>
 #include <quorate/service/machine/refusals.hpp>
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
 namespace quorate::inline v1::service {
-
-/// Returns the engine of a replica, or null. The pointer keeps the engine alive.
-template <class NodeEngine>
-using replica_lookup = std::function<std::shared_ptr<NodeEngine>(group_id)>;
 
 /// Finds the replicas that a port serves, through the program's function.
 template <class Engine>
@@ -63,12 +63,12 @@ private:
     lookup_type find_;
 };
 
-/// Opens the port of a `server` for a host, and announces its address to the other hosts. The
-/// caller passes `open_port`, so that host_src.hpp can compile this function without the port.
+/// See port_openers.hpp.
 template <class Engine, class NodeEngine>
-failure open_host_port(port_opener<host_handle> open_port, std::shared_ptr<Engine> const& engine,
-                       replica_lookup<NodeEngine> find, machine_table const& machine,
-                       server_options options, opened_port& out) {
+[[gnu::abi_tag("if_undefined_remove_quorate_separate_host_server")]] failure open_host_port(
+    port_opener<host_handle> open_port, std::shared_ptr<Engine> const& engine,
+    replica_lookup<NodeEngine> find, machine_table const& machine, server_options options,
+    opened_port& out) {
     auto const finder = std::make_shared<replica_finder<Engine>>(engine, std::move(find));
     served_nodes nodes{[finder](group_id g, node_calls& found) { return finder->find(g, found); }};
     nodes.ping_host = [engine](callback<std::string> done) {
@@ -96,23 +96,8 @@ extern template failure open_host_port(
     machine_table const&, server_options, opened_port&);
 #endif
 
-/// Calls `open_host_port` with the program's lookup function: `find(group)` returns a
-/// `std::shared_ptr<Node>`.
-template <class Node, class Engine, class Find>
-failure open_host_server(std::shared_ptr<Engine> const& engine, Find find,
-                         machine_table const& machine, server_options options, opened_port& out) {
-    using node_engine = typename Engine::node_engine;
-    replica_lookup<node_engine> lookup =
-        [find = std::move(find)](group_id group) mutable -> std::shared_ptr<node_engine> {
-        std::shared_ptr<Node> node = std::invoke(find, group);
-        if (!node) return nullptr;
-        auto* const of_node = driver::engine_access::of(*node).get();
-        return {std::move(node), of_node};
-    };
-    return service::open_host_port(&open_server_port<>, engine, std::move(lookup), machine,
-                                   std::move(options), out);
-}
-
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -13,30 +13,21 @@
 #include <quorate/service/machine/make_calls.hpp>
 #include <quorate/service/machine/node_calls.hpp>
 #include <quorate/service/machine/options.hpp>
+#include <quorate/service/machine/port_openers.hpp>
 #include <quorate/service/machine/table.hpp>
 #include <string>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::service {
 
-/// Open the port of a `server`. They are templates for the reason that admin/ports.hpp gives, and
-/// are defined in machine_service.hpp.
-template <class = void>
-failure open_server_port(node_handle node, served_nodes nodes, machine_table const& machine,
-                         server_options options, opened_port& out);
-template <class = void>
-failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
-                         server_options options, opened_port& out);
-
-/// Points to an overload of `open_server_port`.
-template <class Handle>
-using port_opener = failure (*)(Handle, served_nodes, machine_table const&, server_options,
-                                opened_port&);
-
-/// Opens that port for a node, and announces its address to the other members. See `server`.
+/// See port_openers.hpp.
 template <class Policies>
-failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                    machine_table const& machine, server_options options, opened_port& out) {
+[[gnu::abi_tag("if_undefined_remove_quorate_separate_host_server")]] failure open_server(
+    boost::intrusive_ptr<driver::engine<Policies>> const& engine, machine_table const& machine,
+    server_options options, opened_port& out) {
     auto const handle = service::make_handle(engine, options.hints);
     auto find = [engine, own = handle.group](group_id group, node_calls& found) -> failure {
         if (group && group != own) return node_has_only(own);
@@ -50,5 +41,7 @@ failure open_server(boost::intrusive_ptr<driver::engine<Policies>> const& engine
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif
