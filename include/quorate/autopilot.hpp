@@ -28,8 +28,9 @@ namespace quorate::inline v1 {
 ///     co_await pilot.async_start(members, token);
 ///
 /// It uses the node's executor and clock, logs through the node's observer, and ends when the node
-/// stops. All functions may be called from any thread. A node has at most one autopilot at a time,
-/// which must be destroyed before the node's execution context.
+/// stops. All functions may be called from any thread. It may be destroyed before or after its
+/// node, but before the node's execution context. Destroy a node's autopilot before you construct
+/// the next one.
 template <class Node>
 class autopilot {
 public:
@@ -48,7 +49,8 @@ public:
     }
     autopilot(autopilot const&) = delete;
     autopilot& operator=(autopilot const&) = delete;
-    /// The node goes on without an autopilot. A change in progress continues.
+    /// The node goes on without an autopilot. A change in progress continues. An empty node stops
+    /// looking for its cluster until it has an autopilot again.
     ~autopilot() { shell_->stop(); }
 
     /// Starts the node, in place of `async_bootstrap`, `async_join` and `async_open`. Every server

@@ -39,6 +39,11 @@ constexpr std::uint32_t common(std::uint32_t a, std::uint32_t b) {
 constexpr bool supports(std::uint32_t machine_level, std::uint32_t level) {
     return covers(machine_level | with_zones, level);
 }
+/// What a state machine is told of the cluster's level. Machines compare it with a number of
+/// commands, so it lacks `with_zones`, unless one of the machine's `wrappers` uses that bit.
+constexpr std::uint32_t for_machine(std::uint32_t level, std::uint32_t wrappers) {
+    return level & (~with_zones | wrappers);
+}
 /// Such as "3", "3 (with sessions)" or "3 (with pipelined sessions) and zones"; `unit` follows the
 /// number.
 inline std::string text(std::uint32_t level, std::string_view unit = {}) {

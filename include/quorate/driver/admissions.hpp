@@ -49,8 +49,9 @@ public:
         auto const before = std::exchange(answers_[id], {why.code, !why && peer.cluster});
         return is_refused && before.error != why.code ? why.text : "";
     }
-    /// What an empty server waits for, to follow "is empty, and".
-    std::string waiting_text(node_id self) const {
+    /// What an empty server waits for, to follow "is empty, and". `has_yielded`: it is the server
+    /// that bootstraps, but it has met a cluster.
+    std::string waiting_text(node_id self, bool has_yielded) const {
         places_text missing;
         for (first_member const& m : listed_) {
             auto const a = answers_.find(m.id);
@@ -60,7 +61,11 @@ public:
             if (m.id != self && (a == answers_.end() || a->second.error != errc::ok))
                 missing.add(m.id, m.address);
         }
-        if (missing.empty()) return "so are all listed servers: the first voter will bootstrap";
+        if (missing.empty() && has_yielded)
+            return "so are all listed servers, but it has met a cluster since it started; restore "
+                   "a backup, or restart this server to create an empty cluster";
+        if (missing.empty())
+            return "so are all listed servers; the first voter will bootstrap, or log why not";
         return codecs::concat(
             {"has found no cluster; a new one needs all listed servers, but "
              "these do not answer: ",

@@ -166,7 +166,7 @@ public:
         says_.board().set(&node_status::autopilot, std::move(r.status));
         if (std::exchange(identity_.announced().autopilot, has_autopilot) != has_autopilot)
             publish_announcement();
-        if (!has_autopilot) return pilot_.reset();
+        if (!has_autopilot) return;  // `pilot_` stays, because the next autopilot needs the list
         auto& p = pilot_.get_or_make();
         p.op = std::move(r.op);
         p.due = pump_.now() + r.pause;
@@ -357,6 +357,11 @@ private:
         auto const& raft = *pump_.raft();
         return !raft.leader() || !raft.configuration() || raft.is_removed();
     }
+    /// Whether this node would bootstrap in an automatic start, but has met a cluster.
+    bool has_yielded() const {
+        return life_.at() == stage::unnamed &&
+               identity_.bootstrapping().plan().founder() == options_.id;
+    }
     void on_question(peer_identity const& peer) {
         if (pilot_) pilot_->admissions.on_question(peer, pump_.now());
         if (pilot_ && peer.cluster && life_.at() == stage::meeting) meet(&peer);
@@ -492,7 +497,8 @@ private:
     std::string whom_it_waits_for() const {
         bool const is_automatic = pilot_ && !pilot_->admissions.listed().empty();
         if (is_automatic && life_.at() < stage::running)
-            return codecs::concat({"is empty, and ", pilot_->admissions.waiting_text(options_.id)});
+            return codecs::concat(
+                {"is empty, and ", pilot_->admissions.waiting_text(options_.id, has_yielded())});
         if (life_.at() == stage::unnamed)
             return codecs::concat({"is waiting at ", identity_.address(),
                                    " to be added to a cluster: run `quoratectl add ",

@@ -205,7 +205,7 @@ void running_engine<Policies>::ask(any_request<quorum> r) {
             waiting.add(std::move(late));
             waiting.look(last);
         } else if constexpr (requires { late.op; }) {
-            complete_with_error(late.op, not_running(last.failure));
+            if (late.op) complete_with_error(late.op, not_running(last.failure));
         }
     });
 }

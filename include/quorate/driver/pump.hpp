@@ -290,9 +290,11 @@ public:
     }
 
 private:
-    /// A message would bind its store to the cluster (rule: spares-join-after-the-commit).
+    /// A message would bind its store to the cluster (rule: spares-join-after-the-commit). A
+    /// follower must answer anyway: it may lag, and the spare may be its leader by now.
     bool is_uncommitted_spare(member_id who) const {
-        if (raft_->is_configuration_committed()) return false;
+        if (raft_->is_configuration_committed() || raft_->current_role() != role::leader)
+            return false;
         auto const* const before = raft_->state().log.configuration_before();
         auto const& c = *raft_->configuration();
         return before && !before->value.is_member(who) && c.is_member(who) &&

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
@@ -38,6 +39,10 @@ struct node_link {
     std::function<void()> detach;
 };
 
+/// With this map a pending tick is no work of the execution context. Otherwise `run` would never
+/// return while the node is idle, as it is after an invalid list of members.
+struct without_work : driver::pass_through {};
+
 template <class Policies>
 node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) {
     using engine_type = driver::engine<Policies>;
@@ -53,7 +58,9 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
                 c.seats.empty() ? system : quorate::renamed(system, c.seats).value_or(system), at};
             driver::initiate_request<engine_type, requests::change<quorum>>{engine}(
                 [done = std::move(done)](error_code ec, change_report const& report) {
-                    done({static_cast<errc>(ec.value()), report.text});
+                    // All errors of a node are of its own category.
+                    done({static_cast<errc>(ec.value()),
+                          report.text.empty() ? ec.message() : report.text});
                 },
                 std::move(wanted));
         };
@@ -73,7 +80,7 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
                              std::move(submit));
                 });
         };
-        driver::initiate_request<engine_type, requests::tick>{engine}(
+        driver::initiate_request<engine_type, requests::tick, without_work>{engine}(
             std::move(ticked), std::move(r.status), r.pause, r.stable_after);
     };
     return {tick, [engine](requests::warn line) { engine->ask(std::move(line)); },

@@ -22,6 +22,7 @@
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/known_types.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/result_types.hpp>
 #include <quorate/machines/tagged_result.hpp>
@@ -305,7 +306,9 @@ struct changes_map {
                     given.era = membership::era_of(e.payload);
                 if (e.header.kind != entry_kind::command) return;
                 auto const level =
-                    given.era.level != 0 ? given.era.level : level_at_first<Machine>();
+                    given.era.level != 0
+                        ? levels::for_machine(given.era.level, innermost<Machine>::wrappers)
+                        : level_at_first<Machine>();
                 out.commands.push_back({{given.era.cluster, e.header.id()}, level, {}});
                 // It was applied, so it can be read.
                 static_cast<void>(decode_value(e.payload, out.commands.back().what));

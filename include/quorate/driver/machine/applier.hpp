@@ -18,6 +18,7 @@
 #include <quorate/entry_run.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
 #include <quorate/membership/era.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
@@ -311,7 +312,8 @@ private:
             t.past.pass_configuration(e.payload);
             if (t.past.era.level != level) {
                 if constexpr (takes_batches) apply_batch(t);  // these came at the level before
-                use_level(machine_, t.past.era.level);
+                constexpr auto wrappers = innermost<Machine>::wrappers;
+                use_level(machine_, levels::for_machine(t.past.era.level, wrappers));
             }
         }
         if (e.header.kind == entry_kind::command) {

@@ -103,7 +103,9 @@ struct machine_traits {
     timing::functions const* time;
 
     /// What may be used in a cluster of this level.
-    std::uint32_t usable(std::uint32_t level) const { return level == 0 ? level_at_first : level; }
+    std::uint32_t usable(std::uint32_t level) const {
+        return level == 0 ? level_at_first : levels::for_machine(level, commands.level);
+    }
 };
 
 /// The machine of which the commands keep their numbers, and the results their bytes, and what the
