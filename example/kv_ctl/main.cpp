@@ -43,8 +43,8 @@ Options:
   --user NAME               log in as NAME (default: default) with the password in $REDISCLI_AUTH
   --cacert FILE             use TLS, and trust the authorities in FILE
   --cert FILE, --key FILE   present this client certificate
-  --json                    print one JSON object: the details of MEMBERS, or else the field "text",
-                            and the field "error" if the command failed
+  --json                    print one JSON object: the details of MEMBERS or AUTOPILOT, or else the
+                            field "text", and the field "error" if the command failed
   --help, --version
 
 Exit codes: 0 done; 1 refused or failed; 2 wrong arguments; 3 the outcome is unknown: check

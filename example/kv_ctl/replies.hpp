@@ -10,14 +10,16 @@
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
+#include <quorate/service/admin/payloads.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/service/text/words.hpp>
 #include <quoratectl/common/seen_server.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
-/// Reads the replies of kv to INFO and CLUSTER.MEMBERS. An older server lacks some fields.
+/// Reads the replies of kv to INFO and the CLUSTER commands. An older server lacks some fields.
 namespace kv_ctl {
 
 namespace service = quorate::service;
@@ -28,6 +30,17 @@ inline std::string_view part(std::string_view line, std::string_view name) {
         if (item.starts_with(name) && item.substr(name.size()).starts_with('='))
             return item.substr(name.size() + 1);
     return {};
+}
+
+/// The values of all lines "name:value" after the first line. They refer to `text`.
+inline std::vector<std::string_view> values_of(std::string_view text, std::string const& name) {
+    std::vector<std::string_view> values;
+    auto const head = "\r\n" + name + ":";
+    for (auto at = text.find(head); at != std::string_view::npos; at = text.find(head, at + 1)) {
+        auto const rest = text.substr(at + head.size());
+        values.push_back(rest.substr(0, rest.find("\r\n")));
+    }
+    return values;
 }
 
 inline std::optional<std::uint64_t> number_in(std::string_view text) {
@@ -87,7 +100,9 @@ inline service::member_view read_member(std::string_view line) {
             .refuses = part(line, "refuses") == "yes",
             .program_version = std::string{part(line, "program_version")},
             .level_known = level_in(part(line, "level_known")),
-            .witness = part(line, "witness") == "yes"};
+            .witness = part(line, "witness") == "yes",
+            .zone = std::string{part(line, "zone")},
+            .spare = part(line, "spare") == "yes"};
 }
 
 inline service::cluster_view read_members(std::string_view text) {
@@ -102,15 +117,48 @@ inline service::cluster_view read_members(std::string_view text) {
                             .change = field("change") == "none" ? "" : field("change"),
                             .level = level_in(field("level")).value_or(0),
                             .last = {{number("last_term")}, {number("last_index")}},
-                            .protection = field("protection")};
+                            .protection = field("protection"),
+                            .autopilot_paused = field("autopilot_paused") == "yes"};
+    for (auto const line : values_of(text, "autopilot")) v.autopilot.emplace().text = line;
     if (auto const time = number_in(field("exposed_ms")))
         v.exposed_for = std::chrono::milliseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
-    constexpr std::string_view head = "\r\nmember:";
-    for (auto at = text.find(head); at != std::string_view::npos; at = text.find(head, at + 1)) {
-        auto const rest = text.substr(at + head.size());
-        v.members.push_back(read_member(rest.substr(0, rest.find("\r\n"))));
-    }
+    for (auto const line : values_of(text, "member")) v.members.push_back(read_member(line));
     return v;
+}
+
+inline service::payloads::autopilot_server read_server(std::string_view line) {
+    service::payloads::autopilot_server s{
+        .id = number_in(part(line, "id")).value_or(0),
+        .address = std::string{part(line, "address")},
+        .role = std::string{part(line, "role")},
+        .witness = part(line, "witness") == "yes",
+        .health = std::string{part(line, "health")},
+        .since_ms = number_in(part(line, "since_ms")).value_or(0)};
+    if (auto const zone = part(line, "zone"); !zone.empty()) s.zone = zone;
+    constexpr std::string_view note = ",note=";
+    if (auto const at = line.find(note); at != std::string_view::npos)
+        s.note = line.substr(at + note.size());
+    return s;
+}
+
+inline service::payloads::autopilot read_autopilot(std::string_view text) {
+    auto const field = [&](char const* name) { return kv_client::info_field(text, name); };
+    service::payloads::autopilot a{
+        .leader = number_in(field("leader")).value_or(0),
+        .paused = field("paused") == "yes",
+        .state = field("state"),
+        .text = field("text"),
+        .needs_operator = field("needs_operator") == "yes",
+        .next_in_ms = number_in(field("next_in_ms")),
+        .failures_survived = number_in(field("failures_survived")),
+        .changes_made = number_in(field("changes_made")).value_or(0),
+        .changes_failed = number_in(field("changes_failed")).value_or(0)};
+    for (auto const value : values_of(text, "next")) a.next = value;
+    for (auto const value : values_of(text, "last_change")) a.last_change = value;
+    for (auto const zone : values_of(text, "zone_survived")) a.zones_survived.emplace_back(zone);
+    for (auto const zone : values_of(text, "zone_needed")) a.zones_needed.emplace_back(zone);
+    for (auto const line : values_of(text, "server")) a.servers.push_back(read_server(line));
+    return a;
 }
 
 /// The fields of `kv_ctl members --json`. What is not known is null.
@@ -128,9 +176,12 @@ inline void write_members(service::json_writer& out, service::cluster_view const
         out.field("lag", m.lag).field("snapshot_percent", m.snapshot_percent);
         out.text_or_null("other_store", m.other_store ? quorate::to_text(*m.other_store) : "");
         out.field("repairs", m.repairs).field("refuses", m.refuses);
-        out.field("witness", m.witness).end_object();
+        out.field("witness", m.witness).text_or_null("zone", m.zone);
+        out.field("spare", m.spare).end_object();
     }
     out.end_array();
+    if (v.autopilot_paused) out.field("autopilot_paused", true);
+    if (v.autopilot) out.field("autopilot", v.autopilot->text);
     if (!v.protection.empty())
         out.field("exposed", v.exposed_for.has_value()).field("protection", v.protection);
 }

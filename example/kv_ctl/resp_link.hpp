@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/service/admin/cluster_request.hpp>
+#include <quorate/service/admin/message_json.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quoratectl/common/link.hpp>
 #include <sstream>
@@ -119,6 +120,13 @@ inline answer ask(seen_server const& server, service::cluster_request const& req
     if (reply->is_error("NOTLEADER") || reply->is_error("TRYAGAIN")) return {try_again, line};
     if (reply->is_error("UNKNOWN")) return {unknown, line};
     if (reply->type == '-') return {refused, line};
+    if (request.verb == service::cluster_verb::autopilot) {
+        auto const a = read_autopilot(reply->text);
+        auto const fields = [a](service::json_writer& out) {
+            service::write_fields(out, a, [](std::string_view) { return false; });
+        };
+        return {done, "", {}, fields, a};
+    }
     if (request.verb != service::cluster_verb::members) return {done, reply->text};
     auto const view = read_members(reply->text);
     return {done, "", view,

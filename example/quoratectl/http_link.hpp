@@ -79,14 +79,21 @@ inline answer answer_of(admin_client const& client, http_answer const& a, bool i
         unknown, line + "; the request may have been executed, and was not repeated", {}, fields};
 }
 
-inline answer ask_members(admin_client& client) {
-    auto const a = client.get("/v1/members");
-    auto view = a.status == 200 ? read_members(a.tokens) : std::nullopt;
-    if (view)
-        return {answer::kind::done, "", std::move(view),
-                [tokens = a.tokens](service::json_writer& out) { copy_fields(out, tokens); }};
+/// Sends the GET for `members` or `autopilot`.
+inline answer ask_to_show(admin_client& client, service::cluster_verb verb) {
+    auto const a = client.get(path_of(verb));
+    answer shown{answer::kind::done, "", {}, [tokens = a.tokens](service::json_writer& out) {
+                     copy_fields(out, tokens);
+                 }};
+    if (a.status == 200 && verb == service::cluster_verb::members)
+        shown.members = read_members(a.tokens);
+    else if (a.status == 200) shown.autopilot = read_response<payloads::autopilot>(a.tokens);
+    if (shown.members || (shown.autopilot && shown.autopilot->leader != 0)) return shown;
     bool const is_final = a.outcome() == service::request_outcome::rejected;
     return {is_final ? answer::kind::refused : answer::kind::try_again, client.complaint(a)};
+}
+inline answer ask_members(admin_client& client) {
+    return ask_to_show(client, service::cluster_verb::members);
 }
 
 /// Shows on the standard error how far a change has come, until its answer is there.
@@ -106,7 +113,9 @@ inline void show_progress(credentials const& own, seen_server const& leader,
 inline answer ask(credentials const& own, seen_server const& server,
                   service::cluster_request const& request, std::chrono::milliseconds patience) {
     admin_client client{own, server.at, patience};
-    if (request.verb == service::cluster_verb::members) return ask_members(client);
+    using enum service::cluster_verb;
+    if (request.verb == members || request.verb == autopilot)
+        return ask_to_show(client, request.verb);
     auto pending = std::async(std::launch::async | std::launch::deferred,
                               [&] { return client.post(path_of(request.verb), body_of(request)); });
     if (::isatty(STDERR_FILENO) == 1) show_progress(own, server, request.id, pending);

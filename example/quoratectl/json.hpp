@@ -135,7 +135,9 @@ inline service::member_view read_member(payloads::member const& m) {
                            .admin_address = m.admin_address.value_or(""),
                            .program_version = m.program_version.value_or(""),
                            .level_known = m.level_known,
-                           .witness = m.witness};
+                           .witness = m.witness,
+                           .zone = m.zone.value_or(""),
+                           .spare = m.spare};
     if (m.answers) v.answers = *m.answers ? reachability::yes : reachability::no;
     if (auto const time = m.round_trip_us)
         v.round_trip = std::chrono::microseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
@@ -157,7 +159,9 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
                                .level = m->level,
                                .level_known = m->level_known,
                                .last = {{m->last_term}, {m->last_index}},
-                               .protection = m->protection.value_or("")};
+                               .protection = m->protection.value_or(""),
+                               .autopilot_paused = m->autopilot_paused};
+    if (m->autopilot) view.autopilot = quorate::autopilot_status{.text = *m->autopilot};
     if (m->exposed_ms)
         view.exposed_for =
             std::chrono::milliseconds{std::min<std::uint64_t>(*m->exposed_ms, INT32_MAX)};
@@ -167,10 +171,7 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
     return view;
 }
 
-inline std::string path_of(service::cluster_verb verb) {
-    if (verb == service::cluster_verb::transfer) return "/v1/leader";
-    return std::string{"/v1/members/"} + service::to_string(verb);
-}
+inline std::string path_of(service::cluster_verb verb) { return "/v1/" + service::verb_path(verb); }
 
 /// Empty fields are left out: a route refuses those of others, and older servers refuse null.
 inline std::string body_of(payloads::request const& m) {
@@ -188,6 +189,8 @@ inline std::string body_of(service::cluster_request const& r) {
                         .witness = r.witness};
     if (r.store) m.store = quorate::to_text(r.store);
     if (r.learner) m.learner = true;
+    if (r.spare) m.spare = true;
+    if (r.verb == service::cluster_verb::zone) m.zone = r.zone;
     if (r.force) m.force = true;
     if (r.plan) m.plan = true;
     if (r.zones.empty()) return body_of(m);

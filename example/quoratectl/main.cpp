@@ -33,6 +33,7 @@ Commands that change nothing:
   members                     list the members with their roles, lag and versions
   status                      show the status of each server in --at, even if it is not a member
   top [--once]                show the members' activity every second; q quits
+  autopilot                   show what the leader's autopilot sees, and what it will do
   safe-to-stop ID             wait until every group keeps a caught-up quorum without this node or
                               host, and is protected if it has a witness; exits with 1 if that is
                               not so after --wait seconds
@@ -40,9 +41,10 @@ Commands that change nothing:
                               list the steps of a change, and the failures that each step tolerates
   advise [zone NAME ID,...]... [clients ID,...] [survive N nodes|zones]... [witness ID,...]
                               suggest a quorum system and a leader from measured round-trip times
+Unless you name zones, 'plan' and 'advise' use those that the cluster has stored.
 
 Changes to the running cluster (HOST:PORT is a peer address, not an admin port):
-  add ID HOST:PORT [learner] [priority N] [witness]
+  add ID HOST:PORT [learner | spare] [priority N] [witness]
                               add a server that was started with --join or async_join, or a
                               witness that was started with --join --witness
   remove ID                   remove a member
@@ -50,7 +52,10 @@ Changes to the running cluster (HOST:PORT is a peer address, not an admin port):
                               replace a member that lost its disk with an empty server. If the
                               address is new, add that server to --at, or give the store UUID
                               that its status shows. The role stays, unless you name another
-  promote ID, demote ID       make a learner a voter, or a voter a learner
+  promote ID, demote ID       make a learner or spare a voter, or a voter or spare a learner
+  spare ID                    make a learner a spare, which the autopilot may promote
+  zone ID NAME|none           store a member's zone, or remove it
+  autopilot pause|resume      stop the autopilot's changes, or allow them again
   system TEXT                 set the quorum system, such as 'majority of (1,2,3)'
   address ID HOST:PORT        change a member's peer address
   priority ID N               set a member's priority for leadership, from 0 to 255 (most preferred)
@@ -127,7 +132,8 @@ std::string variable(char const* name) {
 bool is_change(options const& o) {
     for (auto const verb : service::membership_verbs)
         if (o.is_command(service::to_string(verb))) return true;
-    return o.is_command("transfer");
+    if (o.is_command("autopilot")) return o.words.size() > 1;
+    return o.is_command("transfer") || o.is_command("zone") || o.is_command("spare");
 }
 
 /// Adds the field `outcome`, which is there also if no server has answered.

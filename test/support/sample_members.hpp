@@ -3,6 +3,7 @@
 #ifndef QUORATE_TEST_SUPPORT_SAMPLE_MEMBERS_HPP
 #define QUORATE_TEST_SUPPORT_SAMPLE_MEMBERS_HPP
 
+#include <chrono>
 #include <cstdint>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
@@ -38,6 +39,28 @@ inline quorate::node_status status() {
     s.state = quorate::run_state::running;
     s.leader = {1};
     return s;
+}
+/// Every field is set.
+inline quorate::autopilot_status autopilot() {
+    return {.state = quorate::autopilot_state::waiting,
+            .text = "soon",
+            .needs_operator = true,
+            .next = quorate::autopilot_action::replace,
+            .next_in = std::chrono::seconds{2},
+            .servers = {{{2},
+                         "h:2",
+                         "b",
+                         quorate::server_role::voter,
+                         true,
+                         quorate::server_health::new_disk,
+                         std::chrono::seconds{3},
+                         "no, zone=c"}},
+            .failures_survived = 1,
+            .zones_survived = {"b", "c"},
+            .zones_needed = {"a"},
+            .last_change = "it was done",
+            .changes_made = {1, 2},
+            .changes_failed = {4}};
 }
 
 }  // namespace sample_members

@@ -142,6 +142,9 @@ inline constexpr command_spec command_table[] = {
     {"CLUSTER.PRIORITY", -1, node_command::members},
     {"CLUSTER.UPGRADE", -1, node_command::members},
     {"CLUSTER.TRANSFER", -1, node_command::members},
+    {"CLUSTER.SPARE", -1, node_command::members},
+    {"CLUSTER.ZONE", -1, node_command::members},
+    {"CLUSTER.AUTOPILOT", -1, node_command::members},
     // The beginning of an HTTP request. A web page can make a browser send one to this port, with
     // commands in its body; those must not be executed.
     {"POST", -1, disconnect{}},

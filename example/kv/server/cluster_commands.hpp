@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/service/admin/autopilot_message.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
@@ -45,7 +46,38 @@ inline std::string member_line(member_view const& m) {
            (m.repairs ? ",repairs=yes" : "") + (m.refuses ? ",refuses=yes" : "") +
            (m.program_version.empty() ? "" : ",program_version=" + m.program_version) +
            (m.level_known ? ",level_known=" + std::to_string(*m.level_known) : "") +
-           (m.witness ? ",witness=yes" : "");
+           (m.witness ? ",witness=yes" : "") + (m.zone.empty() ? "" : ",zone=" + m.zone) +
+           (m.spare ? ",spare=yes" : "");
+}
+
+/// The note comes last, because it may contain commas.
+inline std::string server_line(payloads::autopilot_server const& s) {
+    return "id=" + std::to_string(s.id) + ",address=" + s.address + ",zone=" + s.zone.value_or("") +
+           ",role=" + s.role + ",witness=" + (s.witness ? "yes" : "no") + ",health=" + s.health +
+           ",since_ms=" + std::to_string(s.since_ms) + (s.note ? ",note=" + *s.note : "");
+}
+
+/// The fields of /v1/autopilot, in the form of INFO.
+inline std::string autopilot_text(payloads::autopilot const& a) {
+    std::string out = "# Autopilot\r\n";
+    auto const line = [&](std::string_view name, std::string const& value) {
+        out.append(name).append(":").append(value).append("\r\n");
+    };
+    line("leader", std::to_string(a.leader));
+    line("paused", a.paused ? "yes" : "no");
+    line("state", a.state);
+    line("text", a.text);
+    line("needs_operator", a.needs_operator ? "yes" : "no");
+    if (a.next) line("next", *a.next);
+    if (a.next_in_ms) line("next_in_ms", std::to_string(*a.next_in_ms));
+    if (a.failures_survived) line("failures_survived", std::to_string(*a.failures_survived));
+    for (auto const& zone : a.zones_survived) line("zone_survived", zone);
+    for (auto const& zone : a.zones_needed) line("zone_needed", zone);
+    if (a.last_change) line("last_change", *a.last_change);
+    line("changes_made", std::to_string(a.changes_made));
+    line("changes_failed", std::to_string(a.changes_failed));
+    for (auto const& s : a.servers) line("server", server_line(s));
+    return out;
 }
 
 /// One line for each fact, in the form of INFO; kv_ctl makes a table of it.
@@ -70,6 +102,8 @@ inline std::string members_text(cluster_view const& v) {
         line("exposed_ms", std::to_string(*v.exposed_for / std::chrono::milliseconds{1}));
     if (auto const text = quorate::service::protection_text(v); !text.empty())
         line("protection", text);
+    if (v.autopilot_paused) line("autopilot_paused", "yes");
+    if (v.autopilot) line("autopilot", v.autopilot->text);
     for (auto const& m : v.members) line("member", member_line(m));
     return out;
 }
@@ -78,6 +112,8 @@ inline std::string members_text(cluster_view const& v) {
 inline std::string cluster_reply(cluster_verb verb, cluster_answer const& a) {
     switch (a.kind) {
         case answer_kind::done:
+            if (verb == cluster_verb::autopilot)
+                return bulk_reply(autopilot_text(autopilot_message(*a.view)));
             return verb == cluster_verb::members ? bulk_reply(members_text(*a.view))
                                                  : simple_reply(a.text);
         case answer_kind::planned: return bulk_reply(a.text);

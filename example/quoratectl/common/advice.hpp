@@ -11,6 +11,7 @@
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/deployment.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
 #include <quorum_lab/plan_text.hpp>
@@ -83,6 +84,16 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
                                        "; usage: " + std::string{advise_words});
         i += 3;
     }
+    return r;
+}
+
+/// Adds the stored zones of the voters and of the request's witnesses, unless it names zones.
+inline analysis::result<advice_request> with_stored_zones(advice_request r,
+                                                          service::cluster_view const& view) {
+    if (!r.zones.empty()) return r;
+    for (auto const& m : view.members)
+        if (m.votes || std::ranges::count(r.witnesses, m.id) != 0)
+            service::add_to_zone(r.zones, m.zone, m.id);
     if (r.survive_zones.value_or(0) != 0 && r.zones.empty())
         return analysis::bad_input(
             "to survive the loss of zones, name them: add ZONE name id,id,... for each");

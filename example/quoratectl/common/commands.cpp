@@ -12,6 +12,7 @@
 #include <variant>
 #include <vector>
 #include "advice.hpp"
+#include "autopilot_table.hpp"
 #include "backup.hpp"
 #include "ending.hpp"
 #include "members_table.hpp"
@@ -53,6 +54,14 @@ ending show_members(options const& o, servers& all) {
     return e;
 }
 
+ending show_autopilot(servers& all) {
+    auto a = all.at_leader([](auto const&) {
+        return service::cluster_request{.verb = service::cluster_verb::autopilot};
+    });
+    if (!a.autopilot) return {refused, "", std::move(a.text), std::move(a.fields)};
+    return {done, autopilot_table(*a.autopilot), "", a.fields, true};
+}
+
 /// Asks the leader for the members, and every server for its round trips.
 ending advise(options const& o, servers& all) {
     auto const request = read_advice_request(o.words);
@@ -67,13 +76,16 @@ ending advise(options const& o, servers& all) {
     if (!a.members) return fail(refused, a.text);
     if (!a.members->change.empty())
         return fail(refused, "a membership change is in progress: try again when it is complete");
+    auto const zoned = with_stored_zones(std::get<advice_request>(request), *a.members);
+    if (auto const* bad = std::get_if<analysis::error>(&zoned))
+        return wrong_usage(bad->text, all.link());
     std::vector<seen_member> members;
     for (auto const& m : a.members->members) {
         members.push_back({m.id, m.priority, {}, quorate::is_witness(m.store)});
         for (auto const& server : seen)
             if (server.store == m.store) members.back().round_trips_us = server.round_trips_us;
     }
-    auto text = advice_text(a.members->system, members, std::get<advice_request>(request),
+    auto text = advice_text(a.members->system, members, std::get<advice_request>(zoned),
                             all.link().texts.program);
     if (auto const* bad = std::get_if<analysis::error>(&text)) return fail(refused, bad->text);
     return {.text = std::get<std::string>(std::move(text))};
@@ -124,8 +136,9 @@ std::string check_programs_for_old_leader(servers& all) {
 /// Every release refuses a field or a word that it does not know, with one of these texts. So
 /// an old server never adds a witness as a server.
 bool is_unknown_argument(std::string const& error) {
-    for (auto const* const text : {"unknown field 'witness'", "is unknown; this route takes",
-                                   "is an unexpected argument", "is one word too many"})
+    for (auto const* const text :
+         {"unknown field 'witness'", "unknown field 'spare'", "is unknown; this route takes",
+          "is an unexpected argument", "is one word too many", "is not a route", "unknown command"})
         if (error.find(text) != std::string::npos) return true;
     return false;
 }
@@ -160,8 +173,12 @@ ending run_command(options const& o, server_link const& link) {
             return fail(refused, std::move(why));
     auto const make = [&](auto const& seen) { return with_store(request, seen); };
     std::string why_no_leader;
-    auto e = ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
-    if (request.witness && is_unknown_argument(e.error))
+    auto e = request.verb == service::cluster_verb::autopilot
+                 ? show_autopilot(all)
+                 : ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
+    if (service::concerns_autopilot(request) && is_unknown_argument(e.error))
+        e.error += "; this server is too old for the autopilot: upgrade all servers first";
+    else if (request.witness && is_unknown_argument(e.error))
         e.error += "; this server is too old for witnesses: upgrade all servers first";
     return e;
 }

@@ -10,6 +10,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/hints.hpp>
+#include <quorate/service/admin/payloads.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <string>
@@ -42,9 +43,10 @@ struct answer {
         unknown,    ///< it may have been executed
     };
     kind what = kind::try_again;
-    std::string text{};                              ///< the result, or why there is none
-    std::optional<service::cluster_view> members{};  ///< set if that request is done
-    json_fields fields{};                            ///< for --json; may be empty
+    std::string text{};                                       ///< the result, or why there is none
+    std::optional<service::cluster_view> members{};           ///< set if that request is done
+    json_fields fields{};                                     ///< for --json; may be empty
+    std::optional<service::payloads::autopilot> autopilot{};  ///< set if that request is done
 };
 
 /// A backup that a server holds.

@@ -22,6 +22,7 @@ inline std::string lag_text(service::member_view const& m) {
 }
 
 inline char const* role_text(service::member_view const& m) {
+    if (m.spare) return m.witness ? "witness (spare)" : "spare";
     if (m.witness) return m.votes ? "witness" : "witness (learner)";
     return m.votes ? "voter" : "learner";
 }
@@ -42,14 +43,19 @@ inline std::string reachability_text(service::member_view const& m, quorate::nod
 
 inline std::string state_text(service::member_view const& m, service::cluster_view const& v,
                               std::string const& program) {
+    bool const is_piloted = v.autopilot && !v.autopilot_paused;
     if (m.other_store)  // the UUIDs of all witnesses begin alike
         return "ANOTHER DATA DIRECTORY (" +
                quorate::to_text(*m.other_store)
                    .substr(quorate::is_witness(*m.other_store) ? 16 : 0, 8) +
-               "...) uses this ID; if its disk was wiped, run: " + program + " replace " +
-               std::to_string(m.id.value) + " " + m.address;
+               "...) uses this ID; " +
+               (is_piloted ? "the autopilot readmits it if it can; or, " : "") +
+               "if its disk was wiped, run: " + program + " replace " + std::to_string(m.id.value) +
+               " " + m.address;
     if (m.id == v.leader) return "leads";
+    bool const may_be_replaced = is_piloted && m.votes && m.answers == quorate::reachability::no;
     return reachability_text(m, v.asked) +
+           (may_be_replaced ? "; the autopilot replaces it by a spare if it can" : "") +
            (m.repairs ? ", REPAIRS ITS LOG: cannot vote until that is complete" : "") +
            (m.refuses ? ", REFUSES ENTRIES: see doc/repair.md" : "");
 }
@@ -67,6 +73,13 @@ inline std::string programs_text(service::cluster_view const& v) {
     return out;
 }
 
+/// Empty unless the leader has an autopilot, or it is paused.
+inline std::string autopilot_line(service::cluster_view const& v) {
+    if (!v.autopilot && !v.autopilot_paused) return "";
+    return "\nautopilot: " + service::terminal_text(v.autopilot ? v.autopilot->text : "paused") +
+           "\n";
+}
+
 /// A line of warning if the server's disk is low or worse; otherwise empty.
 inline std::string disk_note(seen_server const& s) {
     if (s.disk != "low" && s.disk != "full" && s.disk != "exhausted") return "";
@@ -77,15 +90,20 @@ inline std::string disk_note(seen_server const& s) {
 /// `program` is the name of the tool, for the commands that the table suggests.
 inline std::string members_table(service::cluster_view const& v, std::string const& program) {
     std::vector<table_row> rows{{"id", "address", "role", "lag", "priority", "state"}};
-    for (auto const& m : v.members)
+    bool const has_zones = !service::zones_of(v).empty();
+    if (has_zones) rows.back().insert(rows.back().end() - 1, "zone");
+    for (auto const& m : v.members) {
         rows.push_back({std::to_string(m.id.value), m.address, role_text(m), lag_text(m),
-                        std::to_string(m.priority), state_text(m, v, program)});
+                        std::to_string(m.priority)});
+        if (has_zones) rows.back().push_back(m.zone.empty() ? "-" : m.zone);
+        rows.back().push_back(state_text(m, v, program));
+    }
     auto out = "quorum system: " + service::terminal_text(v.system) + "  (configuration " +
                std::to_string(v.at.index.value) + (v.committed ? "" : ", not committed") +
                ", commit index " + std::to_string(v.commit.value) + ")\n";
     if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
     out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
-    return out + protection_line(v) + programs_text(v);
+    return out + protection_line(v) + autopilot_line(v) + programs_text(v);
 }
 
 /// How far a change has come, from the leader's view. `subject` is the member that the request

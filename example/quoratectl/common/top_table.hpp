@@ -52,7 +52,8 @@ inline std::string top_role(service::member_view const& m, seen_server const* se
     if (!server) return m.answers == quorate::reachability::yes ? "answers" : "?";
     if (m.witness) return "witness";
     if (server->role == "pre_candidate") return "candidate";
-    return server->role == "follower" && !m.votes ? "learner" : server->role;
+    if (server->role != "follower" || m.votes) return server->role;
+    return m.spare ? "spare" : "learner";
 }
 
 inline std::string top_cell(top_column const& column, samples const& now, samples const& before,

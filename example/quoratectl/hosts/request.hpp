@@ -86,6 +86,8 @@ inline std::string not_for_hosts_text(std::span<std::string const> words) {
         return !words.empty() && service::same_word(words.front(), verb);
     };
     if (is("advise")) return "'advise' does not support hosts of many groups";
+    if (is("autopilot") || is("spare") || (is("zone") && words.size() == 3))
+        return service::no_autopilot_for_hosts;
     std::string const text = "--at names hosts of many groups: ";
     if (is("replace") && words.size() > 1) return text + new_id_advice(words[1]);
     return text + (is("add") ? "use 'add GROUPS HOST,...', or " : "") + "name a group with --group";

@@ -150,12 +150,27 @@ inline std::string to_text(survival const& s) {
     return s.copies ? out + analysis::zones_text("; ", *s.copies) : out;
 }
 
+/// Adds the nodes that have a zone to `zones`, unless they are in that zone already.
+inline void add_zones(std::vector<zone>& zones, std::vector<placement> const& placements) {
+    for (placement const& p : placements) {
+        if (p.zone.empty()) continue;
+        auto z = std::ranges::find(zones, p.zone, &zone::name);
+        if (z == zones.end()) z = zones.insert(z, {p.zone, {}});
+        if (std::ranges::find(z->nodes, p.id) == z->nodes.end()) z->nodes.push_back(p.id);
+    }
+}
+
 /// For people: the configuration as it is and after each step of the plan, with what each survives.
+/// Without `zones`, it uses those that each configuration has stored.
 template <class Quorum>
 std::string describe(plan<Quorum> const& p, configuration<Quorum> const& now,
                      std::span<zone const> zones = {}) {
     auto const line = [&](std::string const& when, configuration<Quorum> const& c) {
-        return when + ": " + to_text(c) + "\n  " + to_text(survival_of(c, zones)) + "\n";
+        std::vector<zone> stored;
+        add_zones(stored, c.current.placements);
+        if (c.target) add_zones(stored, c.target->placements);
+        auto const survived = survival_of(c, zones.empty() ? std::span<zone const>{stored} : zones);
+        return when + ": " + to_text(c) + "\n  " + to_text(survived) + "\n";
     };
     auto out = line("now", now);
     for (std::size_t i = 0; i < p.steps.size(); ++i)

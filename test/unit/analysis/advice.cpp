@@ -69,7 +69,9 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
                          char const* system = "majority of (1,2,3,14)") {
         auto const request = quoratectl::read_advice_request(words);
         if (auto const* bad = std::get_if<error>(&request)) return result<std::string>{*bad};
-        return quoratectl::advice_text(system, members, std::get<0>(request), "kv_ctl");
+        auto const zoned = quoratectl::with_stored_zones(std::get<0>(request), {});
+        if (auto const* bad = std::get_if<error>(&zoned)) return result<std::string>{*bad};
+        return quoratectl::advice_text(system, members, std::get<0>(zoned), "kv_ctl");
     };
     auto const text = must(ask({"advise", "clients", "3,14"}));
     BOOST_TEST(text.ends_with("  system 'commit 2 of (1, 2, 3, 14) elect 3 of (1, 2, 3, 14)'\n"
@@ -88,6 +90,18 @@ BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     BOOST_TEST(fails(ask({"advise", "survive", "1", "zones"}), fault::bad_input, "name them"));
     members[2].round_trips_us = {{14, 0}};
     BOOST_TEST(fails(ask({"advise"}), fault::unreachable, "between the nodes 3 and 14"));
+}
+
+BOOST_AUTO_TEST_CASE(the_stored_zones_of_voters_count_unless_zones_are_named) {
+    quorate::service::cluster_view view;
+    view.members = {{.id = {1}, .votes = true, .zone = "a"},
+                    {.id = {2}, .zone = "a", .spare = true}};
+    using zones = std::vector<quorate::service::named_zone>;
+    zones const stored{{"a", {{1}}}}, named{{"x", {{1}}}};
+    quoratectl::advice_request r{{}, {}, {}, 1};
+    BOOST_TEST((must(quoratectl::with_stored_zones(r, view)).zones == stored));
+    r.zones = named;
+    BOOST_TEST((must(quoratectl::with_stored_zones(r, view)).zones == named));
 }
 
 BOOST_AUTO_TEST_CASE(two_sites_and_a_small_third_get_a_witness) {

@@ -4,6 +4,7 @@
 #include <kv/server/cluster_commands.hpp>
 #include <kv_ctl/replies.hpp>
 #include <quorate/service/admin/make_view.hpp>
+#include <quoratectl/common/autopilot_table.hpp>
 #include <quoratectl/common/members_table.hpp>
 #include <string>
 #include <support/sample_members.hpp>
@@ -109,6 +110,35 @@ BOOST_AUTO_TEST_CASE(kv_ctl_learns_the_roles_the_exposure_and_the_end_of_the_log
     BOOST_TEST(kv_ctl::read_members(reply).last.index.value == 100U);
     auto const table = table_of(reply);
     for (auto const* text : {"10.0.0.3:7479  witness ", "\nExposed for 40 s: new writes are only"})
+        BOOST_TEST(table.find(text) != table.npos, table);
+}
+
+BOOST_AUTO_TEST_CASE(kv_ctl_shows_the_autopilot_the_zones_and_the_spares) {
+    auto r = report();
+    r.members[0].zone = "east";
+    r.members[1].reachable = reachability::no;
+    r.members[2].spare = true;
+    auto s = status();
+    s.autopilot.get_or_make(sample_members::autopilot());
+    auto const view = kv::view_of(r, s);
+    auto const reply = kv::autopilot_text(kv::autopilot_message(view));
+    BOOST_TEST(kv::autopilot_text(kv_ctl::read_autopilot(reply)) == reply);
+    BOOST_TEST(quoratectl::autopilot_table(kv_ctl::read_autopilot(reply)) ==
+               R"(autopilot: waiting (node 1 leads); NEEDS AN OPERATOR
+status: soon
+
+id  address  zone  role             health    for
+ 2  h:2      b     voter (witness)  new disk  3 s
+
+node 2: no, zone=c
+may fail now: any 1 voter
+any one of these zones may fail: b, c
+zones that MUST NOT fail: a
+last change by this server: it was done
+)");
+    auto const table = table_of(kv::members_text(view));
+    for (auto const* text : {"zone  state", "east  leads", "h:3      spare", "\nautopilot: soon\n",
+                             "the autopilot replaces it"})
         BOOST_TEST(table.find(text) != table.npos, table);
 }
 

@@ -119,7 +119,9 @@ inline payloads::member to_message(member_view const& m, bool is_old) {
                          .program_version = text_or_null(m.program_version),
                          .level_known = m.level_known,
                          .old_program = is_old,
-                         .witness = m.witness};
+                         .witness = m.witness,
+                         .zone = text_or_null(m.zone),
+                         .spare = m.spare};
     if (m.answers != reachability::unknown) out.answers = m.answers == reachability::yes;
     if (m.round_trip)
         out.round_trip_us = static_cast<std::uint64_t>(
@@ -144,7 +146,9 @@ inline payloads::member_list to_message(cluster_view const& v) {
         .level_known = v.level_known,
         .last_index = v.last.index.value,
         .last_term = v.last.term.value,
-        .protection = text_or_null(protection_text(v))};
+        .protection = text_or_null(protection_text(v)),
+        .autopilot_paused = v.autopilot_paused,
+        .autopilot = text_or_null(v.autopilot ? v.autopilot->text : "")};
     for (auto const& m : v.members)
         out.members.push_back(to_message(m, runs_old_program(m, v.members)));
     if (out.protection) out.exposed = v.exposed_for.has_value();

@@ -11,6 +11,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/types.hpp>
@@ -106,6 +107,23 @@ inline cluster_answer change_error(error_code const& ec, change_report const& re
                     what + "; check that " + newcomer + " runs and is reachable, then try again"};
         default: return {refused, code, what};
     }
+}
+
+/// Rewrites the answer to a change that met the autopilot's. Tools repeat the request only if it
+/// means the same afterwards: a spare that the operator removes may have become a voter by then.
+inline void explain_conflict(cluster_answer& a, cluster_request const& r) {
+    if (a.error != errc::change_in_progress && a.error != errc::membership_changed) return;
+    if (!a.view || !a.view->autopilot || r.based_on != log_id{}) return;
+    bool const is_changing = a.view->autopilot->state == autopilot_state::changing;
+    // The autopilot's change may also have begun after the view was made.
+    bool const may_repeat = keeps_roles(r.verb) && (is_changing || a.kind == answer_kind::conflict);
+    if (may_repeat) a.kind = answer_kind::try_again;
+    if (is_changing)
+        a.text = "nothing was done, because the autopilot is changing the membership (" +
+                 a.view->autopilot->text + "); " +
+                 (may_repeat ? "try again when that is complete"
+                             : "when that is complete, check the members, and try again if your "
+                               "change is still needed");
 }
 
 /// The answer to a transfer that failed. `was_running`: the node ran when it was asked. Once a

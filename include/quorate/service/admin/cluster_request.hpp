@@ -32,15 +32,21 @@ enum class cluster_verb : std::uint8_t {
     priority,
     upgrade,
     transfer,
-    move  ///< only below /v1/groups/ID/
+    move,  ///< only below /v1/groups/ID/
+    zone,
+    spare,
+    autopilot,  ///< only reads the autopilot's status
+    pause,
+    resume
 };
 
 /// The verb as a route and `quoratectl` have it.
 inline char const* to_string(cluster_verb verb) {
-    constexpr char const* names[] = {"members",  "add",     "remove",   "replace",
-                                     "promote",  "demote",  "system",   "address",
-                                     "priority", "upgrade", "transfer", "move"};
-    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::move) + 1);
+    constexpr char const* names[] = {"members",  "add",    "remove",  "replace",  "promote",
+                                     "demote",   "system", "address", "priority", "upgrade",
+                                     "transfer", "move",   "zone",    "spare",    "autopilot",
+                                     "pause",    "resume"};
+    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::resume) + 1);
     return names[static_cast<std::size_t>(verb)];
 }
 
@@ -49,8 +55,28 @@ inline constexpr cluster_verb membership_verbs[] = {
     cluster_verb::promote, cluster_verb::demote,   cluster_verb::system,
     cluster_verb::address, cluster_verb::priority, cluster_verb::upgrade};
 
+/// The changes that a single node has in addition to `membership_verbs`.
+inline constexpr cluster_verb autopilot_verbs[] = {cluster_verb::zone, cluster_verb::spare,
+                                                   cluster_verb::pause, cluster_verb::resume};
+
 inline bool changes_membership(cluster_verb verb) {
-    return verb != cluster_verb::members && verb != cluster_verb::transfer;
+    return verb != cluster_verb::members && verb != cluster_verb::transfer &&
+           verb != cluster_verb::autopilot;
+}
+inline bool pauses_or_resumes(cluster_verb verb) {
+    return verb == cluster_verb::pause || verb == cluster_verb::resume;
+}
+/// Whether the change leaves every member's role and address alone.
+inline bool keeps_roles(cluster_verb verb) {
+    return verb == cluster_verb::upgrade || verb == cluster_verb::priority ||
+           verb == cluster_verb::zone || pauses_or_resumes(verb);
+}
+
+/// The route of a verb, after "/v1/".
+inline std::string verb_path(cluster_verb verb) {
+    if (verb == cluster_verb::transfer) return "leader";
+    if (verb == cluster_verb::members || verb == cluster_verb::autopilot) return to_string(verb);
+    return std::string{pauses_or_resumes(verb) ? "autopilot/" : "members/"} + to_string(verb);
 }
 
 struct cluster_request {
@@ -72,8 +98,18 @@ struct cluster_request {
     /// Whether the new member of `add`, `replace` or `move` is a witness. If this is empty, `add`
     /// adds a server, and the others keep the role of the old member.
     std::optional<bool> witness{};
+    bool spare = false;  ///< for `add`: without a vote, and as a spare
+    std::string zone{};  ///< for `zone`; empty removes the member's zone
     friend bool operator==(cluster_request const&, cluster_request const&) = default;
 };
+
+/// Whether the request is about the autopilot, zones or spares, which groups of a host lack.
+inline bool concerns_autopilot(cluster_request const& r) {
+    return r.spare || cluster_verb::zone <= r.verb;
+}
+inline constexpr char const* no_autopilot_for_hosts =
+    "the groups of a host have no autopilot, zones or spares: use the commands 'replace', 'move' "
+    "and 'drain' for hosts";
 
 /// "TERM-INDEX", by which a client names the configuration that its change is based on.
 inline std::string configuration_id_text(log_id at) {
@@ -90,14 +126,17 @@ inline std::optional<log_id> parse_configuration_id(std::string_view text) {
 /// The request in the words of `quoratectl`, without the zones of a plan. For a log.
 inline std::string to_text(cluster_request const& r) {
     std::string out = r.plan ? "plan " : "";
+    if (pauses_or_resumes(r.verb)) out += "autopilot ";
     out += to_string(r.verb);
     if (r.id) out += " " + std::to_string(r.id.value);
+    if (r.verb == cluster_verb::zone) out += r.zone.empty() ? " none" : " " + r.zone;
     if (r.to) out += " " + std::to_string(r.to.value);
     if (!r.address.empty()) out += " " + r.address;
     if (!r.system.empty()) out += " " + r.system;
     if (r.store) out += " store " + quorate::to_text(r.store);
     if (r.witness) out += *r.witness ? " witness" : r.verb == cluster_verb::add ? "" : " server";
     if (r.learner) out += " learner";
+    if (r.spare) out += " spare";
     if (r.priority)
         out += (r.verb == cluster_verb::add ? " priority " : " ") + std::to_string(*r.priority);
     return r.force ? out + " force" : out;
@@ -117,6 +156,12 @@ inline std::string refuse_member_address(std::string_view text) {
     if (is_dialable(text) && text.size() <= membership::address_size_max) return "";
     return in_quotes(text) +
            " is not a valid address: use host:port, with an IPv6 host in brackets";
+}
+
+/// Returns why the text cannot be a zone's name, or an empty string.
+inline std::string refuse_zone(std::string_view text) {
+    if (membership::is_valid_zone(text)) return "";
+    return in_quotes(text) + " is not a valid zone: it " + membership::zone_rule;
 }
 
 /// Returns the syntax error in the text of a quorum system, or an empty string. Whether its quorums

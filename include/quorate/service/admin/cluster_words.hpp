@@ -34,13 +34,17 @@ struct cluster_syntax {
 
 inline constexpr cluster_syntax cluster_words[] = {
     {"MEMBERS", cluster_verb::members, "", "list the members, their roles and their lag"},
-    {"ADD", cluster_verb::add, "id host:port [LEARNER] [PRIORITY n] [WITNESS]",
+    {"ADD", cluster_verb::add, "id host:port [LEARNER | SPARE] [PRIORITY n] [WITNESS]",
      "add a server or a witness that was started with --join"},
     {"REMOVE", cluster_verb::remove, "id", "remove a member"},
     {"REPLACE", cluster_verb::replace, "id host:port [STORE uuid] [WITNESS | SERVER]",
      "give a member's place to a server with an empty directory"},
-    {"PROMOTE", cluster_verb::promote, "id", "make a learner a voter"},
-    {"DEMOTE", cluster_verb::demote, "id", "make a voter a learner"},
+    {"PROMOTE", cluster_verb::promote, "id", "make a learner or a spare a voter"},
+    {"DEMOTE", cluster_verb::demote, "id", "make a voter or a spare a learner"},
+    {"SPARE", cluster_verb::spare, "id", "make a learner a spare, which the autopilot may promote"},
+    {"ZONE", cluster_verb::zone, "id (name | NONE)", "store a member's zone, or remove it"},
+    {"AUTOPILOT", cluster_verb::autopilot, "[PAUSE | RESUME]",
+     "show what the leader's autopilot sees and will do, or pause or resume it"},
     {"SYSTEM", cluster_verb::system, "text",
      "set the quorum system, such as 'majority of (1,2,3)'"},
     {"ADDRESS", cluster_verb::address, "id host:port",
@@ -86,6 +90,10 @@ private:
         }
         usage_ = std::string{c->word}.append(c->arguments.empty() ? "" : " ").append(c->arguments);
         r.verb = c->verb;
+        if (r.verb == cluster_verb::autopilot)
+            r.verb = take("PAUSE")    ? cluster_verb::pause
+                     : take("RESUME") ? cluster_verb::resume
+                                      : r.verb;
         bool const changes = changes_membership(r.verb);
         if (r.plan && !changes)
             return fail("this command does not change the membership, so there is nothing to plan");
@@ -94,12 +102,14 @@ private:
     }
     void arguments(cluster_request& r) {
         using enum cluster_verb;
-        if (r.verb == members || r.verb == upgrade) return;
+        if (r.verb == members || r.verb == upgrade || r.verb == autopilot) return;
+        if (pauses_or_resumes(r.verb)) return;
         if (r.verb == system) return system_text(r);
         if (r.verb == transfer && at_ == words_.size()) return;
         r.id = id();
         if (r.verb == add || r.verb == replace || r.verb == address) r.address = place();
         if (r.verb == priority) r.priority = level();
+        if (r.verb == cluster_verb::zone && !take("NONE")) r.zone = zone_name();
         while (r.verb == replace && ok()) {
             if (!r.store && take("STORE")) r.store = store();
             else if (!r.witness && take("WITNESS")) r.witness = true;
@@ -107,7 +117,9 @@ private:
             else break;
         }
         while (r.verb == add && ok()) {
-            if (!r.learner && take("LEARNER")) r.learner = true;
+            bool const has_role = r.learner || r.spare;
+            if (!has_role && take("LEARNER")) r.learner = true;
+            else if (!has_role && take("SPARE")) r.spare = true;
             else if (!r.priority && take("PRIORITY")) r.priority = level();
             else if (!r.witness && take("WITNESS")) r.witness = true;
             else break;
@@ -121,7 +133,19 @@ private:
         if (auto const bad = refuse_system_syntax(r.system); !bad.empty()) fail(bad);
     }
 
-    named_zone zone() {
+    std::string zone_name() {
+        auto const& text = word("a zone");
+        if (text.empty()) fail("a zone needs a name");
+        if (auto const bad = refuse_zone(text); !bad.empty()) fail(bad);
+        return text;
+    }
+    /// Whether the rest is the change `ZONE id name`. A zone of a plan is followed by a change.
+    bool is_at_zone_change() const {
+        auto const rest = words_.subspan(at_);
+        return (rest.size() == 3 || (rest.size() == 4 && same_word(rest[3], "FORCE"))) &&
+               parse_id(rest[1]);
+    }
+    named_zone plan_zone() {
         usage_ = std::string{"PLAN "}.append(plan_arguments);
         named_zone z{word("a name"), {}};
         if (z.name.empty()) fail("a zone needs a name");
@@ -137,8 +161,8 @@ private:
         return z;
     }
     void zones(cluster_request& r) {
-        while (ok() && take("ZONE")) {
-            auto z = zone();
+        while (ok() && !is_at_zone_change() && take("ZONE")) {
+            auto z = plan_zone();
             auto const same = std::ranges::find(r.zones, z.name, &named_zone::name);
             if (same != r.zones.end()) fail("two zones are named " + in_quotes(z.name));
             r.zones.push_back(std::move(z));

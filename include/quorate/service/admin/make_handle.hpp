@@ -72,6 +72,8 @@ private:
         if (ec) return finish({answer_kind::try_again, code_of(ec), message_of(ec)});
         view_ = service::view_of(now, status);
         if (request_.verb == cluster_verb::members) return finish({});
+        if (request_.verb == cluster_verb::autopilot)
+            return finish(now.leads ? cluster_answer{} : service::not_leader(status, hints_));
         if (request_.verb == cluster_verb::transfer)
             return transfer(status.state == run_state::running);
         auto decision = decide_change<typename Policies::terms>(request_, now, status, hints_);
@@ -85,10 +87,9 @@ private:
             if (ec)
                 return self->finish(
                     change_error(ec, r, self->engine_->status(), self->hints_, newcomer));
-            auto const verb = self->request_.verb;
-            bool const keeps_voters =
-                verb == cluster_verb::upgrade || verb == cluster_verb::priority;
-            auto const text = keeps_voters ? note : r.text + (note.empty() ? "" : "; ") + note;
+            auto const text = keeps_roles(self->request_.verb)
+                                  ? note
+                                  : r.text + (note.empty() ? "" : "; ") + note;
             self->finish({answer_kind::done, errc::ok, text, r.index});
         };
         ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended),
@@ -116,6 +117,7 @@ private:
     }
     void finish(cluster_answer answer) {
         answer.view = std::move(view_);
+        explain_conflict(answer, request_);
         done_(std::move(answer));
     }
 

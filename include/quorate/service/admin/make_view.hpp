@@ -52,6 +52,21 @@ inline member_view view_of(member_report const& m, bool leads, log_index last_in
     return v;
 }
 
+/// The leader's autopilot reports up to a second late. This keeps its status from contradicting an
+/// election, a pause or a resumption that has just happened.
+inline autopilot_status view_of(autopilot_status a, bool is_paused) {
+    using enum autopilot_state;
+    bool const is_invalid = a.state == blocked && a.servers.empty();
+    if (a.state == changing || is_invalid) return a;
+    if (a.state != standby && is_paused == (a.state == paused)) return a;
+    a.text = is_paused            ? "paused by an operator"
+             : a.state == standby ? "the leader is new, and has not checked the servers yet"
+                                  : "resumed a moment ago";
+    a.state = is_paused ? paused : waiting;
+    a.next.reset();
+    return a;
+}
+
 template <class Quorum>
 quorum_view view_of(membership::configuration<Quorum> const& c) {
     struct rule {
@@ -91,7 +106,8 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     v.last = {r.last_term, r.last_index};
     v.exposed_for = r.exposed_for;
     v.autopilot_paused = r.configuration.current.autopilot_paused;
-    if (r.leads && status.autopilot) v.autopilot = *status.autopilot;
+    if (r.leads && status.autopilot)
+        v.autopilot = service::view_of(*status.autopilot, v.autopilot_paused);
     for (auto const& m : r.members) v.members.push_back(view_of(m, r.leads, r.last_index, status));
     return v;
 }

@@ -78,6 +78,11 @@ private:
             case cluster_verb::move: return move(r);
             case cluster_verb::priority: return rank(r);
             case cluster_verb::upgrade: return upgrade(r);
+            case cluster_verb::zone: return set_zone(r);
+            case cluster_verb::spare: return make_spare(r);
+            case cluster_verb::pause:
+            case cluster_verb::resume: return pause(r);
+            case cluster_verb::autopilot:
             case cluster_verb::members:
             case cluster_verb::transfer: break;
         }
@@ -88,14 +93,15 @@ private:
             return name(r.id) +
                    " is a member already; if it has lost its disk, use the command 'replace'";
         if (auto bad = taken(r); !bad.empty()) return bad;
-        if (r.learner && votes(r.id))
+        if ((r.learner || r.spare) && votes(r.id))
             return name(r.id) +
-                   " is still listed in the quorum system, so it would vote; add it without "
-                   "'learner', or remove it first";
+                   " is still listed in the quorum system, so it would vote; add it without " +
+                   (r.spare ? "'spare'" : "'learner'") + ", or remove it first";
         bool const witness = r.witness.value_or(false);
         if (witness && r.priority.value_or(0) != 0) return has_no_priority(r.id);
         wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0), witness});
-        if (r.learner || votes(r.id)) return "";
+        if (r.spare) wanted_.members.back().spare = true;
+        if (r.learner || r.spare || votes(r.id)) return "";
         if (majority_) return with_voter(r.id);
         note_ = name(r.id) +
                 " is a learner; to make it a voter, set a quorum system that includes it, with the "
@@ -195,8 +201,37 @@ private:
     }
     std::string demote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
-        if (!votes(r.id)) return name(r.id) + " is a learner already";
-        return majority_ ? without_voter(r.id) : needs_system(r.id);
+        if (votes(r.id)) return majority_ ? without_voter(r.id) : needs_system(r.id);
+        if (!is_spare(r.id)) return name(r.id) + " is a learner already";
+        find(r.id)->spare = false;
+        return "";
+    }
+    std::string make_spare(cluster_request const& r) {
+        auto* m = find(r.id);
+        if (!m) return unknown(r.id);
+        if (votes(r.id))
+            return name(r.id) + " is a voter: first make it a learner, with the command " +
+                   (majority_ ? "'demote'" : "'system'");
+        m->spare = true;
+        return "";
+    }
+    std::string set_zone(cluster_request const& r) {
+        auto* m = find(r.id);
+        if (!m) return unknown(r.id);
+        m->zone = r.zone;
+        note_ = name(r.id) + (r.plan ? " would be in " : " is now in ") +
+                (r.zone.empty() ? "no zone" : "zone " + r.zone);
+        if (auto const& own = reported(r.id)->announced_zone; !own.empty() && own != r.zone)
+            note_ += "; but it announces zone " + own +
+                     ", which a running autopilot stores again: also change its --zone";
+        return "";
+    }
+    std::string pause(cluster_request const& r) {
+        bool const pauses = r.verb == cluster_verb::pause;
+        wanted_.autopilot_paused = pauses;
+        note_ = std::string{r.plan ? "the autopilot would be " : "the autopilot is "} +
+                (pauses ? "paused until it is resumed, even after a restart" : "no longer paused");
+        return "";
     }
     std::string change_system(cluster_request const& r) {
         if (auto bad = read_system(r.system, wanted_.quorum, hints_); !bad.empty()) return bad;
@@ -242,6 +277,7 @@ private:
         auto* m = find(r.id);
         if (!m) m = &wanted_.members.emplace_back();
         *m = {r.to, r.address, {}, m->priority, m->witness};
+        if (is_spare(r.id)) m->spare = true;
         set_role(*m, r.witness.value_or(m->witness));
         if (is_spread) spread_leader(r.hosted_group, wanted_.members, wanted_.quorum);
         newcomer_ = name(r.to);
@@ -295,6 +331,7 @@ private:
         auto const& voters = now_.configuration.current.quorum.members();
         return std::find(voters.begin(), voters.end(), id) != voters.end();
     }
+    bool is_spare(node_id id) const { return now_.configuration.current.placement_of(id).spare; }
     std::vector<node_id> voters() const {
         auto const& all = now_.configuration.current.quorum.members();
         return {all.begin(), all.end()};

@@ -6,6 +6,7 @@
 #include <memory>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/service/admin/answer_json.hpp>
+#include <quorate/service/admin/autopilot_message.hpp>
 #include <quorate/service/admin/desk.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/admin/request_json.hpp>
@@ -31,6 +32,7 @@ public:
         if (call.route.is == metrics) return show_metrics(node.status(), call);
         if (call.route.is == page) return show_page(node, call);
         if (call.route.is == members) return show_members(node, call);
+        if (call.route.is == autopilot) return show_autopilot(node, call);
         if (call.route.is == cluster_request) return change(node, call);
         if (call.route.is == snapshot) return take_snapshot(node, call);
         auto const now = showing_stop(node.status(), call.is_stopping);
@@ -69,10 +71,22 @@ private:
             respond(a.view ? message_response(to_message(*a.view)) : answer_response(a));
         });
     }
+    void show_autopilot(node_handle const& node, admin_call const& call) {
+        if (call.route.hosted_group) return refuse_for_group(call);
+        ask(node, {.verb = cluster_verb::autopilot}, call,
+            [respond = call.respond](cluster_answer const& a) {
+                respond(a.kind == answer_kind::done ? message_response(autopilot_message(*a.view))
+                                                    : answer_response(a));
+            });
+    }
+    static void refuse_for_group(admin_call const& call) {
+        call.respond(rejection(422, {errc::request_invalid, no_autopilot_for_hosts}));
+    }
     void change(node_handle const& node, admin_call const& call) {
         cluster_request request;
         if (auto bad = read_cluster_request(call.route.verb, call.request.body, request))
             return call.respond(rejection(400, bad));
+        if (call.route.hosted_group && concerns_autopilot(request)) return refuse_for_group(call);
         ask(node, request, call, begin_change(call, request.plan, to_text(request)));
     }
     void take_snapshot(node_handle const& node, admin_call const& call) {

@@ -27,6 +27,7 @@ public:
         out.key("paths").begin_object();
         if (is_host) api.write_host_routes();
         api.write_node_routes();
+        if (!is_host) api.write_autopilot_routes();
         out.end_object().key("components").begin_object();
         out.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
         out.key("responses").begin_object();
@@ -67,13 +68,19 @@ private:
         begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
         end(backup_media, "{}", {409, 412, 416});
     }
+    void write_autopilot_routes() {
+        get("autopilot", "autopilot",
+            "What the autopilot sees, and what it will do. Send it to the leader.",
+            json_type_of<payloads::autopilot>);
+        for (auto const verb : autopilot_verbs) post_change(verb);
+    }
 
     void get(std::string const& path, char const* id, char const* summary, json_type const& type) {
         begin(path, "get", id, summary);
         end("application/json", describe(type));
     }
     void post_change(cluster_verb verb) {
-        post(std::string{"members/"} + to_string(verb),
+        post(verb_path(verb),
              "Changes the membership, like the quoratectl command of this name. Send it to the "
              "leader, unless `plan` asks for a dry run.",
              fields_of(verb), &json_type_of<payloads::change_result>);

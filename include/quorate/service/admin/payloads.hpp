@@ -33,7 +33,8 @@ struct request {
     std::optional<std::map<std::string, std::vector<std::uint64_t>>> zones{};
     text based_on{}, resume{};
     std::optional<std::vector<first_member>> members{};
-    flag witness{};
+    flag witness{}, spare{};
+    text zone{};
 };
 
 /// The response to every POST, and every rejection. The field "result" may follow.
@@ -103,6 +104,8 @@ struct member {
     text client_address{}, admin_address{}, program_version{};
     std::optional<std::uint32_t> level_known{};
     bool old_program = false, witness = false;
+    text zone{};
+    bool spare = false;
 };
 
 /// GET /v1/members
@@ -124,6 +127,35 @@ struct member_list {
     number exposed_ms{};
     std::optional<std::vector<std::uint64_t>> newest_on{};
     text protection{};
+    bool autopilot_paused = false;
+    text autopilot{};  ///< its line for people; null unless that node leads and has an autopilot
+};
+
+struct autopilot_server {
+    std::uint64_t id = 0;
+    std::string address{};
+    text zone{};
+    std::string role{};
+    bool witness = false;
+    std::string health{};
+    std::uint64_t since_ms = 0;
+    text note{};
+};
+
+/// GET /v1/autopilot. See `autopilot_status`.
+struct autopilot {
+    std::uint64_t leader = 0;
+    bool paused = false;
+    std::string state{};  ///< "off" if the leader has no autopilot
+    std::string text{};
+    bool needs_operator = false;
+    payloads::text next{};
+    number next_in_ms{};
+    std::vector<autopilot_server> servers{};
+    number failures_survived{};
+    std::vector<std::string> zones_survived{}, zones_needed{};
+    payloads::text last_change{};
+    std::uint64_t changes_made = 0, changes_failed = 0;
 };
 
 struct shared_log {

@@ -31,17 +31,23 @@ struct request_fields {
 
 inline request_fields own_fields_of(cluster_verb verb) {
     switch (verb) {
-        case cluster_verb::add: return {{"id", "address", "learner", "priority", "witness"}, 2};
+        case cluster_verb::add:
+            return {{"id", "address", "learner", "priority", "witness", "spare"}, 2};
         case cluster_verb::replace: return {{"id", "address", "store", "witness"}, 2};
         case cluster_verb::address: return {{"id", "address"}, 2};
         case cluster_verb::move: return {{"id", "to", "address", "witness"}, 3};
         case cluster_verb::priority: return {{"id", "priority"}, 2};
+        case cluster_verb::zone: return {{"id", "zone"}, 2};
+        case cluster_verb::spare:
         case cluster_verb::remove:
         case cluster_verb::promote:
         case cluster_verb::demote: return {{"id"}, 1};
         case cluster_verb::system: return {{"system"}, 1};
         case cluster_verb::transfer: return {{"id"}, 0};
         case cluster_verb::members:
+        case cluster_verb::autopilot:
+        case cluster_verb::pause:
+        case cluster_verb::resume:
         case cluster_verb::upgrade: break;
     }
     return {};
@@ -127,7 +133,11 @@ inline failure read_cluster_request(cluster_verb verb, std::string_view body, cl
          .force = m.force.value_or(false),
          .based_on = parse_configuration_id(m.based_on.value_or("")).value_or(log_id{}),
          .to = m.to ? check.id("to", *m.to) : node_id{},
-         .witness = m.witness};
+         .witness = m.witness,
+         .spare = m.spare.value_or(false),
+         .zone = m.zone.value_or("")};
+    check.refuse("zone", refuse_zone(r.zone));
+    if (r.spare && r.learner) check.refuse("spare", R"(excludes "learner"; give only one)");
     if (m.address) check.refuse("address", refuse_member_address(r.address));
     if (m.system) check.refuse("system", refuse_system_syntax(r.system));
     if (m.store && !r.store)

@@ -36,6 +36,8 @@ struct admin_route {
         create_group,
         destroy_group,
         drop_replica,
+        // Refused on a host.
+        autopilot,
     };
     kind is = kind::unknown;
     right needs = right::read;
@@ -54,14 +56,16 @@ inline admin_route node_route_of(std::string const& path) {
     if (path == "/metrics") return {metrics};
     if (path == "/v1/status") return {status};
     if (path == "/v1/members") return {members};
+    if (path == "/v1/autopilot") return {autopilot};
     if (path == "/v1/leader") return {cluster_request, right::admin, true, cluster_verb::transfer};
     if (path == "/v1/snapshots") return {snapshot, right::admin, true};
     if (path == "/v1/backups") return {take_backup, right::admin, true};
     if (path.starts_with(backups))
         return {.is = fetch_backup, .needs = right::admin, .backup = path.substr(backups.size())};
     for (auto const verb : membership_verbs)
-        if (path == std::string{"/v1/members/"} + to_string(verb))
-            return {cluster_request, right::admin, true, verb};
+        if (path == "/v1/" + verb_path(verb)) return {cluster_request, right::admin, true, verb};
+    for (auto const verb : autopilot_verbs)
+        if (path == "/v1/" + verb_path(verb)) return {cluster_request, right::admin, true, verb};
     return {};
 }
 
@@ -99,7 +103,8 @@ inline http_response no_such_route(http_head const& head, std::string_view other
     auto known = std::string{others} + "/, /ready, /metrics, /v1/admin/openapi.json, /v1/status, ";
     known +=
         !is_host
-            ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, and below /v1/members/:"
+            ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, /v1/autopilot, "
+              "/v1/autopilot/pause, /v1/autopilot/resume, and below /v1/members/: zone spare"
             : "/v1/groups, below /v1/groups/ID/: create, destroy, drop, status, members, leader, "
               "snapshots, backups, and below /v1/groups/ID/members/: move";
     for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));

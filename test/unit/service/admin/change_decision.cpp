@@ -178,4 +178,36 @@ BOOST_AUTO_TEST_CASE(an_exposed_cluster_keeps_a_voter_with_the_newest_writes) {
                "node 3 is a witness, which never leads: name a server");
 }
 
+BOOST_AUTO_TEST_CASE(a_plan_uses_the_stored_zones_of_each_step_unless_zones_are_named) {
+    auto r = report();
+    r.configuration.era = {{1, 1}, 1 | quorate::levels::with_zones};
+    r.configuration.current.placements = {{{1}, "east"}};
+    service::cluster_request request{
+        .verb = cluster_verb::zone, .plan = true, .id = {1}, .zone = "west"};
+    auto text = decide(request, r).text;
+    BOOST_TEST(text.find("MUST NOT fail: east\nstep 1") != text.npos, text);
+    BOOST_TEST(text.find("MUST NOT fail: west\n") != text.npos, text);
+    request.zones = {{"typed", {{2}}}};
+    text = decide(request, r).text;
+    BOOST_TEST((text.find("fail: typed\n") != text.npos && text.find("east") == text.npos), text);
+}
+
+BOOST_AUTO_TEST_CASE(only_a_change_that_keeps_the_roles_is_repeated_after_the_autopilots) {
+    service::cluster_view view;
+    auto const explained = [&](service::cluster_request const& r) {
+        service::cluster_answer a{answer_kind::refused, errc::change_in_progress, "busy", {}, view};
+        service::explain_conflict(a, r);
+        return a;
+    };
+    BOOST_TEST(explained({.verb = cluster_verb::pause}).text == "busy");
+    view.autopilot = quorate::autopilot_status{quorate::autopilot_state::changing, "why"};
+    BOOST_TEST((explained({.verb = cluster_verb::pause}).kind == answer_kind::try_again));
+    auto const removal = explained({.verb = cluster_verb::remove});
+    BOOST_TEST((removal.kind == answer_kind::refused));
+    BOOST_TEST(removal.text.find("autopilot is changing the membership (why)") !=
+               std::string::npos);
+    BOOST_TEST((explained({.verb = cluster_verb::pause, .based_on = {{1}, {7}}}).kind ==
+                answer_kind::refused));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -89,8 +89,9 @@ BOOST_AUTO_TEST_CASE(a_plan_takes_zones_and_the_words_of_the_change) {
 BOOST_AUTO_TEST_CASE(what_is_wrong_is_named_with_the_usage) {
     BOOST_TEST(bad({}) == "a command is missing");
     BOOST_TEST(bad({"JOIN"}) == "unknown command 'JOIN'");
-    BOOST_TEST(bad({"ADD"}) ==
-               "an id is missing; usage: ADD id host:port [LEARNER] [PRIORITY n] [WITNESS]");
+    BOOST_TEST(
+        bad({"ADD"}) ==
+        "an id is missing; usage: ADD id host:port [LEARNER | SPARE] [PRIORITY n] [WITNESS]");
     BOOST_TEST(bad({"ADD", "0", "h:1"})
                    .starts_with("'0' is not an ID, which is a number from 1; usage: ADD"));
     BOOST_TEST(bad({"ADD", "4", "h"}).starts_with("'h' is not a valid address: use host:port"));
@@ -129,6 +130,31 @@ BOOST_AUTO_TEST_CASE(a_role_is_named_once_and_only_for_a_new_member) {
     BOOST_TEST(
         bad({"REPLACE", "3", "h:3", "witness", "server"}).starts_with("'server' is an unex"));
     BOOST_TEST(bad({"PROMOTE", "3", "witness"}).starts_with("'witness' is an unexpected"));
+}
+
+BOOST_AUTO_TEST_CASE(the_commands_of_the_autopilot_are_read_and_written_alike) {
+    for (words const& w : std::vector<words>{{"autopilot"},
+                                             {"autopilot", "pause"},
+                                             {"plan", "autopilot", "resume", "force"},
+                                             {"spare", "4"},
+                                             {"zone", "4", "eu-1a"},
+                                             {"zone", "4", "none"},
+                                             {"plan", "zone", "4", "7"},
+                                             {"plan", "zone", "4", "east", "force"},
+                                             {"add", "4", "h:1", "spare"}}) {
+        std::string line;
+        for (auto const& word : w) line.append(line.empty() ? "" : " ").append(word);
+        BOOST_TEST(service::to_text(good(w)) == line);
+        BOOST_TEST(service::concerns_autopilot(good(w)), line);
+    }
+    BOOST_TEST(good({"zone", "4", "NONE"}).zone.empty());
+    BOOST_TEST(good({"plan", "zone", "4", "7", "upgrade"}).zones.size() == 1U);
+    BOOST_TEST(bad({"zone", "4"}).starts_with("a zone is missing"));
+    BOOST_TEST(bad({"zone", "4", ""}).starts_with("a zone needs a name"));
+    BOOST_TEST(bad({"zone", "4", "a b"}).starts_with("'a b' is not a valid zone"));
+    BOOST_TEST(bad({"autopilot", "off"}).starts_with("'off' is an unexpected argument"));
+    BOOST_TEST(bad({"plan", "autopilot"}).starts_with("this command does not change"));
+    BOOST_TEST(bad({"add", "4", "h:1", "learner", "spare"}).starts_with("'spare' is an unexp"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <quorate/membership/wanted.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
@@ -405,6 +406,41 @@ BOOST_AUTO_TEST_CASE(a_role_changes_only_on_request_and_with_another_store) {
     auto const witness = edit(now, {"REPLACE", "3", "h:3", "WITNESS"});
     BOOST_TEST((witness.error.empty() && witness.find(3)->witness));
     BOOST_TEST(witness.find(3)->priority == 0);
+}
+
+BOOST_AUTO_TEST_CASE(edits_change_only_the_zone_spare_or_pause_that_they_name) {
+    auto now = report(majority::of(1, 2, 3), 5);
+    now.configuration.current.placements = {{{1}, "a"}, {{4}, "b", true}};
+    now.configuration.current.autopilot_paused = true;
+    auto const after = [&](words const& w) {
+        auto const e = edit(now, w);
+        if (!e.error.empty()) return e.error;
+        auto const next =
+            quorate::membership::name_stores(e.wanted, now.configuration, [](quorate::node_id id) {
+                return std::optional{quorate::incarnation{9, id.value}};
+            });
+        std::string out = next.autopilot_paused ? "paused" : "active";
+        for (auto const& p : next.placements)
+            out += " " + std::to_string(p.id.value) + p.zone + (p.spare ? "*" : "");
+        return out;
+    };
+    BOOST_TEST(after({"priority", "2", "1"}) == "paused 1a 4b*");
+    BOOST_TEST(after({"address", "4", "h:9"}) == "paused 1a 4b*");
+    BOOST_TEST(after({"demote", "1"}) == "paused 1a 4b*");
+    BOOST_TEST(after({"promote", "4"}) == "paused 1a 4b");
+    BOOST_TEST(after({"system", "majority of (1,2,4)"}) == "paused 1a 4b");
+    BOOST_TEST(after({"demote", "4"}) == "paused 1a 4b");
+    BOOST_TEST(after({"remove", "4"}) == "paused 1a");
+    BOOST_TEST(after({"spare", "5"}) == "paused 1a 4b* 5*");
+    BOOST_TEST(after({"add", "6", "h:6", "spare"}) == "paused 1a 4b* 6*");
+    BOOST_TEST(after({"zone", "4", "c"}) == "paused 1a 4c*");
+    BOOST_TEST(after({"zone", "1", "none"}) == "paused 4b*");
+    BOOST_TEST(after({"autopilot", "resume"}) == "active 1a 4b*");
+    BOOST_TEST(is(after({"spare", "1"}), "node 1 is a voter: first make it a learner"));
+    BOOST_TEST(is(after({"demote", "5"}), "is a learner already"));
+    BOOST_TEST(is(after({"zone", "9", "a"}), "node 9 is not a member"));
+    now.members[0].announced_zone = "a";
+    BOOST_TEST(is(edit(now, {"zone", "1", "c"}).note, "it announces zone a"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

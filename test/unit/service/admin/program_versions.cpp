@@ -46,4 +46,14 @@ BOOST_AUTO_TEST_CASE(a_witness_neither_is_old_nor_makes_a_server_old) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(the_level_for_zones_is_named_and_makes_no_program_old) {
+    constexpr auto zoned = 2 | quorate::levels::with_zones;
+    BOOST_TEST(enabled_text(2, zoned) == "zones, spares and the autopilot");
+    std::vector<member_view> members{{.id = {1}, .level_known = 2},
+                                     {.id = {2}, .level_known = zoned}};
+    BOOST_TEST(why_not_upgradable(members) == "");
+    members[0].level_known = 3;
+    BOOST_TEST((runs_old_program(members[1], members) && !runs_old_program(members[0], members)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -91,4 +91,14 @@ BOOST_AUTO_TEST_CASE(a_wrong_field_is_named) {
         is_refused(upgrade, R"({"plan":true,"zones":)" + zones + "}", "zones");
 }
 
+BOOST_AUTO_TEST_CASE(zones_and_spares_are_checked) {
+    BOOST_TEST(parsed(cluster_verb::zone, R"({"id": 1, "zone": "east"})").zone == "east");
+    BOOST_TEST(parsed(cluster_verb::zone, R"({"id": 1, "zone": ""})").zone.empty());
+    BOOST_TEST(parsed(add, R"({"id": 4, "address": "h:1", "spare": true})").spare);
+    is_refused(cluster_verb::zone, R"({"id": 1})", "zone: is missing");
+    is_refused(cluster_verb::zone, R"({"id": 1, "zone": "a,b"})", "zone: 'a,b' is not a valid");
+    is_refused(add, R"({"id": 4, "address": "h:1", "spare": true, "learner": true})", "spare: ");
+    is_refused(cluster_verb::pause, R"({"id": 1})", "the body: unknown field");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
