@@ -169,6 +169,7 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     foreach(kind kubernetes compose)
         quorate_check(deployment_${kind} 600 "${here}/deployment/run" ${kind} <stock> <quoratectl>)
     endforeach()
+    quorate_check(autopilot 600 "${here}/autopilot/run" <stock> <kv> <quorate_witness> <quoratectl>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)

@@ -46,21 +46,20 @@ inline service::flag_table flags_of(options& o) {
           "--maxclients", "--client-tls", "--heartbeat", "--election-wait", "--snapshot-log",
           "--stop-delay", "--stop-timeout"})
         t.remove(for_servers);
-    std::string const once = "give only one of --found and --join";
     // The help of these differs from that of a server.
     t.add({"--join", "",
            "if --dir has no data, waits to be added to a cluster, by the server that bootstraps it "
            "or by quoratectl add or replace",
-           service::assign_to(o.mode, service::start_mode::join), once});
+           service::assign_to(o.mode, service::start_mode::join)});
     t.add({"--found", "LIST",
            "the same list as the servers have. With --autopilot, a witness that has no data asks "
            "them to admit it. It never creates a cluster",
            [&o](std::string const& name, std::string const& value) {
-               o.mode = service::start_mode::bootstrap;
+               if (o.mode == service::start_mode::open) o.mode = service::start_mode::bootstrap;
                o.may_have_data = true;
                return service::parse_members(name, value, o.members);
            },
-           once});
+           "give --found only once"});
     t.add({"--peer", "ADDR",
            "the address to listen on for other nodes; default: this node's address in --found, or "
            "127.0.0.1:7479",

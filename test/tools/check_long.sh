@@ -167,6 +167,12 @@ run_witnesses() { # measures the pauses, the throughput and the bytes of two ser
             $demo/{quorate_witness,stock,stock_client,quoratectl,kv}
 }
 
+start_autopilot() { test/autopilot/run --help; } # CI runs the short form
+run_autopilot() { # wipes disks and kills servers under load, and measures the automatic repairs
+    built demo servers quorate_witness &&
+        check test/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
+}
+
 start_policies() {
     clang++-16 -std=c++20 -fsyntax-only -Iinclude -DOWN_POLICIES \
         -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/serve/sample.cpp

@@ -13,9 +13,16 @@ from collections.abc import Iterator, Sequence
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.append(str(ROOT / "test/serve"))
-from cluster import IDS, PATIENCE, Cluster, ask, until  # noqa: E402
+from cluster import IDS, PATIENCE, Cluster, ask, free_port, until  # noqa: E402
 
 SERVERS, WITNESS = (1, 2), 3
+
+
+def run(*command: object, code: int = 0) -> str:
+    done = subprocess.run([str(word) for word in command], capture_output=True, text=True,
+                          check=False, timeout=2 * PATIENCE)
+    assert done.returncode == code, done
+    return done.stdout + done.stderr
 
 
 class Relay:
@@ -68,6 +75,12 @@ class Trio(Cluster):
         self.commands = {1: [server], 2: [server], WITNESS: list(third)}
         self.relays: dict[int, Relay] = {}
         self.loads: list[subprocess.Popen[str]] = []
+
+    def add_node(self, i: int, *command: str) -> None:
+        self.commands[i] = list(command)
+        for ports in self.ports, self.redis_ports, self.peers:
+            ports[i] = free_port()
+        self.advertised[i] = self.peers[i]
 
     def add_relays(self) -> None:
         self.relays = {i: Relay(self.peers[i]) for i in IDS}
@@ -165,6 +178,14 @@ class Trio(Cluster):
         client.terminate()
         summary = client.communicate(timeout=PATIENCE)[0]
         assert client.returncode == 0 and "unknown 0, doubled 0, lost 0" in summary, summary
+
+
+def redis(trio: Trio, i: int, command: str) -> str:
+    """The first line of the reply."""
+    with socket.create_connection(("127.0.0.1", trio.redis_ports[i]), PATIENCE) as connection:
+        connection.sendall(command.encode() + b"\r\n")
+        with connection.makefile("r") as replies:
+            return replies.readline().strip()
 
 
 @contextlib.contextmanager

@@ -143,6 +143,8 @@ inline std::string complete_options(process_options& o) {
     // The usual command of a server with an autopilot may be extended by any offline command.
     if (o.may_have_data && o.mode != start_mode::bootstrap && !o.autopilot)
         return start_flags_conflict;
+    // A systemd unit always passes --join, which the automatic start includes.
+    if (o.starts_automatically() && o.mode == start_mode::join) o.mode = start_mode::bootstrap;
     if (!o.id) return "--id is needed: this node's ID, a number of 1 or more";
     if (o.directory.empty()) return "--dir is needed: the data directory";
     first_member const* self = nullptr;

@@ -73,7 +73,7 @@ void start_autopilot(piloting::node_link link, autopilot_options options);
 /// How a process starts and stops its node, as a table of functions, so that `server_process` does
 /// not depend on the state machine. Callbacks run on the node's executor.
 struct node_controls {
-    /// Bootstraps with `first_quorum`, joins or opens, and starts the autopilot, as the options say.
+    /// Starts the autopilot, and bootstraps, joins or opens, as the options say.
     std::function<void(process_options const&, callback<error_code, start_report>)> start;
     std::function<void(callback<error_code, node_status>)> when_stopped;
     std::function<void(callback<error_code>)> stop;

@@ -60,16 +60,12 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
         o.id = parse_id(value).value_or(node_id{});
         return o.id ? "" : name + ": " + in_quotes(value) + " is not a number of 1 or more";
     };
-    // `complete_options` decides whether --restore or --recover-lost-quorum may come with --found.
+    // `complete_options` decides whether --join or an offline command may come with --found.
     auto const read_members = [&o, once](std::string const& name, std::string const& value) {
-        if (!o.members.empty() || o.mode == start_mode::join) return once;
+        if (!o.members.empty()) return once;
         if (o.mode == start_mode::open) o.mode = start_mode::bootstrap;
         o.may_have_data = name == "--found";
         return parse_members(name, value, o.members);
-    };
-    auto const read_join = [&o, once](std::string const&, std::string const&) {
-        o.mode = start_mode::join;
-        return o.members.empty() ? "" : once;
     };
     auto const read_backup = [&o](std::string const& name, std::string const& value) {
         o.mode = start_mode::restore;
@@ -99,7 +95,7 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
            "waits to be added to a cluster, by the node that bootstraps it or by " + names.tool +
                " add or replace. At later starts, omit --bootstrap and --join: the node then opens "
                "the data in --dir",
-           read_join, once});
+           assign_to(o.mode, start_mode::join), once});
     t.add({"--witness", "",
            "runs this node as a witness, which votes, but stores no data, never leads and serves "
            "no clients (doc/witnesses.md). Give it at every start: --dir keeps its role",

@@ -21,4 +21,13 @@ BOOST_AUTO_TEST_CASE(a_new_cluster_has_a_majority_unless_the_program_chooses) {
     BOOST_TEST((first_quorum<tie_break>(all, last_breaks).value() == tie_break::of(3, 1, 2)));
 }
 
+BOOST_AUTO_TEST_CASE(spares_are_left_out_also_of_the_choice_of_a_program) {
+    std::vector<quorate::first_member> const all{
+        {{1}, "a:1"}, {.id = {2}, .address = "b:1", .spare = true}, {{3}, "c:1"}};
+    BOOST_TEST(system_text(first_quorum<quorate::majority>(all, {}).value()) ==
+               "majority of (1,3)");
+    auto const of_all = [](auto const& members) { return quorate::weighted::of(members); };
+    BOOST_TEST(first_quorum<quorate::weighted>(all, of_all).value().members().size() == 2U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -4,6 +4,7 @@
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_process_standard_flags)
@@ -208,12 +209,44 @@ BOOST_AUTO_TEST_CASE(a_list_of_members_marks_its_witnesses) {
         BOOST_TEST(advertised({"--bootstrap", "1=h:1," + item}) ==
                    "--bootstrap: '" + item +
                        "' has an unknown suffix: give id=host:port for a server, or "
-                       "id=host:port/witness");
+                       "append /witness, /spare or both");
     BOOST_TEST(advertised({"--bootstrap=1=h:1,2=h/witness"}) ==
                "--bootstrap: 'h' lacks the port: give host:port");
     BOOST_TEST(advertised({"--bootstrap=1=http://h:1"})
                    .starts_with("--bootstrap: 'http://h:1' is not an address"));
     BOOST_TEST(advertised({"--bootstrap=1=h:1,2=h:1/witness"}).ends_with("the same address, h:1"));
+}
+
+BOOST_AUTO_TEST_CASE(a_list_of_members_marks_its_spares) {
+    process_options o;
+    BOOST_TEST(parse({"--id=1", "--dir=d", "--found=1=h:1,2=h:2/spare,3=h:3/witness/spare"}, o) ==
+               "");
+    BOOST_REQUIRE(o.members.size() == 3U);
+    BOOST_TEST((!o.members[0].spare && o.members[1].spare && o.members[2].spare));
+    BOOST_TEST((!o.members[1].witness && o.members[2].witness));
+    BOOST_TEST(o.members[2].address == "h:3");
+    BOOST_TEST(advertised({"--found=1=h:1/spare,2=h:2/witness"}) ==
+               "--found: the list needs a member that is neither a spare nor a witness");
+}
+
+BOOST_AUTO_TEST_CASE(a_host_name_gives_its_number_plus_one) {
+    quorate::node_id id;
+    for (auto const& [host, expected] :
+         {std::pair{"stock-0", 1U}, {"s3-db-12.zone7.example", 13U}, {"web007", 8U}, {"4", 5U}}) {
+        BOOST_TEST(read_host_id(host, id) == "");
+        BOOST_TEST(id.value == expected);
+    }
+    for (auto const* const host :
+         {"", "stock", "stock.0", "stock-1a", "stock-99999999999999999999"})
+        BOOST_TEST(read_host_id(host, id).ends_with("rename the host, or give --id N"));
+}
+
+BOOST_AUTO_TEST_CASE(found_excludes_the_other_starts_in_any_order) {
+    for (std::string const other :
+         {"--found=2=h:2", "--bootstrap=2=h:2", "--join", "--restore=f", "--recover-lost-quorum"}) {
+        BOOST_TEST(advertised({"--found=1=h:1", other}) == start_flags_conflict);
+        BOOST_TEST(advertised({other, "--found=1=h:1"}) == start_flags_conflict);
+    }
 }
 
 // (rule: witness-serves-nothing)
