@@ -69,7 +69,7 @@ check_servers() {
     test_stages clang rest
     check has_one_vtable build/demo/bin/kv
     check with_prometheus test/monitoring/run build/demo/bin
-    check test/status_page/run build/clang/bin/live_counter
+    check test/status_page/run build/clang/bin/live_counter build/demo/bin/stock
 }
 
 # follows_spec PROGRAM FIRST_SEED COUNT [ACTION...]: its runs are runs of the specification, and
