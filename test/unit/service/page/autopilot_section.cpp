@@ -17,8 +17,6 @@ using quorate::server_health;
 using quorate::server_role;
 using sample_views::member;
 
-namespace {
-
 /// Node 1 leads the voters 1 to 3 and the spare 4, and its autopilot is idle.
 struct piloted_cluster {
     piloted_cluster() {
@@ -54,8 +52,6 @@ struct piloted_cluster {
     quorate::node_status status = sample_members::status();
     quorate::autopilot_status& pilot = status.autopilot.get_or_make();
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(a_cluster_without_the_features_shows_none, piloted_cluster) {
     status.autopilot.reset();
