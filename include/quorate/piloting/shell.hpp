@@ -43,7 +43,7 @@ private:
         driver::requests::tick request{{}, tick_of(o), o.stable_after};
         request.status.get_or_make(pilot_.status());
         link_.tick(std::move(request),
-                   [self = shared_from_this()](std::optional<observation> seen, submitter submit) {
+                   [self = shared_from_this()](auto const& seen, submitter const& submit) {
                        self->on_tick(seen, submit);
                    });
     }
