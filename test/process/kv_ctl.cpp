@@ -33,6 +33,7 @@ BOOST_AUTO_TEST_CASE(options_stand_anywhere_and_programs_read_the_answer) {
     auto const refused = run(c, {QUORATE_KV_CTL_BINARY, at, "remove", "7", "--json"});
     BOOST_TEST(refused.code == 1);
     BOOST_TEST(refused.text.starts_with("{\"error\":\"node 7 is not a member"), refused.text);
+    BOOST_TEST(run(c, {QUORATE_KV_CTL_BINARY, at, "autopilot"}).says("runs no autopilot"));
     BOOST_TEST(run(c, {QUORATE_KV_CTL_BINARY, "--version"}).says("kv_ctl " QUORATE_VERSION_STRING));
 }
 
