@@ -53,7 +53,7 @@ quorate_stage(quick)
 quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
     ASAN node
     TSAN node/admin_server.cpp node/instantiation.cpp node/late_signal.cpp node/real.cpp
-         node/server.cpp node/threaded.cpp node/tokens.cpp)
+         node/server.cpp node/threaded.cpp node/tokens.cpp node/autopilot_threads.cpp)
 quorate_suite(unit 600 unit contract EXCEPT ${elsewhere} LINK ${tls} ${json}
     ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/hosting unit/json.cpp
          unit/log_stores unit/service unit/snapshot_stores unit/transports

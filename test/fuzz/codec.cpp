@@ -71,6 +71,10 @@ void check_electorate(membership::electorate<Quorum> const& e) {
         require(static_cast<bool>(e.members[i].who.id), "a member without an id");
         require(i == 0 || e.members[i - 1].who.id < e.members[i].who.id, "members do not ascend");
     }
+    for (std::size_t i = 0; i < e.placements.size(); ++i) {
+        require(membership::is_valid_zone(e.placements[i].zone), "an invalid zone");
+        require(i == 0 || e.placements[i - 1].id < e.placements[i].id, "placements do not ascend");
+    }
     require(e.decides(), "members that do not decide");
 }
 

@@ -142,7 +142,7 @@ void record_handshakes(fuzz::tape const& tape, corpus& to) {
     }
     add_pair(to, "accepted", encode(h), encode(hello_reply{{}, {{}, 1, {}, self}}));
     auto announcing = h;
-    announcing.sender.announced = {"kv1:7379", ":7579"};
+    announcing.sender.announced = {"kv1:7379", ":7579", "1.4", "east", true, {2}, "kv2:7479"};
     add_pair(to, "announcing", encode(announcing), encode(hello_reply{{}, {{}, 1, {}, self}}));
     std::map<std::string, hello> wrong;
     for (auto const* what : {"cluster", "group", "terms", "quorum", "codec", "id"}) wrong[what] = h;
@@ -167,12 +167,17 @@ void add_value(corpus& to, std::string const& name, std::uint8_t which, bytes_vi
 
 template <class Quorum, class Terms>
 void add_configuration(corpus& to, std::string const& name, std::uint8_t which, Quorum const& q,
-                       bool changes) {
+                       bool changes, bool has_zones = false) {
     membership::configuration<Quorum> c;
     c.current.quorum = q;
     for (node_id id : q.members())
         c.current.members.push_back({{id, {id.value, 1}}, "n" + std::to_string(id.value)});
     number_members(c);
+    if (has_zones) {
+        c.era = {{0xC, 1}, 1 | levels::with_zones};
+        c.current.placements = {{{1}, "east"}, {{9}, "", true}};
+        c.current.autopilot_paused = true;
+    }
     if (changes) c.target = c.current, c.joint = true;
     writer out;
     encode(out, c, Terms::name);
@@ -204,6 +209,8 @@ void record_values(fuzz::tape const& tape, corpus& to) {
     add_configuration<any_kind, distinct_terms>(to, "configuration_flexible", 4, thresholds, true);
     add_configuration<any_kind, distinct_terms>(to, "configuration_any", 4, tree, false);
     add_configuration<threshold_tree, sequential_terms>(to, "configuration_tree", 5, tree, true);
+    add_configuration<majority, sequential_terms>(to, "configuration_zones", 3,
+                                                  majority::of(1, 2, 3), true, true);
     writer out;
     tree.encode(out);
     add_value(to, "tree_bytes", 6, out.view());

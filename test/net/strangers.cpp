@@ -168,4 +168,26 @@ BOOST_AUTO_TEST_CASE_TEMPLATE(what_a_stranger_calls_itself_is_shown_without_its_
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_question_is_reported_unless_it_was_refused) {
+    io_context ctx;
+    station asked{ctx, identity(1)};
+    auto foreign = identity(2);
+    foreign.cluster = {0xF, 0};
+    station refused{ctx, foreign};
+    refused.end.ask({1}, asked.at());
+    BOOST_REQUIRE(run_until(ctx, [&] { return !asked.seen.refused.empty(); }));
+
+    auto empty = identity(3);
+    empty.cluster = {};
+    empty.announced = {.zone = "east", .autopilot = true};
+    station applicant{ctx, empty};
+    applicant.end.ask({1}, asked.at());
+    BOOST_REQUIRE(run_until(ctx, [&] { return !asked.seen.askers.empty(); }));
+    BOOST_TEST(asked.seen.askers.size() == 1U);
+    BOOST_TEST((asked.seen.askers[0].who == empty.self));
+    BOOST_TEST((asked.seen.askers[0].announced == empty.announced));
+    BOOST_TEST(asked.seen.askers[0].address == applicant.at());
+    BOOST_TEST(asked.seen.peers.empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

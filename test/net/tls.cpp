@@ -118,6 +118,37 @@ BOOST_AUTO_TEST_CASE(who_has_no_valid_certificate_gets_nowhere_and_both_sides_sa
     BOOST_TEST(good.seen.parcels.empty());
 }
 
+// An autopilot admits the servers whose questions are reported.
+BOOST_AUTO_TEST_CASE(only_a_question_with_a_valid_certificate_is_reported) {
+    authority const ca;
+    authority const other;
+    io_context ctx;
+    tls_station asked{ctx, identity(1), secure(ca.of_node(1))};
+    auto empty = identity(2);
+    empty.cluster = {};
+    empty.announced.autopilot = true;
+    auto const is_answered = [&](tls_options const& o) {
+        auto const reports = [&] { return asked.seen.askers.size() + asked.seen.refused.size(); };
+        auto const before = reports();
+        tls_station caller{ctx, empty, o};
+        caller.end.ask({1}, asked.at());
+        BOOST_REQUIRE(
+            run_until(ctx, [&] { return !caller.seen.answers.empty() && before < reports(); }));
+        return !caller.seen.answers[0].second;
+    };
+    auto const foreign = other.make("foreign", "URI:quorate://any/2");
+    tls_test::copy_file(ca.path("authority.crt"), foreign.authorities, true);
+    BOOST_TEST(!is_answered(secure(foreign)));
+    BOOST_TEST(!is_answered(secure(ca.of_node(7))));
+    station plain{ctx, empty};
+    plain.end.ask({1}, asked.at());
+    BOOST_REQUIRE(run_until(ctx, [&] { return !plain.seen.answers.empty(); }));
+    BOOST_TEST(is_answered(secure(ca.of_node(2))));
+    BOOST_REQUIRE(run_until(ctx, [&] { return !asked.seen.askers.empty(); }));
+    BOOST_TEST(asked.seen.askers.size() == 1U);
+    BOOST_TEST(asked.seen.askers[0].address != plain.at());
+}
+
 BOOST_AUTO_TEST_CASE(a_certificate_that_expires_keeps_its_connections_and_makes_no_new_one) {
     authority const ca;
     io_context ctx;

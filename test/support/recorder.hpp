@@ -17,6 +17,7 @@ struct recorder {
     std::vector<parcel> parcels;
     std::vector<cluster_id> clusters;
     std::vector<peer_identity> peers;
+    std::vector<peer_identity> askers;
     std::vector<node_id> lost;
     std::vector<node_id> down;
     std::vector<failure> refused;
@@ -29,6 +30,7 @@ struct recorder {
         clusters.push_back(c);
     }
     void on_peer(peer_identity const& p) { peers.push_back(p); }
+    void on_asked(peer_identity const& p) { askers.push_back(p); }
     void on_lost(node_id id, bool) { lost.push_back(id); }
     void on_down(node_id id) { down.push_back(id); }
     void on_refused(node_id id, failure const& why) {

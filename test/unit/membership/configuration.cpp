@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <optional>
+#include <quorate/known_types.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
@@ -289,6 +290,62 @@ BOOST_AUTO_TEST_CASE(format_4_is_the_only_form_with_a_witness_and_has_no_other_u
     auto plain = changed(c, 0, 2);
     plain.erase(plain.begin() + 1, plain.begin() + 21);
     BOOST_TEST(!decode(plain));
+}
+
+BOOST_AUTO_TEST_CASE(a_placement_or_a_pause_in_either_half_makes_format_5) {
+    for (int variant = 0; variant < 8; ++variant) {
+        auto c = half_done();
+        c.era = {{0xC, 1}, 2 | levels::with_zones};
+        BOOST_TEST((encoded(c).front() == std::byte{3}));
+        auto& half = (variant & 1) != 0 ? *c.target : c.current;
+        if ((variant & 2) != 0) half.autopilot_paused = true;
+        else half.placements = {{{2}, "east"}, {{9}, "", true}};
+        if ((variant & 4) != 0) half.members.back().who.store.high = witness_mark;
+        auto const bytes = encoded(c);
+        BOOST_TEST((bytes.front() == std::byte{5}));
+        BOOST_TEST((decode(bytes) == c));
+        BOOST_TEST((membership::era_of(bytes) == c.era));
+        BOOST_TEST(membership::next_number_in(bytes).value == 23U);
+        BOOST_TEST(membership::name_rules(bytes).second == "majority");
+    }
+}
+
+BOOST_AUTO_TEST_CASE(format_5_has_the_documented_bytes) {
+    configuration c{{majority::of(1), {make_member(1, 11)}}, std::nullopt, {12}};
+    c.era = {{0xC, 1}, 1 | levels::with_zones};
+    auto expected = encoded(c);
+    expected.front() = std::byte{5};
+    // paused, count, ID, zone and spare, before the last byte
+    for (int const byte : {1, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, int{'a'}, 0})
+        expected.insert(expected.end() - 1, static_cast<std::byte>(byte));
+    c.current.placements = {{{1}, "a"}};
+    c.current.autopilot_paused = true;
+    BOOST_TEST((encoded(c) == expected));
+}
+
+BOOST_AUTO_TEST_CASE(damaged_placements_give_nothing_or_have_one_encoding) {
+    auto c = half_done();
+    c.era = {{0xC, 1}, 2 | levels::with_zones};
+    auto const refused = [&](std::vector<membership::placement> all) {
+        c.target->placements = std::move(all);
+        return !decode(encoded(c));
+    };
+    BOOST_TEST(refused({{{2}, ""}}));
+    BOOST_TEST(refused({{{0}, "a"}}));
+    BOOST_TEST(refused({{{2}, "a b"}}));
+    BOOST_TEST(refused({{{2}, std::string(64, 'a')}}));
+    BOOST_TEST(refused({{{2}, "a"}, {{2}, "b"}}));
+    BOOST_TEST(!refused({{{2}, "a"}, {{4}, "", true}}));
+
+    auto bytes = encoded(c);
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        BOOST_TEST_REQUIRE(!decode(bytes_view{bytes}.first(at)));
+        for (auto const flip : {std::byte{1}, std::byte{2}, std::byte{6}, std::byte{128}}) {
+            bytes[at] ^= flip;
+            if (auto const read = decode(bytes)) BOOST_TEST_REQUIRE((encoded(*read) == bytes));
+            bytes[at] ^= flip;
+        }
+    }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

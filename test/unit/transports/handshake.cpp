@@ -204,14 +204,14 @@ BOOST_AUTO_TEST_CASE(a_hello_and_its_answers_survive_the_wire) {
 BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
     std::string got;
     auto h = documented_hello();
-    h.sender.announced.version = "1.4";
+    h.sender.announced = {":7379", ":7579", "1.4", "east", true, {2}, "b:1"};
     for (std::byte const b : encode(h)) {
         got += "0123456789abcdef"[static_cast<unsigned>(b) >> 4U];
         got += "0123456789abcdef"[static_cast<unsigned>(b) & 15U];
     }
     BOOST_TEST(got ==
                "71756f7261746501"
-               "caca71bfdc000000"
+               "0df46cfcf4000000"
                "01"
                "0200000005000000"
                "0100000000000000"
@@ -232,7 +232,11 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
                "010000004f00000000000000"
                "050000003a37333739"
                "050000003a37353739"
-               "03000000312e34");
+               "03000000312e34"
+               "0400000065617374"
+               "01"
+               "0200000000000000"
+               "03000000623a31");
 }
 
 // test/data has the same hello as a program of version 3 writes it.
@@ -267,30 +271,42 @@ BOOST_AUTO_TEST_CASE(a_node_of_version_3_finds_its_fields_in_a_hello_of_today) {
 // (rule: members-announce-their-address)
 BOOST_AUTO_TEST_CASE(a_hello_and_its_answer_carry_the_announced_addresses) {
     auto h = hello_of(node(2), 1);
-    h.sender.announced = {"kv2:7379", ":7579", "1.4"};
+    h.sender.announced = {"kv2:7379", ":7579", "1.4", "east", true, {3}, "kv3:7479"};
     BOOST_TEST((to_peer(decode_hello(encode(h)).value().sender).announced == h.sender.announced));
     auto const reply = decode_hello_reply(encode(hello_reply{{}, h})).value();
     BOOST_TEST((to_peer(reply.identity.sender).announced == h.sender.announced));
     h.versions.most = 4;
-    BOOST_TEST(decode_hello(encode(h)).value().sender.announced.version == "");
+    BOOST_TEST((decode_hello(encode(h)).value().sender.announced ==
+                announced_addresses{"kv2:7379", ":7579"}));
     h.sender.announced = {"\x1b[2J:1", "\n"};
     BOOST_TEST((to_peer(h.sender).announced == announced_addresses{"\\x1b[2J:1", "\\x0a"}));
+    h.sender.announced = {.zone = "\n", .leader_address = "\r"};
+    BOOST_TEST(to_peer(h.sender).announced.zone == "\\x0a");
+    BOOST_TEST(to_peer(h.sender).announced.leader_address == "\\x0d");
 }
 
 BOOST_AUTO_TEST_CASE(an_announced_address_above_its_bound_does_not_decode) {
     auto const decodes = [](std::size_t client_size, std::size_t admin_size,
-                            std::size_t version_size = 0) {
+                            std::size_t version_size = 0, std::size_t zone_size = 0,
+                            std::uint8_t autopilot = 0, std::size_t leader_size = 0) {
         writer empty;
         write_hello(empty, hello_of(node(2), 1));
         writer payload;
         payload.u8(1);
-        payload.bytes(empty.view().first(empty.size() - 12));  // without the three empty texts
+        payload.bytes(empty.view().first(empty.size() - 29));  // without the fields below
         payload.text(std::string(client_size, 'c'));
         payload.text(std::string(admin_size, 'a'));
         payload.text(std::string(version_size, 'v'));
+        payload.text(std::string(zone_size, 'z'));
+        payload.u8(autopilot);
+        payload.u64(3);
+        payload.text(std::string(leader_size, 'l'));
         return decode_hello(seal_handshake(payload)).has_value();
     };
-    BOOST_TEST(decodes(255, 255, 63));
+    BOOST_TEST(decodes(255, 255, 63, 63, 1, 255));
+    BOOST_TEST(!decodes(0, 0, 0, 64));
+    BOOST_TEST(!decodes(0, 0, 0, 0, 2));
+    BOOST_TEST(!decodes(0, 0, 0, 0, 1, 256));
     BOOST_TEST(!decodes(0, 0, 64));
     BOOST_TEST(!decodes(256, 0));
     BOOST_TEST(!decodes(0, 256));
@@ -332,7 +348,9 @@ BOOST_AUTO_TEST_CASE(the_largest_hello_fits_its_bound) {
     h.sender.quorum.assign(1000, 'q');
     h.sender.quorum_kinds.assign(100, std::string(1000, 'q'));
     h.sender.first_members.assign(2000, 'f');
-    h.sender.announced = {std::string(1000, 'c'), std::string(1000, 'a'), std::string(1000, 'v')};
+    std::string const text(1000, 'x');
+    h.sender.announced = {text, text, text, text, true, {1}, text};
+    BOOST_TEST(encode(h).size() <= handshake_header_size + handshake_payload_max);
     auto const back = decode_hello(encode(h));
     BOOST_REQUIRE(back.has_value());
     BOOST_TEST(back->sender.quorum_kinds.size() == quorum_kinds_max);
@@ -428,6 +446,19 @@ BOOST_AUTO_TEST_CASE(a_witness_accepts_any_types_but_no_program_before_version_5
     }
     server.sender.terms = "distinct_terms";
     BOOST_TEST((judge(witness, group, server).code == errc::wrong_policies));
+}
+
+// (rule: zones-need-their-level)
+BOOST_AUTO_TEST_CASE(a_cluster_with_zones_refuses_programs_before_version_5) {
+    auto self = documented_hello().sender;
+    self.level |= levels::with_zones;
+    auto joiner = hello_of(documented_hello().sender, 1);
+    joiner.sender.self = node(2).self;
+    joiner.sender.configuration = {};
+    BOOST_TEST(!judge(self, group, decode_hello(encode(joiner)).value()));
+    joiner.versions.most = 4;
+    auto const why = judge(self, group, decode_hello(encode(joiner)).value());
+    BOOST_TEST(contains(why.text, "uses 2 and zones; start a newer program"), why.text);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
