@@ -353,7 +353,7 @@ BOOST_FIXTURE_TEST_CASE(a_spare_hears_nothing_of_an_admission_that_is_not_commit
     disk(2).sync_fails = disk(3).sync_fails = {errc::store_io, "broken"};
     BOOST_TEST(change(wanted) == errc::outcome_unknown);
     BOOST_TEST(contains(status(1).configuration, "spares {4}"));
-    pass(1s);  // node 1 asks for votes
+    pass(1s);  // node 1 has stepped down, and asks for votes
     BOOST_TEST(!status(4).cluster);
 }
 

@@ -241,8 +241,7 @@ public:
     void on_loaded(core::load_request const& l, entry_runs runs) {
         if (is_witness(l.to.store) && !runs.empty()) runs = {without_commands(runs)};
         auto m = raft_->loaded(l, count_entries(runs), count_bytes(runs));
-        if (m && !is_uncommitted_spare(m->to))
-            network_.send(parcel{std::move(*m), std::move(runs), {}});
+        if (m && !would_bind_spare(*m)) network_.send(parcel{std::move(*m), std::move(runs), {}});
     }
     /// The state machine has applied the log up to here.
     void on_applied(log_index upto) { raft_->applied(upto); }
@@ -290,15 +289,19 @@ public:
     }
 
 private:
-    /// A message would bind its store to the cluster (rule: spares-join-after-the-commit). A
-    /// follower must answer anyway: it may lag, and the spare may be its leader by now.
-    bool is_uncommitted_spare(member_id who) const {
-        if (raft_->is_configuration_committed() || raft_->current_role() != role::leader)
-            return false;
+    /// Whether a leader's message would bind a spare to the cluster before its admission is
+    /// committed (rule: spares-join-after-the-commit). A follower's messages must leave, because
+    /// the follower may lag, and the spare may be its leader by now. The kind of message decides,
+    /// since this node may have stepped down in the step that made the message.
+    bool would_bind_spare(message const& m) const {
+        if (raft_->is_configuration_committed()) return false;
+        bool const is_from_leader = std::holds_alternative<messages::append>(m.body) ||
+                                    std::holds_alternative<messages::heartbeat>(m.body) ||
+                                    std::holds_alternative<messages::snapshot_offer>(m.body);
         auto const* const before = raft_->state().log.configuration_before();
+        if (!is_from_leader || !before || before->value.is_member(m.to)) return false;
         auto const& c = *raft_->configuration();
-        return before && !before->value.is_member(who) && c.is_member(who) &&
-               (c.target ? *c.target : c.current).placement_of(who.id).spare;
+        return c.is_member(m.to) && (c.target ? *c.target : c.current).placement_of(m.to.id).spare;
     }
     /// Whether a full member accepts this leader's snapshot, and would get no entries instead
     /// (rule: full-members-take-smaller-snapshots). Precondition: this node leads.
@@ -347,7 +350,7 @@ private:
             codecs::match(w.what, [&](auto const& what) { stage(what, entries); });
         }
         for (auto& m : effects.messages)
-            if (!waiters_.holds_back(m, *raft_) && !is_uncommitted_spare(m.to))
+            if (!waiters_.holds_back(m, *raft_) && !would_bind_spare(m))
                 network_.send(parcel{std::move(m), {}, {}});
         // What stays here was sent in part: the rest may go at once (replicate).
         auto& loads = effects.loads;
