@@ -20,6 +20,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// How servers with an autopilot find a cluster and ask to be admitted. A server without a leader
@@ -41,7 +44,7 @@ public:
         if (leader.id && leader.id != self) network.ask(leader.id, leader.address);
     }
     /// Returns a refusal that was not reported before, or an empty string.
-    std::string on_answer(node_id id, peer_identity const& peer, failure const& why) {
+    [[gnu::cold]] std::string on_answer(node_id id, peer_identity const& peer, failure const& why) {
         auto const& a = peer.announced;
         if (!why && a.leader && !a.leader_address.empty()) leader_ = {a.leader, a.leader_address};
         if (std::ranges::find(listed_, id, &first_member::id) == listed_.end()) return "";
@@ -51,7 +54,7 @@ public:
     }
     /// What an empty server waits for, to follow "is empty, and". `has_yielded`: it is the server
     /// that bootstraps, but it has met a cluster.
-    std::string waiting_text(node_id self, bool has_yielded) const {
+    [[gnu::cold]] std::string waiting_text(node_id self, bool has_yielded) const {
         places_text missing;
         for (first_member const& m : listed_) {
             auto const a = answers_.find(m.id);
@@ -74,7 +77,7 @@ public:
 
     // ---- the server that is asked
 
-    void on_question(peer_identity const& peer, instant now) {
+    [[gnu::cold]] void on_question(peer_identity const& peer, instant now) {
         if (peer.address.empty() || !membership::is_valid_zone(peer.announced.zone)) return;
         auto at = std::ranges::find(applicants_, peer.who, &applicant::who);
         if (at == applicants_.end()) {
@@ -103,5 +106,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -56,9 +56,12 @@ struct bootstrap_plan {
     bool is_automatic = false;
 
     bootstrap_plan() = default;
-    bootstrap_plan(std::vector<first_member> list, Quorum q)
+    [[gnu::cold]] bootstrap_plan(std::vector<first_member> list, Quorum q)
         : members{std::move(list)}, quorum{std::move(q)} {
-        std::ranges::sort(members, {}, &first_member::id);
+        // std::sort would add 7 KB of code to every program. `check` refuses a longer list.
+        for (std::size_t i = 1; i < members.size() && i < membership::members_max; ++i)
+            for (auto j = i; j != 0 && members[j].id < members[j - 1].id; --j)
+                std::swap(members[j], members[j - 1]);
     }
 
     /// Checks, before anything is opened, that the members are a lawful configuration, that their
@@ -110,7 +113,7 @@ struct bootstrap_plan {
 
     /// Says which members have no vote; empty if all have one. A quorum system counts ids, and not
     /// members: `majority::of(1)` of three members is node 1 alone.
-    std::string without_vote() const {
+    [[gnu::cold]] std::string without_vote() const {
         std::vector<node_id> learners;
         auto const& voters = quorum.members();  // may be a value
         for (auto const& m : members)
@@ -158,8 +161,8 @@ struct start_decision {
 /// Decides what a call does on a store with this log. On a store that belongs to a cluster every
 /// call goes on with that cluster, and the report says so: a command that runs twice must not begin
 /// a second cluster.
-inline start_decision decide_start(start_call call, recovered_log const& log,
-                                   bool is_founder = false) {
+[[gnu::cold]] inline start_decision decide_start(start_call call, recovered_log const& log,
+                                                 bool is_founder = false) {
     auto const& id = log.identity;
     bool const has_log = log.base.index < log.last || log.base.index;
     // A log that was lost is empty, too, but its node was a member (rule: lost-log-has-no-vote).
@@ -256,7 +259,8 @@ public:
 
     /// A handshake with this peer succeeded. `own` is this node's store. The text says why it must
     /// end or give way.
-    std::pair<encounter, failure> meet(incarnation own, peer_identity const& peer, instant now) {
+    [[gnu::cold]] std::pair<encounter, failure> meet(incarnation own, peer_identity const& peer,
+                                                     instant now) {
         auto const name =
             codecs::concat({"node ", peer.who.id.value, " at ",
                             peer.answered_at.empty() ? peer.address : peer.answered_at});
@@ -318,7 +322,7 @@ public:
     }
 
     /// The first configuration, once the store of every first member is known; nothing before that.
-    std::optional<membership::configuration<Quorum>> first_configuration(
+    [[gnu::cold]] std::optional<membership::configuration<Quorum>> first_configuration(
         member_id self, std::string const& own_address, instant now,
         announced_addresses const& announced = {}) const {
         if (now < listens_until_ || quarrel_) return std::nullopt;
@@ -359,7 +363,7 @@ private:
         instant answered_at{};
     };
 
-    void count_answer(peer_identity const& peer, instant now) {
+    [[gnu::cold]] void count_answer(peer_identity const& peer, instant now) {
         auto& met = met_[peer.who.id];
         int const answers = met.store == peer.who.store ? met.answers + 1 : 0;
         if (answers == 0) {
@@ -376,7 +380,7 @@ private:
     bool is_confirmed(first_peer const& p) const {
         return p.answers == 2 && met_last_ + patience_ <= p.answered_at;
     }
-    failure check_peer(peer_identity const& peer, std::string const& name) const {
+    [[gnu::cold]] failure check_peer(peer_identity const& peer, std::string const& name) const {
         for (auto const& m : plan_.members)
             if ((m.witness || plan_.needs_zones()) && !peer.knows_witnesses)
                 return {errc::wrong_version,

@@ -119,7 +119,7 @@ public:
 
     // ---- what callers ask for
 
-    void on(requests::start<quorum>& r) {
+    [[gnu::cold]] void on(requests::start<quorum>& r) {
         if (life_.at() != stage::idle) return refuse_start(r.op);
         calls_.begin_start(std::move(r.op));
         // The options stay what they are, so this node can never run. A plan may be mended.
@@ -156,7 +156,7 @@ public:
         announce(r.which, std::move(r.address));
         publish_announcement();
     }
-    void on(requests::tick& r) {
+    [[gnu::cold]] void on(requests::tick& r) {
         if (stage::closing <= life_.at()) {
             if (r.op) complete_with_error(r.op, why_not());
             return;
@@ -246,7 +246,7 @@ public:
         });
         if (bad) scan_failure_.get_or_make(std::move(bad));
     }
-    void on_opened(disk_answer a) {
+    [[gnu::cold]] void on_opened(disk_answer a) {
         if (!is_open()) return advance(a.bad ? event::not_opened : event::opened_in_vain);
         if (a.bad) return advance(event::not_opened, std::move(a.bad));
         auto const opened = identity_.read(a.log);
@@ -338,7 +338,7 @@ private:
         driver::admissions admissions{};
     };
 
-    void tick() {
+    [[gnu::cold]] void tick() {
         if (looks_for_cluster()) pilot_->admissions.ask(network_, options_.id);
         auto const now = pump_.now();
         autopilot_tick t{now};
@@ -362,7 +362,7 @@ private:
         return life_.at() == stage::unnamed &&
                identity_.bootstrapping().plan().founder() == options_.id;
     }
-    void on_question(peer_identity const& peer) {
+    [[gnu::cold]] void on_question(peer_identity const& peer) {
         if (pilot_) pilot_->admissions.on_question(peer, pump_.now());
         if (pilot_ && peer.cluster && life_.at() == stage::meeting) meet(&peer);
     }
@@ -437,7 +437,7 @@ private:
         }
     }
 
-    void listen() {
+    [[gnu::cold]] void listen() {
         auto const& raft = *pump_.raft();
         auto bad = network_.listen(link_.strand(), options_.transport,
                                    identity_.introduce(raft, machine_.traits()),
@@ -464,7 +464,7 @@ private:
     }
     void introduce() { network_.introduce(identity_.introduce(*pump_.raft(), machine_.traits())); }
     /// While this node bootstraps (rule: one-first-configuration).
-    void look_for_members() {
+    [[gnu::cold]] void look_for_members() {
         auto& attempt = identity_.bootstrapping();
         // An automatic start asks at each tick instead of dialling.
         bool const asks = attempt.plan().is_automatic;
@@ -494,7 +494,7 @@ private:
         says_.tell(events::waiting{options_.id, text});
         says_.notice(std::move(text));
     }
-    std::string whom_it_waits_for() const {
+    [[gnu::cold]] std::string whom_it_waits_for() const {
         bool const is_automatic = pilot_ && !pilot_->admissions.listed().empty();
         if (is_automatic && life_.at() < stage::running)
             return codecs::concat(

@@ -20,6 +20,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::membership {
 
 /// A member of a configuration.
@@ -166,7 +169,8 @@ void encode(writer& out, configuration<Quorum> const& c, std::string_view terms)
 }
 
 /// The reader fails unless the placements ascend, and each has a valid zone or is a spare.
-inline void decode_placements(reader& in, std::vector<placement>& all, bool& is_paused) {
+[[gnu::cold]] inline void decode_placements(reader& in, std::vector<placement>& all,
+                                            bool& is_paused) {
     auto const paused = in.u8();
     auto const count = in.u32();
     if (paused > 1 || count > members_max) in.fail();
@@ -290,5 +294,7 @@ inline member_number next_number_in(bytes_view bytes) {
 }
 
 }  // namespace quorate::inline v1::membership
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -86,7 +86,7 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
 template <class Quorum>
 class held_seats {
 public:
-    explicit held_seats(electorate<Quorum> const& e) : quorum_{&e.quorum} {
+    [[gnu::cold]] explicit held_seats(electorate<Quorum> const& e) : quorum_{&e.quorum} {
         auto const voters = std::ranges::size(e.quorum.members());
         std::vector<std::size_t> places;
         for (node_id id : e.quorum.members()) {

@@ -27,8 +27,8 @@ namespace quorate::inline v1::membership {
 /// node that is no member yet, or nothing if that is not known; the member then has no store.
 /// Member numbers are not given here.
 template <class Quorum, class StoreOf>
-electorate<Quorum> name_stores(wanted_membership<Quorum> const& w, configuration<Quorum> const& now,
-                               StoreOf store_of) {
+[[gnu::cold]] electorate<Quorum> name_stores(wanted_membership<Quorum> const& w,
+                                             configuration<Quorum> const& now, StoreOf store_of) {
     electorate<Quorum> e{w.quorum, {}};
     for (wanted_member const& m : w.members) {
         auto const* known = now.current.find(m.id);

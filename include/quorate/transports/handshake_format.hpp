@@ -81,7 +81,7 @@ enum class handshake_kind : std::uint8_t {
     hello_for_snapshots = 5,
 };
 
-inline void write_hello(writer& out, hello const& h) {
+[[gnu::cold]] inline void write_hello(writer& out, hello const& h) {
     out.u32(h.versions.least);
     out.u32(h.versions.most);
     out.u64(h.group);
@@ -127,7 +127,7 @@ inline std::string read_text(reader& in, std::size_t size_max) {
     return std::string{in.ok() ? text : std::string_view{}};
 }
 
-inline hello read_hello(reader& in) {
+[[gnu::cold]] inline hello read_hello(reader& in) {
     hello h;
     h.versions.least = in.u32();
     h.versions.most = in.u32();
@@ -249,7 +249,7 @@ inline std::optional<hello> decode_hello(bytes_view whole) {
 
 /// Total: nothing unless these bytes are a whole answer. A code that this version does not know
 /// reads as `frame_corrupt`; the text still says what it was.
-inline std::optional<hello_reply> decode_hello_reply(bytes_view whole) {
+[[gnu::cold]] inline std::optional<hello_reply> decode_hello_reply(bytes_view whole) {
     auto const payload = open_handshake(whole);
     if (!payload) return std::nullopt;
     reader in{*payload};

@@ -112,7 +112,7 @@ public:
     void drop() { auto const dropped = std::exchange(op_, {}); }
 
     /// What this node knows of the membership. Precondition: it knows a configuration.
-    membership_report<quorum> report() const {
+    [[gnu::cold]] membership_report<quorum> report() const {
         assert(pump_.raft() && pump_.raft()->configuration());
         auto const& raft = *pump_.raft();
         auto const own = network_.addresses().of(raft.self());
@@ -199,8 +199,8 @@ private:
     /// Says which member does not know the level that is wanted. A quorum that knows it is not
     /// enough: the others would stop at the first command that they do not know
     /// (rule: all-know-the-level).
-    failure check_level(membership::configuration<quorum> const& now,
-                        membership::electorate<quorum> const& next) const {
+    [[gnu::cold]] failure check_level(membership::configuration<quorum> const& now,
+                                      membership::electorate<quorum> const& next) const {
         failure bad;
         auto const own = machine_.commands.level;
         if (!levels::supports(own, wanted_->level))
@@ -233,8 +233,8 @@ private:
     }
     /// Says which member might stop at a configuration with a witness (rule: role-is-for-life).
     /// The members of a configuration that already has one are not asked again.
-    failure check_programs(membership::configuration<quorum> const& now,
-                           membership::electorate<quorum> const& next) const {
+    [[gnu::cold]] failure check_programs(membership::configuration<quorum> const& now,
+                                         membership::electorate<quorum> const& next) const {
         if (!next.has_witness() || (now.era.level & levels::with_zones) != 0) return {};
         for (auto const* const side : {&now.current, &next})
             for (auto const& m : side->members) {
@@ -253,7 +253,8 @@ private:
         return {};
     }
     /// Who must answer before the change is asked for (rule: asked-before-admitted).
-    open_questions questions_about(membership::configuration<quorum> const& now) const {
+    [[gnu::cold]] open_questions questions_about(
+        membership::configuration<quorum> const& now) const {
         open_questions all;
         for (wanted_member const& m : wanted_->members) {
             auto const* known = now.current.find(m.id);
@@ -266,7 +267,7 @@ private:
         return all;
     }
     /// Asks who has not answered, or asks the core for the change.
-    void go_on(instant now) {
+    [[gnu::cold]] void go_on(instant now) {
         if (auto text = questions_.missing(); !text.empty()) {
             if (questions_.refusal() == errc::host_full)
                 return end(errc::host_full, std::move(text), {}, errc::host_full);
