@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/sim/random.hpp>
+#include <quorate/sim/subject.hpp>
 #include <string>
 #include <support/kinds.hpp>
 #include <utility>
@@ -103,6 +104,15 @@ std::optional<any_kind<Terms>> draw_kind(quorate::sim::random& dice, id_range co
         default: return as(majority::make(ids));
     }
 }
+
+template <class Terms>
+struct any_subject : quorate::sim::default_subject {
+    using quorum = any_kind<Terms>;
+    using terms = Terms;
+    static std::optional<quorum> draw_system(quorate::sim::random& dice, id_range const& ids) {
+        return draw_kind<Terms>(dice, ids);
+    }
+};
 
 }  // namespace quorate_test
 

@@ -12,7 +12,6 @@
 #include <string>
 #include <support/kinds.hpp>
 #include <support/seeds.hpp>
-#include <vector>
 #include "drawn_kinds.hpp"
 #include "failing_run.hpp"
 
@@ -21,15 +20,6 @@ BOOST_AUTO_TEST_SUITE(sim_quorum_systems)
 using namespace quorate;
 
 namespace {
-
-template <class Terms>
-struct any_subject : sim::default_subject {
-    using quorum = quorate_test::any_kind<Terms>;
-    using terms = Terms;
-    static std::optional<quorum> draw_system(sim::random& dice, std::vector<node_id> const& ids) {
-        return quorate_test::draw_kind<Terms>(dice, ids);
-    }
-};
 
 template <class Terms>
 void run_all() {
@@ -43,7 +33,7 @@ void run_all() {
         auto const nodes = kind.quorum.members().size();
         auto const only = test::replay_from_environment(nodes);
         auto const run = [&](sim::replay const& r) {
-            return sim::basic_simulation<any_subject<Terms>>{r, kind.quorum}.run();
+            return sim::basic_simulation<quorate_test::any_subject<Terms>>{r, kind.quorum}.run();
         };
         auto c = test::new_campaign();
         if (only) c.one(*only, run);
@@ -75,7 +65,7 @@ void run_all_with_witnesses() {
         auto const name = std::string{kind.name} + ", " + std::string{Terms::name};
         if (wanted && name != wanted) continue;
         auto const c = test::runs_with_witnesses(400, [&](sim::replay const& r) {
-            return sim::basic_simulation<any_subject<Terms>>{r, kind.quorum}.run();
+            return sim::basic_simulation<quorate_test::any_subject<Terms>>{r, kind.quorum}.run();
         });
         auto const nodes = kind.quorum.members().size();
         BOOST_TEST(!c.failed.has_value(),

@@ -40,6 +40,7 @@
 #include <quorate/sim/world.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -194,6 +195,10 @@ public:
                                             : driver::start_call::join);
     }
     void start(std::size_t n, driver::start_call how);
+    /// Starts a process in which `begin(node, on_start)` starts the node. It may return a
+    /// `std::unique_ptr` to an object that ends with the process, such as an autopilot.
+    template <class Begin>
+    void start_with(std::size_t n, Begin begin);
     void start_all() {
         for (std::size_t n = 1; n <= size(); ++n)
             if (!alive(n)) start(n);
@@ -252,7 +257,21 @@ public:
         hosts_[n].damaged = hosts_[n].may_be_lost = hosts_[n].lost = false;
         oracle_.on_wipe(n);
     }
-    /// The same, and the node starts in the other role from now on.
+    /// A disk that is not mounted, and what the oracles know of it.
+    struct unmounted_disk {
+        testing::memory_disk files;
+        shadow contents;
+    };
+    /// Ends the process of node n, and exchanges its disk for another one: an empty one is like a
+    /// failed mount. Precondition: the node's disk is not damaged.
+    void swap_disk(std::size_t n, unmounted_disk& other) {
+        assert(!rotten(n));
+        end_process(n);
+        std::swap(static_cast<testing::memory_disk&>(hosts_[n].disk), other.files);
+        hosts_[n].wiped = true;
+        oracle_.on_other_disk(n, std::exchange(other.contents, oracle_.at(n)));
+    }
+    /// As `wipe`, and the node starts in the other role from now on.
     /// Precondition: `has_witnesses()`.
     void wipe_and_change_role(std::size_t n) {
         assert(has_witnesses());
@@ -437,7 +456,8 @@ private:
 };
 
 template <class Subject>
-void basic_cluster<Subject>::start(std::size_t n, driver::start_call how) {
+template <class Begin>
+void basic_cluster<Subject>::start_with(std::size_t n, Begin begin) {
     auto& h = hosts_[n];
     assert(!h.process);
     h.process = &world_.spawn(static_cast<std::uint32_t>(n));
@@ -455,12 +475,27 @@ void basic_cluster<Subject>::start(std::size_t n, driver::start_call how) {
         h.stopped = s.failure ? s.failure.text : "stopped";
         h.reason = s.failure.code;
     });
-    if (how == driver::start_call::join) return h.node->async_join(on_start);
+    using owner = decltype(begin(*h.node, on_start));
+    if constexpr (std::is_void_v<owner>) {
+        begin(*h.node, on_start);
+    } else {
+        auto const destroy = [](void* p) {
+            owner{static_cast<typename owner::pointer>(p)}.reset();
+        };
+        h.companion = {begin(*h.node, on_start).release(), +destroy};
+    }
+}
+
+template <class Subject>
+void basic_cluster<Subject>::start(std::size_t n, driver::start_call how) {
     std::vector<first_member> members;
     for (std::size_t i = 1; i <= options_.members; ++i)
         members.push_back(
             {node_id{i}, network::address_of(i), 0, options_.witnesses.contains(i - 1)});
-    h.node->async_bootstrap(std::move(members), quorum_, on_start);
+    start_with(n, [&](node_type& fresh, auto const& on_start) {
+        if (how == driver::start_call::join) fresh.async_join(on_start);
+        else fresh.async_bootstrap(std::move(members), quorum_, on_start);
+    });
 }
 
 template <class Subject>
@@ -476,6 +511,7 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     if (h.process->writes_in_flight != 0) ++h.disk.direct.crashes;
     // Sometimes the node is destroyed before its executor, sometimes after it: programs do both.
     h.process->dead = true;
+    h.companion.reset();
     bool const node_first = world_.dice().chance(1, 2);
     if (node_first) h.node.reset();
     world_.kill(*h.process);

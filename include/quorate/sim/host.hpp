@@ -40,6 +40,8 @@ struct host {
     sim::disk disk;
     sim::process* process = nullptr;  ///< none: the process is down
     std::unique_ptr<Node> node;
+    /// Such as an autopilot. It is destroyed before the node.
+    std::unique_ptr<void, void (*)(void*)> companion{nullptr, nullptr};
     std::optional<sim::clock> clock;  ///< that of the newest process
     latency cpu_latency;
     latency disk_latency;

@@ -208,7 +208,8 @@ public:
     }
     void listen(std::size_t node, local_identity const& self) {
         ports_[node].self = self;
-        if (ports_[node].group != 0) ports_[node].self.address = address_of(node);
+        if (ports_[node].group != 0 || self.announced.autopilot)
+            ports_[node].self.address = address_of(node);
         ports_[node].listening = true;
         if (is_expired(node)) tell_expiry(node);
     }
@@ -216,7 +217,10 @@ public:
     void introduce(std::size_t node, local_identity const& who) {
         transports::reintroduce(ports_[node].self, who);
     }
+    /// An autopilot repeats its questions, and gets no answer or error while the link is stalled.
     void ask(std::size_t node, node_id id, std::string const& address) {
+        bool const is_stalled = world_.now() < at(node, node_at(address)).stalled_until;
+        if (is_stalled && ports_[node].self.announced.autopilot) return;
         world_.after(faults.delay_most, ports_[node].owner,
                      [this, node, id, address, endpoint = ports_[node].endpoint] {
                          if (ports_[node].endpoint == endpoint) answer(node, id, address);

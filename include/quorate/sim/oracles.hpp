@@ -55,18 +55,21 @@ public:
     /// since each inspection of a disk asks again, and to try all sets of members takes long.
     template <class Read>
     std::size_t number_of(bytes_view payload, Read read) {
-        for (auto const& [bytes, number] : numbers_)
-            if (std::ranges::equal(bytes, payload)) return number;
+        for (last_ = 0; last_ < numbers_.size(); ++last_)
+            if (std::ranges::equal(numbers_[last_].first, payload)) return numbers_[last_].second;
         auto c = read(payload);
         if (!c) return 0;
         numbers_.emplace_back(std::vector(payload.begin(), payload.end()),
                               number_of(std::move(*c)));
         return numbers_.back().second;
     }
+    /// The payload of the last such call. Equal rules may differ in zones and spares.
+    bytes_view last_payload() const { return numbers_.at(last_).first; }
 
 private:
     std::vector<known_configuration> all_;
     std::vector<std::pair<std::vector<std::byte>, std::size_t>> numbers_;  ///< by their bytes
+    std::size_t last_ = 0;                                                 ///< in `numbers_`
 };
 
 /// O5 on all disks: nodes that lack a committed entry must not elect one of them by what their
@@ -273,10 +276,12 @@ public:
     }
 
     /// The node's disk was replaced by an empty one.
-    void on_wipe(std::size_t node) {
+    void on_wipe(std::size_t node) { on_other_disk(node, {}); }
+    /// The node's disk was replaced by one that holds this.
+    void on_other_disk(std::size_t node, shadow other) {
         auto const who = identity(node);
         if (who.store) lost.keep(who, shadows_[node].durable().log);
-        shadows_[node] = {};
+        shadows_[node] = std::move(other);
     }
     /// A recovery on a copy of the node's disk found this. Gives the state that a crash may leave
     /// now and that matches; if there is none, that is a violation.

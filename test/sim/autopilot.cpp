@@ -1,0 +1,189 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// Clusters in which every server has an autopilot, and starts with the same list.
+
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/quorums/majority.hpp>
+#include <string>
+#include <support/seeds.hpp>
+#include "piloted_cluster.hpp"
+#include "piloted_run.hpp"
+
+BOOST_AUTO_TEST_SUITE(sim_autopilot)
+
+namespace {
+
+namespace piloted = quorate_test::piloted;
+using piloted::dead_after;
+using piloted::stable_after;
+using std::chrono::seconds;
+
+/// A majority of listed voters that has committed writes. The unlisted servers have not started.
+struct piloted_scene : piloted::piloted_cluster {
+    piloted_scene(std::size_t voters, std::size_t unlisted)
+        : piloted_cluster{1,
+                          {piloted::quorum{quorate::majority{quorate::sim::first_ids(voters)}},
+                           voters, voters + unlisted}} {
+        for (std::size_t n = 1; n <= voters; ++n) start(n);
+        await([&] { return has_cluster(); });
+        run_for(stable_after);
+    }
+    ~piloted_scene() { BOOST_TEST(failure() == ""); }
+
+    template <class Done>
+    void await(Done done) {
+        BOOST_REQUIRE(run_until(seconds{20}, done));
+    }
+    void await_entry() {
+        await([this, before = entries()] { return entries() != before; });
+    }
+    void wipe(std::size_t n) {
+        c.wipe(n);
+        start(n);
+    }
+    bool is_bound(std::size_t n) { return static_cast<bool>(c.oracle().at(n).staged().cluster); }
+    /// Cuts or heals the links of node n to the nodes from `first` on.
+    void set_cut(std::size_t n, bool is_cut, std::size_t first = 1) {
+        for (auto other = first; other <= c.size(); ++other)
+            if (other != n) is_cut ? cut(n, other) : heal(n, other);
+    }
+};
+
+}  // namespace
+
+// (rule: autopilot-never-worsens)
+// (rule: autopilot-keeps-roles)
+// (rule: one-command-one-cluster)
+BOOST_AUTO_TEST_CASE(random_runs_never_get_worse_and_end_in_the_best_state) {
+    auto const only = test::from_environment("QUORATE_SEED", 0);
+    auto const first = only != 0 ? only : test::from_environment("QUORATE_FIRST_SEED", 1);
+    auto const seeds = test::from_environment("QUORATE_SEEDS", test::seeds_by_default / 4);
+    auto const runs = only != 0 ? 1 : (seeds + 4) / 5;
+    piloted::tally sum;
+    for (auto seed = first; seed < first + runs; ++seed) {
+        auto const failure = piloted::piloted_run{seed}.run(sum);
+        BOOST_TEST(failure.empty(), "\n" << failure << "\nreplay with: QUORATE_SEED=" << seed
+                                         << " simulation --run_test='sim_autopilot/random*'");
+    }
+    for (auto const& [what, count] : sum) BOOST_TEST_MESSAGE(what << ": " << count);
+    // A run that did nothing proves nothing. Each of these is required once in so many runs.
+    piloted::tally const runs_per_case{{"voters readmitted", 5},
+                                       {"others readmitted", 15},
+                                       {"voters replaced", 10},
+                                       {"spares admitted", 5},
+                                       {"working voters moved", 50},
+                                       {"zones stored", 15},
+                                       {"spares removed", 50},
+                                       {"witnesses readmitted", 50},
+                                       {"former stores readmitted", 50},
+                                       {"several seats moved at once", 100},
+                                       {"changes given up", 100},
+                                       {"changes finished by the next leader", 50},
+                                       {"changes by the operator", 10},
+                                       {"changes judged without a changed server", 5},
+                                       {"pauses", 15},
+                                       {"founder wiped", 15},
+                                       {"faults before the first commit", 5},
+                                       {"runs that end with a dead voter", 25}};
+    if (runs < 50) return;
+    for (auto const& [what, share] : runs_per_case)
+        BOOST_TEST(runs / share <= sum[what],
+                   what << ": " << sum[what] << " in " << runs << " runs");
+}
+
+// The wiped founder reaches each other server only while that one is wiped, too. Its questions to
+// the others get no answer and no error, so each has been empty when it answered last.
+// (rule: one-command-one-cluster)
+BOOST_AUTO_TEST_CASE(servers_that_are_empty_in_turn_make_no_second_cluster) {
+    piloted_scene s{5, 0};
+    s.set_cut(1, true);
+    for (std::size_t n = 2; n <= 5; ++n) s.stall_link(1, n, seconds{100});
+    s.wipe(1);
+    for (int round = 0; round < 2; ++round)
+        for (std::size_t n = 2; n <= 5; ++n) {
+            s.set_cut(n, true, 2);
+            s.wipe(n);
+            s.heal(1, n);
+            s.stall_link(1, n, {});
+            s.run_for(3 * stable_after);
+            s.stall_link(1, n, seconds{100});
+            s.cut(1, n);
+            s.set_cut(n, false, 2);
+            s.await([&] { return s.was_admitted(n); });
+        }
+    BOOST_TEST(!s.is_bound(1));
+    s.settle();
+    BOOST_TEST(s.counts["voters readmitted"] == 9U);
+}
+
+// Otherwise the listed servers could return empty, and bootstrap beside the running cluster.
+// (rule: one-command-one-cluster)
+BOOST_AUTO_TEST_CASE(unlisted_spares_get_no_quorum) {
+    piloted_scene s{3, 3};
+    s.start_all();
+    s.await([&] { return s.was_admitted(4) && s.was_admitted(5) && s.was_admitted(6); });
+    for (std::size_t n = 1; n <= 2; ++n) {
+        s.c.wipe(n);
+        s.run_for(4 * dead_after);
+    }
+    BOOST_TEST(s.counts["voters replaced"] == 1U);
+    s.settle();
+}
+
+// All voters are lost here, but a spare still has the data.
+// (rule: one-command-one-cluster)
+// (rule: autopilot-leaves-lost-quorums)
+BOOST_AUTO_TEST_CASE(wiped_listed_servers_yield_to_an_unlisted_member) {
+    piloted_scene s{3, 1};
+    s.start(4);
+    s.await([&] { return s.is_ready(4); });
+    auto const entries = s.entries();
+    for (std::size_t n = 1; n <= 3; ++n) s.wipe(n);
+    s.run_for(4 * dead_after);
+    for (std::size_t n = 1; n <= 3; ++n) BOOST_TEST((s.c.started(n) && !s.is_bound(n)));
+    BOOST_TEST(s.entries() == entries);
+}
+
+// (rule: spares-join-after-the-commit)
+BOOST_AUTO_TEST_CASE(a_spare_whose_admission_is_truncated_is_admitted_again) {
+    piloted_scene s{3, 1};
+    auto const old = s.c.leader();
+    s.start(4);
+    s.await_entry();
+    BOOST_REQUIRE(s.configuration_at(old).current.find(quorate::node_id{4}));
+    for (std::size_t n = 1; n <= 3; ++n)
+        if (n != old) {
+            s.cut(old, n);
+            s.cut(4, n);
+        }
+    s.run_for(dead_after);
+    BOOST_TEST(!s.is_bound(4));
+    for (std::size_t n = 1; n <= 3; ++n) s.heal(old, n);
+    s.cut(4, old);
+    s.await([&] { return !s.configuration_at(old).current.find(quorate::node_id{4}); });
+    s.settle();
+    BOOST_TEST(s.counts["spares admitted"] == 2U);
+}
+
+// (rule: ready-after-the-admission)
+BOOST_AUTO_TEST_CASE(a_wiped_voter_is_not_ready_until_its_readmission_is_committed) {
+    piloted_scene s{3, 0};
+    BOOST_REQUIRE(s.c.leader() == 1U);
+    s.wipe(3);
+    s.await_entry();
+    s.stall_disk(2, stable_after);
+    s.await([&] { return s.c.status(3).leader && s.c.oracle().configuration_at(3); });
+    BOOST_TEST(s.c.status(3).joining);
+    s.await([&] { return s.is_ready(3); });
+    BOOST_TEST(s.was_admitted(3));
+    // A rolling restart goes on at this moment.
+    s.wipe(2);
+    s.settle();
+    BOOST_TEST(s.counts["voters readmitted"] == 2U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
