@@ -10,7 +10,7 @@ import subprocess
 import tempfile
 from collections.abc import Iterable, Sequence
 
-PAGE_PORTS = "7379", "7380", "7381", "7479", "7480", "7481"
+PAGE_PORTS = "7379", "7380", "7381", "7382", "7479", "7480", "7481", "7482"
 
 
 def run_page(page: pathlib.Path, test: str, ports: Sequence[int], programs: Iterable[str],
