@@ -148,6 +148,16 @@ BOOST_AUTO_TEST_CASE(wiped_listed_servers_yield_to_an_unlisted_member) {
     BOOST_TEST(s.entries() == entries);
 }
 
+// No single move helps here. Random runs rarely draw such a cluster.
+BOOST_AUTO_TEST_CASE(a_zone_with_four_of_five_seats_loses_two_at_once) {
+    piloted::layout l{piloted::quorum{quorate::majority::of(1, 2, 3, 4, 5)}, 7, 7};
+    l.zones = {"", "a", "a", "a", "a", "b", "c", "d"};
+    piloted::piloted_cluster p{1, l};
+    p.settle();
+    BOOST_TEST(p.failure() == "");
+    BOOST_TEST(p.counts["several seats moved at once"] == 1U);
+}
+
 // (rule: spares-join-after-the-commit)
 BOOST_AUTO_TEST_CASE(a_spare_whose_admission_is_truncated_is_admitted_again) {
     piloted_scene s{3, 1};
