@@ -484,6 +484,30 @@ BOOST_FIXTURE_TEST_CASE(a_survivor_keeps_the_level_and_admits_the_others_as_spar
     BOOST_REQUIRE(becomes("majority of {2}, spares {1}"));
     BOOST_TEST(member(2).zone == "b");
     BOOST_TEST(read(2).value == 5);
+    BOOST_TEST(until([&] { return contains(plan().text, "only one server votes"); }));
+}
+
+// (rule: one-command-one-cluster)
+BOOST_FIXTURE_TEST_CASE(the_listed_servers_find_a_cluster_that_an_unlisted_one_recovered, servers) {
+    launch_listed();
+    launch(5);
+    BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
+    add(5, 5);
+    BOOST_TEST(read(5).value == 5);
+    for (std::uint64_t const id : {1U, 2U, 3U, 5U}) kill(id);
+    auto const [unused, bad] = quorate::recover_from_lost_quorum<test_policies>(
+        options_of(5).store, {5}, majority::of(5), {7, 7});
+    BOOST_REQUIRE_MESSAGE(!bad, bad.text);
+    launch(5);
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        wipe(id);
+        launch(id);
+    }
+    BOOST_REQUIRE(becomes("majority of {5}, spares {1, 2, 3}"));
+    BOOST_REQUIRE(reaches(autopilot_state::blocked));
+    BOOST_TEST(contains(plan().text, "could bootstrap a second cluster"));
+    BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
+    BOOST_TEST(read(1).value == 5);
 }
 
 BOOST_FIXTURE_TEST_CASE(invalid_options_end_the_start, servers) {

@@ -35,7 +35,7 @@ public:
     void list(std::vector<first_member> members) { listed_ = std::move(members); }
     std::vector<first_member> const& listed() const { return listed_; }
 
-    /// Asks all listed servers, and the leader that one of them named last.
+    /// Asks all listed servers, and the leader that a server named last.
     template <class Network>
     void ask(Network& network, node_id self) {
         auto const leader = std::exchange(leader_, {});
@@ -43,10 +43,18 @@ public:
             if (m.id != self && m.id != leader.id) network.ask(m.id, m.address);
         if (leader.id && leader.id != self) network.ask(leader.id, leader.address);
     }
+    /// A leader asks the listed servers that are no members. Otherwise they would not find a
+    /// cluster of unlisted servers, as after a restore (rule: one-command-one-cluster).
+    template <class Network>
+    void ask_outsiders(Network& network, std::vector<membership::member> const& members) const {
+        auto const id_of = [](membership::member const& m) { return m.who.id; };
+        for (first_member const& m : listed_)
+            if (std::ranges::find(members, m.id, id_of) == members.end())
+                network.ask(m.id, m.address);
+    }
     /// Returns a refusal that was not reported before, or an empty string.
     [[gnu::cold]] std::string on_answer(node_id id, peer_identity const& peer, failure const& why) {
-        auto const& a = peer.announced;
-        if (!why && a.leader && !a.leader_address.empty()) leader_ = {a.leader, a.leader_address};
+        if (!why) note_leader(peer.announced);
         if (std::ranges::find(listed_, id, &first_member::id) == listed_.end()) return "";
         bool const is_refused = why && why.code != errc::node_not_found;
         auto const before = std::exchange(answers_[id], {why.code, !why && peer.cluster});
@@ -78,6 +86,7 @@ public:
     // ---- the server that is asked
 
     [[gnu::cold]] void on_question(peer_identity const& peer, instant now) {
+        note_leader(peer.announced);
         if (peer.address.empty() || !membership::is_valid_zone(peer.announced.zone)) return;
         auto at = std::ranges::find(applicants_, peer.who, &applicant::who);
         if (at == applicants_.end()) {
@@ -98,6 +107,10 @@ private:
         errc error = errc::ok;
         bool has_cluster = false;
     };
+
+    void note_leader(announced_addresses const& a) {
+        if (a.leader && !a.leader_address.empty()) leader_ = {a.leader, a.leader_address};
+    }
 
     std::vector<first_member> listed_;
     std::map<node_id, answer> answers_;  ///< the last one of each listed server

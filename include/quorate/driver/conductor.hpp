@@ -340,6 +340,8 @@ private:
 
     [[gnu::cold]] void tick() {
         if (looks_for_cluster()) pilot_->admissions.ask(network_, options_.id);
+        else if (says_.board().now().is_leader())
+            pilot_->admissions.ask_outsiders(network_, says_.board().now().members);
         auto const now = pump_.now();
         autopilot_tick t{now};
         for (first_member const& m : pilot_->admissions.listed()) t.listed.push_back(m.id);

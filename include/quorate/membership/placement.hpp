@@ -3,9 +3,11 @@
 #ifndef QUORATE_MEMBERSHIP_PLACEMENT_HPP
 #define QUORATE_MEMBERSHIP_PLACEMENT_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/peer_identity.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
@@ -24,7 +26,7 @@ struct placement {
     friend bool operator==(placement const&, placement const&) = default;
 };
 
-inline constexpr std::size_t zone_size_max = 63;
+inline constexpr std::size_t zone_size_max = announced_addresses::zone_size_max;
 
 /// Whether this is empty, or has at most 63 ASCII letters, digits, '.', '-' and '_'.
 inline bool is_valid_zone(std::string_view zone) {
@@ -33,6 +35,15 @@ inline bool is_valid_zone(std::string_view zone) {
         if (!is_letter && (c < '0' || '9' < c) && c != '.' && c != '-' && c != '_') return false;
     }
     return zone.size() <= zone_size_max;
+}
+
+/// Adds a node to the zone of that name, unless the name is empty. A zone has `name` and `nodes`.
+template <class Zone>
+void add_to_zone(std::vector<Zone>& zones, std::string const& name, node_id id) {
+    if (name.empty()) return;
+    auto zone = std::ranges::find(zones, name, &Zone::name);
+    if (zone == zones.end()) zone = zones.insert(zone, {name, {}});
+    if (std::ranges::find(zone->nodes, id) == zone->nodes.end()) zone->nodes.push_back(id);
 }
 
 inline constexpr char const* zone_rule =

@@ -152,12 +152,7 @@ inline std::string to_text(survival const& s) {
 
 /// Adds the nodes that have a zone to `zones`, unless they are in that zone already.
 inline void add_zones(std::vector<zone>& zones, std::vector<placement> const& placements) {
-    for (placement const& p : placements) {
-        if (p.zone.empty()) continue;
-        auto z = std::ranges::find(zones, p.zone, &zone::name);
-        if (z == zones.end()) z = zones.insert(z, {p.zone, {}});
-        if (std::ranges::find(z->nodes, p.id) == z->nodes.end()) z->nodes.push_back(p.id);
-    }
+    for (placement const& p : placements) add_to_zone(zones, p.zone, p.id);
 }
 
 /// For people: the configuration as it is and after each step of the plan, with what each survives.

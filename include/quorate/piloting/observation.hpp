@@ -16,7 +16,7 @@ namespace quorate::inline v1::piloting {
 struct observation {
     driver::autopilot_tick tick;
     node_status status;
-    quorum_view quorum{};
+    any_quorum quorum{};
     std::vector<member_report> members{};
     log_id configuration{};
     bool is_changing = false;

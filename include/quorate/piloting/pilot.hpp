@@ -127,6 +127,7 @@ private:
             set(autopilot_state::waiting, "another membership change is in progress");
         } else {
             describe_plan(planned, found);
+            if (status_.state == autopilot_state::idle) describe_voters(s);
         }
         status_.needs_operator = needs_operator(s, is_paused, found, needed_operator);
         if (!found.obstacle.empty() && (status_.needs_operator || !s.has_level))
@@ -145,6 +146,19 @@ private:
             set(autopilot_state::waiting, codecs::concat({"in ", time_text(planned->due_in),
                                                           ", it will ", planned->change.reason}));
         else if (!found.awaited.empty()) set(autopilot_state::waiting, found.awaited);
+    }
+    /// A restore or an operator may leave voters that the autopilot would never have chosen.
+    void describe_voters(situation const& s) {
+        auto const seats = seating_of(s);
+        auto const is_spare = [](server const& each) { return each.role == server_role::spare; };
+        if (unlisted_decide(s.quorum, seats))
+            set(autopilot_state::blocked,
+                "servers outside the --found list are a quorum, so the listed ones could bootstrap "
+                "a second cluster; add the voters to the list, or give listed servers votes with "
+                "`quoratectl system`");
+        else if (seats.size() == 1 && std::ranges::any_of(s.servers, is_spare))
+            status_.text +=
+                ", but only one server votes; give spares votes with `quoratectl system`";
     }
     void describe_servers(situation const& s) {
         for (server const& each : s.servers) {

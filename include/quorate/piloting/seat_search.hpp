@@ -212,7 +212,7 @@ private:
         return s;
     }
 
-    quorum_view const& quorum_;
+    any_quorum const& quorum_;
     autopilot_options const& options_;
     seating const& now_;
     seating tried_;

@@ -51,7 +51,7 @@ inline slot_set seats_in(seating const& all, std::string const& zone) {
 /// Refers to the quorum system.
 class margin {
 public:
-    margin(quorum_view const& quorum, seating const& all)
+    margin(any_quorum const& quorum, seating const& all)
         : quorum_{quorum},
           working_{
               seats_where(all, [](server const& s) { return s.health == server_health::working; })},
@@ -73,7 +73,7 @@ public:
     }
     /// How many servers may fail, whichever they are; -1 if it has no quorum even now.
     int failures_survived() {
-        int const most = quorum_.seats.size() <= quorum_view::few_seats ? working_.size() : 2;
+        int const most = quorum_.seats.size() <= any_quorum::few_seats ? working_.size() : 2;
         int count = -1;
         while (count < most && survives_any(count + 1, {}, 0)) ++count;
         return count;
@@ -90,7 +90,7 @@ private:
         return true;
     }
 
-    quorum_view const& quorum_;
+    any_quorum const& quorum_;
     slot_set working_;
     slot_set witnesses_;  ///< that work
     bool leans_;
@@ -98,7 +98,7 @@ private:
 };
 
 /// Whether the servers outside the list of the automatic start can commit or elect alone.
-inline bool unlisted_decide(quorum_view const& quorum, seating const& all) {
+inline bool unlisted_decide(any_quorum const& quorum, seating const& all) {
     auto const unlisted = seats_where(all, [](server const& s) { return !s.is_listed; });
     return quorum.commits(unlisted) || quorum.elects(unlisted);
 }

@@ -47,7 +47,7 @@ struct server : autopilot_server {
 
 /// A quorum system of any type. Slots are indexes of `seats`. Copies share their remembered
 /// answers, so they belong to one thread.
-struct quorum_view {
+struct any_quorum {
     /// Up to this many seats, all sets of them can be examined.
     static constexpr std::size_t few_seats = 12;
 
@@ -70,7 +70,7 @@ struct quorum_view {
     }
 };
 template <class Quorum>
-quorum_view view_of(Quorum const& q) {
+any_quorum view_of(Quorum const& q) {
     auto const& members = q.members();
     return {{std::ranges::begin(members), std::ranges::end(members)},
             [q](question which, slot_set s) { return quorums::decides(q, which, s); },
@@ -79,7 +79,7 @@ quorum_view view_of(Quorum const& q) {
 
 /// All that a leader's autopilot knows.
 struct situation {
-    quorum_view quorum;
+    any_quorum quorum;
     std::vector<server> servers;  ///< the members, and then the applicants
     bool has_level = true;        ///< `levels::with_zones`
     bool is_paused = false;

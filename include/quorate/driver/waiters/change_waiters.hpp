@@ -235,7 +235,9 @@ private:
     /// The members of a configuration that already has one are not asked again.
     [[gnu::cold]] failure check_programs(membership::configuration<quorum> const& now,
                                          membership::electorate<quorum> const& next) const {
-        if (!next.has_witness() || (now.era.level & levels::with_zones) != 0) return {};
+        // The level for zones keeps such programs out, unless a wrapper uses the same bit.
+        bool const has_zones = (now.era.level & ~machine_.commands.level & levels::with_zones) != 0;
+        if (!next.has_witness() || has_zones) return {};
         for (auto const* const side : {&now.current, &next})
             for (auto const& m : side->members) {
                 if (m.who == pump_.raft()->self() || is_witness(m.who.store)) continue;

@@ -9,6 +9,7 @@
 #include <functional>
 #include <optional>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/membership/placement.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/quorum_system.hpp>
@@ -129,18 +130,10 @@ struct named_zone {
     friend bool operator==(named_zone const&, named_zone const&) = default;
 };
 
-/// Adds a node to the zone `name`, unless the name is empty or the node is in it already.
-inline void add_to_zone(std::vector<named_zone>& zones, std::string const& name, node_id id) {
-    if (name.empty()) return;
-    auto zone = std::ranges::find(zones, name, &named_zone::name);
-    if (zone == zones.end()) zone = zones.insert(zone, {name, {}});
-    if (std::ranges::find(zone->nodes, id) == zone->nodes.end()) zone->nodes.push_back(id);
-}
-
 /// The zones that the cluster has stored, in the order of their first members.
 inline std::vector<named_zone> zones_of(cluster_view const& view) {
     std::vector<named_zone> zones;
-    for (auto const& m : view.members) add_to_zone(zones, m.zone, m.id);
+    for (auto const& m : view.members) membership::add_to_zone(zones, m.zone, m.id);
     return zones;
 }
 

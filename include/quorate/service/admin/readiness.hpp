@@ -32,7 +32,8 @@ inline std::string why_not_ready(node_status const& status) {
     }
     if (is_removed(status))
         return status.autopilot ? "this node was removed from its cluster: stop it, or restart it "
-                                  "with an empty data directory to join as a spare"
+                                  "with an empty data directory to join as a spare; if its ID is "
+                                  "still a member's, the autopilot readmits it"
                                 : removal_text;
     if (status.autopilot && status.state == run_state::waiting)
         return "this node has no data yet: it waits for the autopilot to admit it, or for all "
