@@ -484,7 +484,7 @@ BOOST_FIXTURE_TEST_CASE(a_survivor_keeps_the_level_and_admits_the_others_as_spar
     BOOST_REQUIRE(becomes("majority of {2}, spares {1}"));
     BOOST_TEST(member(2).zone == "b");
     BOOST_TEST(read(2).value == 5);
-    BOOST_TEST(until([&] { return contains(plan().text, "only one server votes"); }));
+    BOOST_TEST(until([&] { return contains(plan().text, "the autopilot adds no voters"); }));
 }
 
 // (rule: one-command-one-cluster)
@@ -508,6 +508,17 @@ BOOST_FIXTURE_TEST_CASE(the_listed_servers_find_a_cluster_that_an_unlisted_one_r
     BOOST_TEST(contains(plan().text, "could bootstrap a second cluster"));
     BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
     BOOST_TEST(read(1).value == 5);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_leader_names_a_voter_without_an_autopilot, servers) {
+    launch_listed();
+    BOOST_REQUIRE(reaches(autopilot_state::idle));
+    BOOST_TEST(plan().text == "there is nothing to do");
+    lead_at(1);
+    kill(2);
+    make(2, options_of(2));
+    (*this)[2].async_open(expect_success);
+    BOOST_TEST(until([&] { return contains(plan().text, "node 2 runs no autopilot"); }));
 }
 
 BOOST_FIXTURE_TEST_CASE(invalid_options_end_the_start, servers) {

@@ -51,7 +51,10 @@ inline std::string state_text(service::member_view const& m, service::cluster_vi
                "...) uses this ID; " +
                (is_piloted ? "the autopilot readmits it if it can; or, " : "") +
                "if its disk was wiped, run: " + program + " replace " + std::to_string(m.id.value) +
-               " " + m.address;
+               " " + m.address +
+               (v.leader ? ""
+                         : "; that needs a leader, and if the quorum is lost for good, start a "
+                           "survivor with --recover-lost-quorum");
     if (m.id == v.leader) return "leads";
     bool const may_be_replaced = is_piloted && m.votes && m.answers == quorate::reachability::no;
     return reachability_text(m, v.asked) +

@@ -68,7 +68,8 @@ public:
             auto const a = answers_.find(m.id);
             if (a != answers_.end() && a->second.has_cluster)
                 return "waits for the leader's autopilot to admit it; if this lasts, run "
-                       "`quoratectl autopilot` at a member";
+                       "`quoratectl autopilot` at a member, or recover a lost quorum "
+                       "(doc/membership_howto.md)";
             if (m.id != self && (a == answers_.end() || a->second.error != errc::ok))
                 missing.add(m.id, m.address);
         }

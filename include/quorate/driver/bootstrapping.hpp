@@ -290,17 +290,20 @@ public:
                      {"bootstrap: ", name, " belongs to cluster ", to_text(peer.cluster),
                       peer.answered_at.empty() ? " and lists this node as a member" : " already",
                       ", so no cluster was created; if this node lost its disk, start it in join "
-                      "mode (--join or async_join), and replace the member in that cluster"})}};
+                      "mode (--join or async_join), and replace the member in that cluster",
+                      peer.announced.autopilot ? ", or start it with --autopilot like that node"
+                                               : ""})}};
         if (!peer.cluster && !peer.first_members.empty() && !same_list && !quarrel_) {
             // If this node ended at once, the other one would wait for it for ever.
             listens_until_ = now + patience_;
             quarrel_ = {
                 errc::configuration_invalid,
-                codecs::concat({"bootstrap: ", name, " is bootstrapping with the members [",
-                                peer.first_members, "], but this node with [", text_,
-                                plan_.is_automatic
-                                    ? "]; give all servers the same list"
-                                    : "]; bootstrap only one node, and let the others join"})};
+                codecs::concat(
+                    {"bootstrap: ", name, " is bootstrapping with the members [",
+                     peer.first_members, "], but this node with [", text_,
+                     plan_.is_automatic || peer.announced.autopilot
+                         ? "]; give all servers the same list, and --autopilot to all or none"
+                         : "]; bootstrap only one node, and let the others join"})};
         }
         if (!peer.answered_at.empty() && plan_.find(peer.who.id)) {
             if (auto why = check_peer(peer, name)) return {encounter::must_end, std::move(why)};

@@ -222,12 +222,13 @@ public:
     /// Says, once, that a message was for another store of this id; otherwise empty.
     std::string misdirected(message const& m) {
         if (m.to.id != self_.id || std::exchange(told_misdirected_, true)) return {};
-        return codecs::concat(
-            {"node ", m.from.id.value, " expects different data for node ", self_.id.value,
-             ": store UUID ", to_text(m.to.store), ", but this node has ", to_text(self_.store),
-             "; this node's data directory was emptied or is new, so ",
-             announced_ && announced_->autopilot ? "the autopilot will readmit it"
-                                                 : "replace the member (quoratectl replace)"});
+        return codecs::concat({"node ", m.from.id.value, " expects different data for node ",
+                               self_.id.value, ": store UUID ", to_text(m.to.store),
+                               ", but this node has ", to_text(self_.store),
+                               "; this node's data directory was emptied or is new, so ",
+                               announced_ && announced_->autopilot
+                                   ? "the autopilot readmits it if the other voters are a quorum"
+                                   : "replace the member (quoratectl replace)"});
     }
 
 private:

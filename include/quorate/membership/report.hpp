@@ -113,6 +113,8 @@ struct member_report {
     bool spare = false;    ///< the autopilot may give it a voter's place (doc/autopilot.md)
     /// The zone from its last handshake, which the autopilot stores. Empty if unknown.
     std::string announced_zone{};
+    /// It is connected and no witness, and it had no autopilot at its last handshake.
+    bool lacks_autopilot = false;
 };
 
 /// The membership, as this node knows it.

@@ -138,6 +138,7 @@ private:
         s.leads = who.id == seen.status.id;
         s.other_store = other;
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
+        s.lacks_autopilot = m.lacks_autopilot;
         s.failed_for = t.failed_for;
         return s;
     }

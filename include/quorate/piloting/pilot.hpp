@@ -156,9 +156,15 @@ private:
                 "servers outside the --found list are a quorum, so the listed ones could bootstrap "
                 "a second cluster; add the voters to the list, or give listed servers votes with "
                 "`quoratectl system`");
-        else if (seats.size() == 1 && std::ranges::any_of(s.servers, is_spare))
+        else if (status_.failures_survived == 0 && std::ranges::any_of(s.servers, is_spare))
             status_.text +=
-                ", but only one server votes; give spares votes with `quoratectl system`";
+                ", but the cluster survives no failure, and the autopilot adds no voters; give "
+                "spares votes with `quoratectl promote` or `system`";
+        for (server const& each : s.servers)
+            if (each.lacks_autopilot && !each.is_failing() && each.role <= server_role::spare)
+                status_.text +=
+                    codecs::concat({"; node ", each.id.value,
+                                    " runs no autopilot, so nothing is repaired while it leads"});
     }
     void describe_servers(situation const& s) {
         for (server const& each : s.servers) {

@@ -34,6 +34,7 @@ struct server : autopilot_server {
     bool is_empty = false;         ///< an applicant that was never a member
     incarnation other_store{};     ///< with `new_disk`
     std::string announced_zone{};  ///< empty if it announces none
+    bool lacks_autopilot = false;
     /// Since it began to fail. Only `stable_after` without a failure resets this, so a server
     /// that keeps crashing is dead in the end.
     duration failed_for{};

@@ -149,7 +149,7 @@ public:
                                  std::move(announced.client), std::move(announced.admin),
                                  std::move(announced.version), level, is_witness(m.who.store),
                                  std::move(place.zone), place.spare && !c.is_voter(m.who),
-                                 std::move(announced.zone)});
+                                 std::move(announced.zone), level && !announced.autopilot});
             if (is_witness(m.who.store) || is_witness(raft.self().store)) return;
             r.level_possible = levels::common(r.level_possible, level.value_or(r.level));
         });

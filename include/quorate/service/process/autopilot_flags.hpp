@@ -29,8 +29,16 @@ inline void add_autopilot_flags(flag_table& t, process_options& o) {
         o.zone = value;
         // An unset variable in a start script must not leave the server without a zone.
         if (value.empty()) return name + " needs a value";
+        if (value == "none") return name + ": 'none' means no zone; omit the flag instead";
         if (membership::is_valid_zone(value)) return std::string{};
         return name + ": " + in_quotes(value) + " " + membership::zone_rule;
+    };
+    auto const time_into = [](auto& out, std::uint64_t min, std::uint64_t max) {
+        return [read = bounded_into(out, min, max)](std::string const& name,
+                                                    std::string const& value) {
+            auto const error = read(name, value);
+            return error.empty() ? error : error + ": give milliseconds";
+        };
     };
     t.add({"--autopilot", "",
            "lets the cluster readmit members that lost their disks, give the places of dead voters "
@@ -46,15 +54,15 @@ inline void add_autopilot_flags(flag_table& t, process_options& o) {
            "how long a server must be steady before the autopilot relies on it, and the shortest "
            "pause between two changes. It must be longer than --election-timeout; default: 10000, "
            "or three election timeouts if that is longer",
-           bounded_into(o.stable_after, 100, hour)});
+           time_into(o.stable_after, 100, hour)});
     t.add({"--dead-after", "MS",
            "how long a voter must fail before the autopilot gives its place to a spare. Choose "
            "more than a restart takes; default: 300000, or --stable-after if that is longer",
-           bounded_into(o.dead_after, 100, year)});
+           time_into(o.dead_after, 100, year)});
     t.add({"--remove-after", "MS",
            "how long a spare must be silent before the autopilot removes it; at least "
            "--dead-after. Default 0: never",
-           bounded_into(o.remove_after, 0, year)});
+           time_into(o.remove_after, 0, year)});
     t.add({"--max-members", "N",
            "the autopilot admits no server while the cluster has N members; default " +
                std::to_string(autopilot_options{}.members_max),

@@ -46,7 +46,8 @@ inline std::string complete_advertised(process_options& o, first_member const* s
     if (self && port_of(self->address) != port_of(reached) && port_of(self->address) != "0")
         return "the list of members has this node at " + self->address + ", but according to " +
                (o.advertise.empty() ? "--peer" : "--advertise") + " it is at " + reached +
-               "; if the list is right, give --advertise " + self->address;
+               "; if the list is right, give --advertise " + self->address +
+               (o.autopilot ? "; a further server needs another --id" : "");
     if (!is_everywhere(reached)) return "";
     if (self && !is_everywhere(self->address)) o.advertise = self->address;
     else
