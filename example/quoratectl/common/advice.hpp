@@ -93,7 +93,7 @@ inline analysis::result<advice_request> with_stored_zones(advice_request r,
     if (!r.zones.empty()) return r;
     for (auto const& m : view.members)
         if (m.votes || std::ranges::count(r.witnesses, m.id) != 0)
-            membership::add_to_zone(r.zones, m.zone, m.id);
+            quorate::membership::add_to_zone(r.zones, m.zone, m.id);
     if (r.survive_zones.value_or(0) != 0 && r.zones.empty())
         return analysis::bad_input(
             "to survive the loss of zones, name them: add ZONE name id,id,... for each");
