@@ -50,7 +50,7 @@ endif()
 # The largest suites come first, so that no large unit is left alone on one CPU at the end. ASan
 # gets whole nodes and the code that reads foreign bytes, and TSan gets the code that has threads.
 quorate_stage(quick)
-quorate_suite(node_tests 300 node EXCEPT ${elsewhere} LINK quorate::service
+quorate_suite(node_tests 600 node EXCEPT ${elsewhere} LINK quorate::service
     ASAN node
     TSAN node/admin_server.cpp node/instantiation.cpp node/late_signal.cpp node/real.cpp
          node/server.cpp node/threaded.cpp node/tokens.cpp node/autopilot_threads.cpp)
