@@ -65,7 +65,7 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
                 std::move(wanted));
         };
     };
-    auto const tick = [engine, submitter_for](requests::tick r, auto observed) {
+    auto const tick = [engine, submitter_for](requests::tick r, auto const& observed) {
         auto ticked = [engine, submitter_for, observed](error_code ec, driver::autopilot_tick t) {
             if (ec) return;
             if (!engine->status().is_leader()) return observed(std::nullopt, nullptr);

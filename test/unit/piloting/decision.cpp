@@ -13,6 +13,7 @@
 BOOST_AUTO_TEST_SUITE(piloting_decision)
 
 using namespace piloting_test;
+using quorate::piloting::server;
 using quorate::piloting::decide;
 using quorate::piloting::plan_ahead;
 

@@ -10,6 +10,7 @@
 BOOST_AUTO_TEST_SUITE(piloting_monitor)
 
 using namespace piloting_test;
+using quorate::piloting::server;
 
 struct watched : observed_cluster {
     quorate::piloting::monitor watcher;

@@ -19,6 +19,7 @@
 BOOST_AUTO_TEST_SUITE(piloting_pilot)
 
 using namespace piloting_test;
+using quorate::piloting::server;
 using quorate::errc;
 using quorate::piloting::change;
 

@@ -19,6 +19,7 @@
 BOOST_AUTO_TEST_SUITE(piloting_seat_search)
 
 using namespace piloting_test;
+using quorate::piloting::server;
 using quorate::slot_set;
 using quorate::piloting::seating;
 

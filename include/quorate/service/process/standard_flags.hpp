@@ -61,8 +61,8 @@ inline void add_start_flags(flag_table& t, process_options& o, program_names con
         return o.id ? "" : name + ": " + in_quotes(value) + " is not a number of 1 or more";
     };
     // `complete_options` decides whether --join or an offline command may come with --found.
-    auto const read_members = [&o, once](std::string const& name, std::string const& value) {
-        if (!o.members.empty()) return once;
+    auto const read_members = [&o](std::string const& name, std::string const& value) {
+        if (!o.members.empty()) return std::string{start_flags_conflict};
         if (o.mode == start_mode::open) o.mode = start_mode::bootstrap;
         o.may_have_data = name == "--found";
         return parse_members(name, value, o.members);
