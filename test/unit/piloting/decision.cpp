@@ -13,9 +13,9 @@
 BOOST_AUTO_TEST_SUITE(piloting_decision)
 
 using namespace piloting_test;
-using quorate::piloting::server;
 using quorate::piloting::decide;
 using quorate::piloting::plan_ahead;
+using quorate::piloting::server;
 
 namespace {
 

@@ -19,9 +19,9 @@
 BOOST_AUTO_TEST_SUITE(piloting_pilot)
 
 using namespace piloting_test;
-using quorate::piloting::server;
 using quorate::errc;
 using quorate::piloting::change;
+using quorate::piloting::server;
 
 namespace {
 

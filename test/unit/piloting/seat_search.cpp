@@ -19,9 +19,9 @@
 BOOST_AUTO_TEST_SUITE(piloting_seat_search)
 
 using namespace piloting_test;
-using quorate::piloting::server;
 using quorate::slot_set;
 using quorate::piloting::seating;
+using quorate::piloting::server;
 
 namespace {
 
