@@ -77,6 +77,11 @@ struct autopilot_server {
     server_health health = server_health::working;
     duration since{};    ///< how long it has had this health, as far as this leader has seen
     std::string note{};  ///< why the autopilot cannot help it, and what to do; mostly empty
+
+    /// Whether it neither works nor catches up.
+    bool is_failing() const {
+        return health != server_health::working && health != server_health::catching_up;
+    }
 };
 
 /// What an autopilot sees, and what it will do (doc/autopilot.md). It is updated ten times per

@@ -97,7 +97,7 @@ private:
                    .changes_made = status_.changes_made,
                    .changes_failed = status_.changes_failed};
     }
-    /// What stands in the way of repairing the voters.
+    /// What prevents or delays a repair of the voters.
     struct troubles {
         std::string obstacle{};  ///< that it cannot overcome
         std::string awaited{};   ///< a spare that is not ready yet

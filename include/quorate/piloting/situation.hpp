@@ -40,10 +40,6 @@ struct server : autopilot_server {
     duration failed_for{};
     duration retry_in{};             ///< until a change may use it again, after one that failed
     bool has_failed_change = false;  ///< the last change that relied on it failed, not long ago
-
-    bool is_failing() const {
-        return health != server_health::working && health != server_health::catching_up;
-    }
 };
 
 /// A quorum system of any type. Slots are indexes of `seats`. Copies share their remembered

@@ -22,15 +22,11 @@
 /// What the status page shows of the autopilot and of spares. Pure.
 namespace quorate::inline v1::service {
 
-inline bool has_failed(autopilot_server const& s) {
-    return s.health != server_health::working && s.health != server_health::catching_up;
-}
-
 /// What a leader's autopilot does about failed voters; empty if it sees none.
 inline std::string planned_repair_text(autopilot_status const& pilot) {
     bool has_failed_voter = false;
     for (auto const& s : pilot.servers)
-        if (s.role == server_role::voter && has_failed(s)) has_failed_voter = true;
+        if (s.role == server_role::voter && s.is_failing()) has_failed_voter = true;
     if (!has_failed_voter) return "";
     if (pilot.state == autopilot_state::paused)
         return "The autopilot is paused, so it repairs nothing.";
@@ -86,9 +82,9 @@ inline html autopilot_row(autopilot_server const& s) {
     if (!applies && s.health == server_health::working && s.note.empty()) return {};
     constexpr char const* healths[] = {"Working", "Catching up", "Silent", "Cannot store the log",
                                        "Has a new disk"};
-    auto const tone = s.role == server_role::voter && has_failed(s) ? severity::bad
-                      : has_failed(s) || !s.note.empty()            ? severity::warning
-                                                                    : severity::neutral;
+    auto const tone = s.role == server_role::voter && s.is_failing() ? severity::bad
+                      : s.is_failing() || !s.note.empty()            ? severity::warning
+                                                                     : severity::neutral;
     html about{"For {}", piloting::time_text(s.since)};
     if (applies) about += html{", from {}", address_code(s.address)};
     if (applies && !s.zone.empty()) about += html{" in zone {}", s.zone};
