@@ -25,7 +25,10 @@ template <class Machine, class Policies = default_policies>
 class host;
 template <class Node>
 class autopilot;
+template <class Policies = default_policies>
+class catalog;
 struct autopilot_status;
+struct catalog_status;
 struct node_status;
 struct first_member;
 struct start_report;

@@ -39,7 +39,7 @@ MEMBERS = {
     "analysis": TO_ANALYSIS | {"membership/survival"},
     "status": {"node/status", "node/autopilot_status", "node/program_version",
                "hosting/status", "hosting/log_figures",
-               "hosting/preferred_leader"},
+               "hosting/group_set", "hosting/placement", "hosting/preferred_leader"},
     # What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
     "node values": {"node/announced_address", "node/blocking_executor", "node/check_contracts",
                     "node/check_policies", "node/changes", "node/default_parts",
@@ -52,6 +52,7 @@ MEMBERS = {
     # Many groups in one process. quorate.hpp includes none of it.
     "hosting": {"host"},
     "compiled host": {"host_src"},
+    "cataloging": {"catalog", "catalog_src"},
     # What a user names of service/. No other layer includes it, and quorate.hpp does not.
     "service": {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
                 "serve_tls", "server", "threaded_node", "while_leading", "with_tls"},
@@ -96,11 +97,12 @@ ALLOWED = {
     "piloting": BASE | {"quorums", "membership", "status", "node values", "calls", "node",
                         "piloting"},
     "hosting": DRIVER | POLICIES | {"node", "hosting"},
+    "cataloging": DRIVER | POLICIES | {"node", "hosting", "piloting", "cataloging"},
     # It instantiates what each of these layers has for hosts.
     "compiled host": {"driver", "node values", "hosting", "backups", "service"},
     "sim": DRIVER | POLICIES | {"testing", "node", "machines", "hosting", "piloting", "sim"},
     "service": (DRIVER - {"core"}) | POLICIES | {"analysis", "node", "backups", "machines",
-                                                 "piloting", "service"},
+                                                 "piloting", "cataloging", "service"},
 }
 
 HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",

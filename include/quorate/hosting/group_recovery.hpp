@@ -51,7 +51,7 @@ template <class Policies>
     std::vector<group_id> found;
     for (group_id const group : log.images().groups()) {
         auto const& stored = log.images().find(group)->log.outline().configurations;
-        if (stored.empty()) continue;
+        if (stored.empty() || group == log.catalog()) continue;
         auto const newest = membership::decode_configuration<quorum_of<Policies>>(
             stored.back().payload.view(), Policies::terms::name);
         if (!newest)

@@ -106,7 +106,10 @@ public:
         host_.program_version = own.version;
         announced_ = std::move(own);
     }
+    /// Keeps a catalog's replica off the board, because it has another type of state machine.
+    void hide(group_id group) { hidden_ = group; }
     void put(group_id group, std::shared_ptr<Node> node = {}, std::string why_not = {}) {
+        if (group == hidden_) return;
         std::lock_guard const lock{guard_};
         auto& e = entries_[group];
         e.node.swap(node);
@@ -131,7 +134,8 @@ public:
     }
 
 private:
-    mutable std::mutex guard_;  ///< protects the other members
+    group_id hidden_;
+    mutable std::mutex guard_;  ///< protects the members below
     host_status host_;
     announced_addresses announced_;
     std::map<group_id, entry> entries_;

@@ -26,6 +26,9 @@
 
 namespace quorate::inline v1::hosting {
 
+template <class Policies>
+struct catalog_hooks;
+
 /// What a `host` is a handle to. It does not depend on the state machine, and its functions are
 /// defined in host_engine.hpp, so a program can compile them in one file (doc/compile_time.md).
 ///
@@ -68,6 +71,8 @@ public:
     // `host` describes their results. A request is destroyed without completion only if the
     // execution context is gone. Each `id` is from `next_id`.
 
+    /// Calls `close` of the hooks if the host was opened before, or has a catalog already.
+    QUORATE_OF_ENGINE void attach(std::shared_ptr<catalog_hooks<Policies> const> hooks);
     QUORATE_OF_ENGINE void open(operation op);
     QUORATE_OF_ENGINE void create(group_id group, std::vector<first_member> members, quorum q,
                                   std::uint64_t id, operation op);

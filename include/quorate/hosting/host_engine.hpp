@@ -12,6 +12,7 @@
 #include <optional>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/hosting/catalog_hooks.hpp>
 #include <quorate/hosting/catch_up.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/compaction_planner.hpp>
@@ -93,6 +94,12 @@ public:
 
     // ---- what callers ask for
 
+    void attach(std::shared_ptr<catalog_hooks<Policies> const> hooks) {
+        if (state_ == run_state::idle && !catalog_) catalog_ = std::move(hooks);
+        else
+            hooks->close(failure{errc::already_running,
+                                 "construct one catalog for a host, before its async_open"});
+    }
     void open(operation op) {
         if (state_ != run_state::idle)
             return end_call(
@@ -215,10 +222,21 @@ private:
         if (bad) return fail(std::move(bad));
         notice(log_->note());
         board_.update([&](host_status& s) { s.address = links_->local_address(); });
-        replicas_ = std::make_shared<replicas_type>(typename replicas_type::parts{
-            options_, home_.executor(), links_, log_, board_, maker_, [this] { on_progress(); }});
+        replicas_ = std::make_shared<replicas_type>(
+            typename replicas_type::parts{options_, home_.executor(), links_, log_, board_, maker_,
+                                          [this] { on_progress(); }, catalog_.get()});
+        if (auto refused = open_catalog()) return fail(std::move(refused));
         replicas_->open();
         on_progress();
+    }
+    /// (rule: hosts-obey-one-catalog)
+    failure open_catalog() {
+        if (catalog_) return catalog_->open(replicas_);
+        if (!log_->catalog().group) return {};
+        return {errc::option_invalid,
+                options_.directory +
+                    ": this host belongs to a catalog; construct a quorate::catalog for it before "
+                    "async_open"};
     }
     /// The links call it only while they are open, and this object closes them.
     link_listener listener() {
@@ -244,7 +262,9 @@ private:
                            local_identity const& own) {
                         return replicas_->screen(group, from, i, own);
                     },
-                .lacks = [this](group_id group) { return replicas_->lacks(group); }};
+                .lacks = [this](group_id group) { return replicas_->lacks(group); },
+                .on_host_message = catalog_ ? catalog_->on_message : nullptr,
+                .on_tick = catalog_ ? catalog_->on_tick : nullptr};
     }
     disk_health check_disk() {
         log_->check_snapshot_jobs(options_.clock.now());
@@ -350,6 +370,7 @@ private:
         if (std::exchange(is_closing_, true)) return;
         hand_over_timer_.reset();
         if (state_ != run_state::stopping) enter(run_state::stopping);
+        if (catalog_) catalog_->close(why_not());
         links_->close();
         if (exposure_.is_reported())
             events::notify(options_.observer, events::exposure_changed{false});
@@ -380,6 +401,7 @@ private:
         home_.cut();
         home_.release();
         hand_over_timer_.reset();
+        if (catalog_) catalog_->close(std::nullopt);
         if (replicas_) std::exchange(replicas_, {})->end(std::nullopt);
         // Moved out first: the destruction of a handler may run code that comes back here.
         auto const dropped =
@@ -388,6 +410,7 @@ private:
 
     host_options<Policies> options_;
     replica_maker<Policies> maker_;
+    std::shared_ptr<catalog_hooks<Policies> const> catalog_;  ///< null without a catalog
     driver::context_link<executor_type> home_;
     board_type board_;
     typename links<Policies>::pointer links_;
@@ -467,6 +490,11 @@ QUORATE_OF_ENGINE host_status host_engine<Policies>::summary() const {
     return running_host_of(*this).summary();
 }
 template <class Policies>
+QUORATE_OF_ENGINE void host_engine<Policies>::attach(
+    std::shared_ptr<catalog_hooks<Policies> const> hooks) {
+    running_host_of(*this).post(&running_host<Policies>::attach, std::move(hooks));
+}
+template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::open(operation op) {
     running_host_of(*this).post(&running_host<Policies>::open, std::move(op));
 }
@@ -491,7 +519,7 @@ QUORATE_OF_ENGINE void host_engine<Policies>::cancel_creation(group_id group, st
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::destroy(group_id group, quorum alone, operation op) {
     running_host_of(*this).post_to_replicas(&replica_set<Policies>::destroy, std::move(op), group,
-                                            std::move(alone));
+                                            std::move(alone), next_id());
 }
 template <class Policies>
 QUORATE_OF_ENGINE void host_engine<Policies>::drop(group_id group, operation op) {

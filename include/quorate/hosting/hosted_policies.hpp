@@ -131,6 +131,16 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
             .witness = o.witness};
 }
 
+/// A catalog does not depend on the limits and threads that a program has chosen for its own state
+/// machines (rule: catalog-passes-limits).
+template <class Hosted>
+void use_default_limits(node_options<Hosted>& o) {
+    group_options const usual;
+    o.machine.reset();
+    o.proposal_bytes_max = usual.proposal_bytes_max;
+    o.entry_bytes_max = usual.entry_bytes_max;
+}
+
 }  // namespace quorate::inline v1::hosting
 
 #endif

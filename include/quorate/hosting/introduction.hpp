@@ -71,6 +71,12 @@ inline parcel to_parcel(member_id from, member_id to, introduction const& i) {
     return p;
 }
 
+/// Whether a parcel of group 0 is for the host itself, and not about one of its groups.
+inline bool is_host_message(parcel const& p) {
+    auto const* const f = std::get_if<messages::forward>(&p.message.body);
+    return f && f->number == transports::any_group;
+}
+
 /// The introduction in a parcel of group 0; none for a pulse, or for bytes that do not decode. A
 /// host speaks only for its own replicas, so a hello under another id counts as none too.
 inline std::optional<introduction> to_introduction(parcel const& p) {

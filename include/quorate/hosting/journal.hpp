@@ -105,6 +105,16 @@ public:
         pending_[group] = now;
     }
 
+    records::catalog const& catalog() const { return catalog_; }
+    /// Precondition: `now.group` is not none.
+    void save_catalog(records::catalog now) {
+        assert(now.group);
+        catalog_ = std::move(now);
+        make_room();
+        catalog_at_ = here();
+        write(catalog_.group, catalog_);
+    }
+
     // The staging calls of log_store.hpp, with its preconditions. The image must be in `images()`.
     // An entry, a state, or the configurations of a base have at most records::command_bytes_max.
 
@@ -162,6 +172,7 @@ public:
     template <class Store>
     void hand_over(Store& store) {
         clean();
+        if (catalog_.group && catalog_at_.entry < oldest_image().entry) save_catalog(catalog_);
         close_entry();
         for (auto& run : closed_) store.append(std::move(run));
         cut(store);
@@ -224,6 +235,7 @@ private:
         if (!bad) bad = found.finish(images_);
         live_ = images_.weight();
         pending_ = found.take_pending();
+        catalog_ = found.catalog();
         for (auto const& each : pending_) live_ += each.second.weight();
         if (written_ < log.bytes) written_ = log.bytes;
         handed_ = written_;
@@ -316,9 +328,11 @@ private:
             moved_ += here().offset - image.begun.offset;
         }
     }
+    log_offset oldest_image() const { return images_.empty() ? here() : images_.oldest().begun; }
     template <class Store>
     void cut(Store& store) {
-        auto const needed = images_.empty() ? here() : images_.oldest().begun;
+        auto needed = oldest_image();
+        if (catalog_.group && catalog_at_.entry < needed.entry) needed = catalog_at_;
         if (needed.entry <= first_.entry) return;
         first_ = needed;
         store.compact_to({{only_term, needed.entry - 1}, {{{only_term, {1}}, label_}}});
@@ -329,7 +343,9 @@ private:
     cluster_id unbound_name_;  ///< to which the store is still to be bound
     image_list images_;
     std::map<group_id, pending_change> pending_;
-    writer records_;                 ///< of the open entry
+    records::catalog catalog_;
+    log_offset catalog_at_{};  ///< of its newest record in this run; it is repeated before a cut
+    writer records_;           ///< of the open entry
     std::vector<entry_run> closed_;  ///< entries that the store has not been given
     log_index next_{1};              ///< of the open entry
     log_index last_base_;

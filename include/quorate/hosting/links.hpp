@@ -66,6 +66,10 @@ struct link_listener {
         screen{};
     /// Whether this host surely has no replica of the group, not even a stopped one.
     std::function<bool(group_id)> lacks{};
+    /// Another host has called `links::send_to_host`.
+    std::function<void(node_id from, bytes_view)> on_host_message{};
+    /// Called at least once per heartbeat interval.
+    std::function<void()> on_tick{};
 };
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
@@ -106,6 +110,7 @@ public:
         bool knows_expired = false;
         bool knows_slow_disk = false;  ///< and must be told when a disk recovers
         bool is_exposed = false;
+        bool is_active = false;  ///< it is in `active_`
     };
 
     /// The object lives until `release`, or until the execution context is destroyed.
@@ -190,6 +195,40 @@ public:
     /// How many nodes lead a group that relies on a witness.
     std::size_t exposed_groups() const { return exposed_groups_; }
 
+    // ---- for a catalog
+
+    /// Keeps links to these hosts, in place of those of the last call, although no group may need
+    /// them.
+    void keep(std::map<node_id, std::string> const& hosts) {
+        kept_hosts_.clear();
+        for (auto const& [id, address] : hosts) {
+            kept_hosts_.insert(id);
+            if (table_.name(id, address)) on_table_changed();
+        }
+    }
+    /// The message may be lost. A host without a catalog ignores it.
+    void send_to_host(node_id to, bytes_view message) {
+        auto const* const l = table_.find(to);
+        if (!endpoint_ || !l || !l->is_up()) return;
+        endpoint_->send({{self_, l->who, {}, {}, messages::forward{transports::any_group}},
+                         {},
+                         shared_bytes::copy_of(message)});
+        schedule_round();
+    }
+    /// The groups that have been awake since the last call. Nothing is recorded before the first.
+    std::vector<group_id> take_active() {
+        notes_activity_ = true;
+        auto all = std::exchange(active_, {});
+        for (group_id const group : all)
+            if (auto* const p = find(group)) p->is_active = false;
+        for (group_id const group : all)
+            if (auto* const p = find(group); p && p->is_awake) note_activity(*p);
+        return all;
+    }
+    /// The host's limits do not apply to this group (rule: catalog-passes-limits).
+    void exempt(group_id group) { exempt_ = group; }
+    bool is_exempt(group_id group) const { return group == exempt_; }
+
     // ---- for transports::shared
 
     template <class Receiver>
@@ -269,6 +308,7 @@ public:
     }
     void set_awake(port& p, bool is_awake) {
         if (std::exchange(p.is_awake, is_awake) == is_awake) return;
+        note_activity(p);
         if (is_awake) budget_.on_woken();
         else budget_.on_resting();
     }
@@ -292,10 +332,12 @@ public:
         if (std::exchange(p.is_exposed, is_exposed)) --exposed_groups_;
         if (is_exposed) ++exposed_groups_;
     }
-    bool may_write(port const& p) const { return backlog_.admits(p.pending_writes); }
+    bool may_write(port const& p) const {
+        return backlog_.admits(p.pending_writes) || is_exempt(p.sessions.group());
+    }
     disk_level disk_level_of(port& p, node_id id) {
         auto const found = full_disks_.find(id);
-        if (found == full_disks_.end()) return disk_level::ample;
+        if (found == full_disks_.end() || is_exempt(p.sessions.group())) return disk_level::ample;
         p.knows_slow_disk = true;
         return found->second;
     }
@@ -380,6 +422,10 @@ private:
         auto const at = ports_.find(group.value);
         return at == ports_.end() ? nullptr : &at->second;
     }
+    void note_activity(port& p) {
+        if (notes_activity_ && !std::exchange(p.is_active, true))
+            active_.push_back(p.sessions.group());
+    }
 
     // ---- from the endpoint
 
@@ -390,6 +436,8 @@ private:
         if (p.group != 0) return route(std::move(p));
         if (auto const* const beat = std::get_if<messages::heartbeat>(&p.message.body))
             on_pulse(p.message.from.id, *beat);
+        else if (is_host_message(p) && listener_.on_host_message)
+            listener_.on_host_message(p.message.from.id, p.body.view());
         else if (auto i = to_introduction(p)) on_introduction(p.message.from.id, std::move(*i));
         deliver_events();
     }
@@ -650,6 +698,7 @@ private:
         if (listener_.limits) reached_ = listener_.limits();
         set_disk_level(self_.id, reached_.level());
         if (pulse_at_ <= now) pulse(now);
+        if (listener_.on_tick) listener_.on_tick();
         forget_unused_links();
         table_.report_long_down(reported_after, [this](node_id id, link const& l) {
             if (!listener_.on_long_down || disk_ == disk_health::hung || !is_used(id)) return false;
@@ -674,8 +723,9 @@ private:
     }
 
     bool is_used(node_id id) const {
-        return std::ranges::any_of(ports_,
-                                   [id](auto const& p) { return p.second.sessions.knows(id); });
+        return kept_hosts_.contains(id) || std::ranges::any_of(ports_, [id](auto const& p) {
+                   return p.second.sessions.knows(id);
+               });
     }
     void forget_unused_links() {
         auto const patience =
@@ -737,6 +787,11 @@ private:
     std::map<std::pair<node_id, std::string>, std::set<group_id>> unverified_;
     std::deque<queued_event> events_;
     sweep_queue sweep_;
+
+    std::set<node_id> kept_hosts_;
+    std::vector<group_id> active_;
+    group_id exempt_;
+    bool notes_activity_ = false;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
     instant tick_at_ = instant::max();    ///< when the alarm is due

@@ -50,6 +50,7 @@ enum class kind : std::uint8_t {
     compact,
     reset,
     state,
+    catalog,
 };
 
 /// The host was opened. This is the only record of group 0.
@@ -84,10 +85,16 @@ struct reset {
 /// The snapshot that the base of the next record, `compact` or `reset`, depends on.
 using state = snapshot_stores::small_state;
 
+/// The host obeys the catalog that runs in this group. It replaces any earlier record of its kind.
+struct catalog {
+    group_id group;        ///< none in a log without this record
+    shared_bytes binding;  ///< an encoded `cataloging::binding`
+};
+
 struct record {
     group_id group;
     std::variant<start, begin, end, gone, ballot, joined, cluster_id, entries, truncate, compact,
-                 reset, state, pending_change>
+                 reset, state, pending_change, catalog>
         content;
 };
 
@@ -159,6 +166,11 @@ inline void encode(writer& out, group_id group, state r) {
     snapshot_chunk c;
     for (std::uint32_t n = 0; n < r.id().digest.chunks && !r.read(n, c); ++n) out.bytes(c.bytes);
 }
+inline void encode(writer& out, group_id group, catalog const& r) {
+    put_head(out, group, kind::catalog);
+    out.u32(static_cast<std::uint32_t>(r.binding.size()));
+    out.bytes(r.binding.view());
+}
 
 /// No entry has term 0, so no snapshot has this base.
 inline constexpr log_id pending_change_base{{0}, {1}};
@@ -221,7 +233,7 @@ inline pending_change get_pending_change(reader& in, log_base const& base) {
 inline failure decode(reader& in, record& out) {
     out.group = in.number<group_id>();
     auto const k = static_cast<kind>(in.u8());
-    if (kind::state < k)
+    if (kind::catalog < k)
         return {errc::store_version,
                 codecs::concat({"a record has the unknown kind ", static_cast<std::uint8_t>(k)})};
     auto& c = out.content;
@@ -242,6 +254,9 @@ inline failure decode(reader& in, record& out) {
         case kind::compact: c = compact{get_base(in)}; break;
         case kind::reset: c = reset{get_base(in)}; break;
         case kind::state: c = get_state(in); break;
+        case kind::catalog:
+            c = catalog{out.group, shared_bytes::copy_of(in.bytes(in.u32()))};
+            break;
         default: in.fail();
     }
     if (auto const* const s = std::get_if<state>(&c); s && in.ok())

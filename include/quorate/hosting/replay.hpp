@@ -64,6 +64,7 @@ public:
     }
     /// Call it after the last entry. Its groups have images, unless `finish` fails.
     std::map<group_id, pending_change> take_pending() { return std::move(pending_); }
+    records::catalog const& catalog() const { return catalog_; }
 
 private:
     using memory = log_stores::memory;
@@ -91,6 +92,10 @@ private:
         if (r.what == pending_change::kind::none) pending_.erase(group);
         else pending_[group] = r;
         return true;
+    }
+    bool apply(group_id, records::catalog const& r) {
+        catalog_ = r;
+        return !unfinished_;
     }
     bool apply(group_id group, records::state const& r) {
         state_ = r;
@@ -177,6 +182,7 @@ private:
     group_id state_group_;
     std::set<group_id> without_image_;
     std::map<group_id, pending_change> pending_;
+    records::catalog catalog_;
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -16,6 +16,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/hosting/catalog_hooks.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
@@ -58,6 +59,7 @@ public:
         replica_maker<Policies> const& maker;
         /// Called when a node has started or stopped, or will not start.
         std::function<void()> on_progress;
+        catalog_hooks<Policies> const* catalog = nullptr;
     };
 
     explicit replica_set(parts all) : host_{std::move(all)} {}
@@ -71,14 +73,19 @@ public:
 
     reached_limits limits() const {
         auto const disk = host_.log->space().status().level;
+        auto const groups = replicas_.size() - replicas_.count(host_.log->catalog().group);
         return {host_.options.live_bytes_max <= host_.log->figures().live_bytes,
-                host_.options.groups_max <= replicas_.size(), disk_level::full <= disk,
+                host_.options.groups_max <= groups, disk_level::full <= disk,
                 disk == disk_level::exhausted};
     }
 
-    /// Starts the replicas that the log has.
+    /// Starts the replicas that the log has, a catalog's first.
     void open() {
-        for (group_id const group : host_.log->groups()) {
+        auto groups = host_.log->groups();
+        if (auto const at = std::ranges::find(groups, host_.log->catalog().group);
+            at != groups.end())
+            std::swap(groups.front(), *at);
+        for (group_id const group : groups) {
             replicas_[group].is_opening = true;
             ++opening_;
             start(group);
@@ -93,6 +100,9 @@ public:
         if (auto bad = refuse_creation(group, *plan)) return end_call(op, bad);
         if (std::ranges::all_of(plan->members, [](auto const& m) { return m.priority == 0; }))
             spread_leader(group, plan->members, plan->quorum);
+        if (obeys_catalog())
+            return host_.catalog->create(group, std::move(plan->members), plan->quorum, id,
+                                         std::move(op));
         auto& r = replicas_[group];
         if (!host_.options.witness) r.plan = std::move(plan);
         r.creators.emplace_back(id, std::move(op));
@@ -105,6 +115,7 @@ public:
         end_call(op, refuse_creation(group, plan_type{std::move(members), std::move(q)}));
     }
     void cancel_creation(group_id group, std::uint64_t id) {
+        if (host_.catalog) host_.catalog->cancel(id);
         auto* const r = find(group);
         if (!r) return;
         auto const at = std::ranges::find(r->creators, id, &creator::first);
@@ -116,7 +127,8 @@ public:
     /// Removes all other members, waits until they have dropped their replicas, and drops this one.
     /// They learn of their removal only from this replica. The intent is logged first, so that this
     /// host finishes the work after a crash (rule: destruction-is-logged).
-    void destroy(group_id group, quorum alone, operation op) {
+    void destroy(group_id group, quorum alone, std::uint64_t id, operation op) {
+        if (obeys_catalog()) return host_.catalog->destroy(group, id, std::move(op));
         auto* const r = find(group);
         if (!r) return end_call(op, missing());
         if (r->at != stage::running) return end_call(op, not_running());
@@ -143,11 +155,44 @@ public:
 
     void drop(group_id group, operation op) {
         auto* const r = find(group);
-        if (!r) return end_call(op, missing());
+        if (!r || is_catalog(group)) return end_call(op, missing());
         if (op) r->droppers.push_back(std::move(op));
         r->intent.must_drop = true;
         if (r->at == stage::stopped) drop_now(group, *r);
         else stop(*r);
+    }
+
+    // ---- for a catalog
+
+    struct replica_view {
+        std::shared_ptr<node_type> running;  ///< null while it starts or stops
+        bool has_stopped = false;            ///< and does not restart by itself
+        bool is_invited = false;             ///< (rule: invited-replicas-stay)
+    };
+
+    parts const& host() const { return host_; }
+    std::optional<replica_view> view_of(group_id group) {
+        auto const* const r = find(group);
+        if (!r) return std::nullopt;
+        return replica_view{r->at == stage::running ? r->node : nullptr, r->at == stage::stopped,
+                            r->invitation != nullptr};
+    }
+    /// Stops the replica's node, and then calls `must_drop`, which may edit the group's log. The
+    /// replica restarts unless that returns true. Returns false, and does nothing, if the replica
+    /// is missing, starting or stopping.
+    bool interrupt(group_id group, std::function<bool()> must_drop) {
+        auto* const r = find(group);
+        if (!r || is_closing_) return false;
+        if (r->at == stage::running) {
+            interruptions_[group] = std::move(must_drop);
+            r->intent.must_restart = true;
+            stop(*r);
+            return true;
+        }
+        if (r->at != stage::stopped) return false;
+        if (must_drop()) drop_now(group, *r);
+        else start(group);
+        return true;
     }
 
     // ---- what the links report
@@ -157,7 +202,7 @@ public:
         if (is_closing_) return false;
         if (auto const* r = find(group))
             return !r->intent.must_drop && (r->at < stage::running || r->intent.must_restart);
-        if (!is_invitation || !limits().takes_replicas()) return false;
+        if (!is_invitation || (!limits().takes_replicas() && !is_catalog(group))) return false;
         start(group);
         return true;
     }
@@ -212,6 +257,7 @@ public:
     /// Afterwards no handler touches the host.
     void end(std::optional<failure> const& why) {
         is_closing_ = true;
+        interruptions_.clear();
         for (auto& each : std::exchange(replicas_, {})) {
             auto& r = each.second;
             if (!why) continue;
@@ -276,6 +322,14 @@ private:
         auto const at = replicas_.find(group);
         return at == replicas_.end() ? nullptr : &at->second;
     }
+    bool is_catalog(group_id group) const { return group == host_.log->catalog().group; }
+    bool obeys_catalog() const { return host_.catalog && host_.catalog->is_in_charge(); }
+    replica_maker<Policies> const& maker_of(group_id group) const {
+        return is_catalog(group) ? host_.catalog->maker : host_.maker;
+    }
+    void tell_catalog(group_id group) {
+        if (host_.catalog) host_.catalog->on_replica(group);
+    }
     static failure missing() {
         return {errc::wrong_group, "this host has no replica of the group; check its number"};
     }
@@ -327,7 +381,7 @@ private:
     }
 
     failure refuse_creation(group_id group, plan_type const& plan) {
-        if (!is_usable(group))
+        if (!is_usable(group) || is_catalog(group))
             return {errc::option_invalid, "this group number is reserved; choose another one"};
         auto const& o = host_.options;
         if (o.witness && !find(group))  // (rule: witness-never-leads)
@@ -466,6 +520,7 @@ private:
         r.node.reset();
         r.intent = {};
         host_.board.put(group);
+        tell_catalog(group);
     }
     void pace(group_id group, replica& r) {
         r.grace.reset();
@@ -499,7 +554,8 @@ private:
         return {};
     }
     failure make_machine(group_id group, prepared_machine& machine) const {
-        auto bad = call_program([&] { machine = host_.maker.prepare(group); });
+        if (auto bad = host_.catalog ? host_.catalog->refuse(group) : failure{}) return bad;
+        auto bad = call_program([&] { machine = maker_of(group).prepare(group); });
         if (bad || machine) return bad;
         return {errc::wrong_group,
                 "the program on this host declined to run the group; check its number"};
@@ -513,6 +569,7 @@ private:
     void decline(group_id group, replica& r, failure const& why) {
         r.at = stage::stopped;
         end_creations(r, why);
+        tell_catalog(group);
         note_started(r);
         if (host_.log->has(group)) {
             host_.board.put(group, {}, why.text);
@@ -529,12 +586,13 @@ private:
         if (!r || is_closing_) return;
         if (r->intent.must_drop) return drop_now(group, *r);
         auto const make_node = [&] {
-            bool const is_durable = host_.maker.is_durable && !host_.options.witness;
+            bool const is_durable = maker_of(group).is_durable && !host_.options.witness;
             auto options =
                 options_of_group(host_.options, group, host_.log->store_options(group),
                                  host_.log->snapshot_options(group, is_durable), host_.over);
-            r->node =
-                host_.maker.adopt(engine_type::make(host_.executor, std::move(options), machine()));
+            if (is_catalog(group)) use_default_limits(options);
+            r->node = maker_of(group).adopt(
+                engine_type::make(host_.executor, std::move(options), machine()));
         };
         if (auto bad = call_program(make_node)) return decline(group, *r, bad);
         r->at = stage::starting;
@@ -555,6 +613,7 @@ private:
         r.has_started = !ec;
         if (ec || r.at != stage::starting) return;  // `on_stopped` follows
         r.at = stage::running;
+        tell_catalog(group);
         r.intent.bootstraps = report.kind == start_kind::bootstrapped;
         bool const is_doomed = host_.log->pending(group).what == pending_change::kind::destruction;
         // Once the other members are removed, the node runs only to tell them so. Nobody finds it.
@@ -656,6 +715,9 @@ private:
         if (std::exchange(r.hands_over, false)) --handing_over_;
         note_started(r);
         r.intent.is_invited = is_invited(r, last);
+        if (auto const asked = interruptions_.extract(group); asked && asked.mapped()())
+            r.intent.must_drop = true;
+        tell_catalog(group);
         auto const fate = fate_of(last, r.intent);
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
@@ -714,6 +776,7 @@ private:
     void erase(group_id group) {
         host_.board.erase(group);
         replicas_.erase(group);
+        tell_catalog(group);
     }
 
     // ---- destroying
@@ -790,6 +853,7 @@ private:
 
     parts host_;
     std::map<group_id, replica> replicas_;
+    std::map<group_id, std::function<bool()>> interruptions_;  ///< their nodes are stopping
     std::uint64_t runs_ = 0;
     std::size_t opening_ = 0;
     std::size_t nodes_ = 0;

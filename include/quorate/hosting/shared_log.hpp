@@ -169,6 +169,20 @@ public:
         journal_.save_pending(group, now);
         schedule();
     }
+    /// Calls `stage(journal&, group_image&)`. Precondition: has(group), and its node has stopped.
+    template <class Stage>
+    void edit(group_id group, Stage stage) {
+        assert(has(group));
+        stage(journal_, *find(group));
+        schedule();
+    }
+    records::catalog const& catalog() const { return journal_.catalog(); }
+    /// Stages it.
+    void save_catalog(records::catalog now) {
+        if (!is_open_) return;
+        journal_.save_catalog(std::move(now));
+        schedule();
+    }
     /// Posts `done` once everything staged so far is durable, or the log has failed or closed.
     /// After `async_close` has completed nothing can be posted, and it is called in place.
     void when_durable(std::function<void(failure)> done) {

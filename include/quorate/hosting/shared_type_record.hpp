@@ -31,7 +31,8 @@ public:
     /// outlive it.
     class replica_view {
     public:
-        explicit replica_view(shared_type_record& shared) : shared_{&shared} {}
+        explicit replica_view(shared_type_record& shared, bool is_covered = true)
+            : shared_{&shared}, is_covered_{is_covered} {}
 
         static failure open(incarnation) { return {}; }
         /// The record may have been made for another group, so each replica scans its own log.
@@ -39,7 +40,8 @@ public:
         /// Does not block, even while another replica writes the record. If it returns true,
         /// `write` must follow.
         bool extend_to(std::uint32_t level) {
-            if (!shared_->record_ || levels::covers(shared_->level_, level)) return false;
+            if (!is_covered_ || !shared_->record_ || levels::covers(shared_->level_, level))
+                return false;
             wanted_ = level;
             ++shared_->writes_begun_;
             return true;
@@ -54,6 +56,7 @@ public:
     private:
         shared_type_record* shared_;
         std::uint32_t wanted_ = 0;
+        bool is_covered_;
     };
 
     /// Reads the record, and fails with wrong_policies if this program's types differ. Call it
@@ -62,6 +65,7 @@ public:
                                [[maybe_unused]] std::string const& directory,
                                [[maybe_unused]] driver::machine_traits const& machine,
                                [[maybe_unused]] incarnation store) {
+        fingerprint_ = machine.fingerprint;
         if constexpr (log_stores::resolving_files<Files>)
             return driver::guarded("the file policy", [&] {
                 return record_.emplace(files, directory, machine).open(store);
@@ -69,6 +73,10 @@ public:
         else return {};
     }
     replica_view view() { return replica_view{*this}; }
+    /// The commands of a catalog are not the program's, so they must not extend the record.
+    replica_view view(driver::machine_traits const& machine) {
+        return replica_view{*this, machine.fingerprint == fingerprint_};
+    }
     /// A write counts as begun while it still waits for a thread. May be called from any thread.
     std::uint64_t writes_begun() const { return writes_begun_; }
     std::uint64_t writes_ended() const { return writes_ended_; }
@@ -91,6 +99,7 @@ private:
     std::atomic<std::uint32_t> level_{0};               ///< the record covers it
     std::atomic<std::uint64_t> writes_begun_{0};
     std::atomic<std::uint64_t> writes_ended_{0};
+    std::uint64_t fingerprint_ = 0;  ///< of the program's state machine
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -110,6 +110,11 @@ struct host_status {
     std::size_t exposed = 0;              ///< replicas that lead an exposed group
     /// How long the groups that it leads have relied on a witness since it was opened, summed.
     std::chrono::milliseconds exposed_time{};
+
+    /// It obeys a catalog, or waits for one. Groups are then created and destroyed through that.
+    bool has_catalog = false;
+    /// It began empty, and its catalog has not yet admitted it and restored its replicas.
+    bool is_joining = false;
 };
 
 }  // namespace quorate::inline v1

@@ -66,6 +66,8 @@ public:
 
     incarnation store() const { return store_id_; }
     image_list const& images() const { return journal_.images(); }
+    /// The number of the catalog that the host obeys; none if there is none.
+    group_id catalog() const { return journal_.catalog().group; }
     /// What the node of this image would find.
     recovered_log contents_of(group_image const& image) const {
         auto found = image.log.contents();

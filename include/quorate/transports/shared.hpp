@@ -77,7 +77,7 @@ public:
     void set_awake(bool is_awake) {
         if (port_) links_->set_awake(*port_, is_awake);
     }
-    bool may_wake() { return links_->may_wake(); }
+    bool may_wake() { return links_->may_wake() || links_->is_exempt(group_); }
     bool take_urgent_turn(bool is_stamp) { return links_->take_urgent_turn(is_stamp); }
     instant take_retry_time() { return links_->take_retry_time(); }
     timing::contact_clock pulses_of(node_id id) const { return links_->pulses_of(id); }

@@ -113,7 +113,7 @@ BOOST_AUTO_TEST_CASE(what_is_no_record_is_refused) {
     BOOST_TEST((verdict_on(head({1}, 0)) == errc::store_corrupt));
     BOOST_TEST((verdict_on(head({1}, 1)) == errc::store_corrupt));  // start of a group
     BOOST_TEST((verdict_on(head({0}, 4)) == errc::store_corrupt));  // gone of no group
-    BOOST_TEST((verdict_on(head({1}, 13)) == errc::store_version));
+    BOOST_TEST((verdict_on(head({1}, 14)) == errc::store_version));
     BOOST_TEST((verdict_on(head({1}, 255)) == errc::store_version));
     writer without_configuration;
     records::encode(without_configuration, {1}, records::reset{{{{1}, {4}}, {}}});
