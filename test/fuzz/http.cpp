@@ -85,7 +85,8 @@ std::vector<std::string> serve(std::string_view stream, access_list const* acces
     auto const judge = [&](http_head const& head) {
         auto const own = machine_route_of(head.path, machine);
         auto verdict = own ? judge_machine_request(head, *own, machine, {}, {access})
-                           : judge_admin_request(head, {}, {access}, {}, is_for_host(head));
+                           : judge_admin_request(route_of(head, is_for_host(head)), head, {},
+                                                 {access}, {}, is_for_host(head));
         if (verdict.answer) check_json(*verdict.answer);
         return verdict;
     };

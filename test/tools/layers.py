@@ -38,7 +38,7 @@ MEMBERS = {
     "decisions": {"quorum_system", "quorum_kind", "term_policy"},
     "analysis": TO_ANALYSIS | {"membership/survival"},
     "status": {"node/status", "node/autopilot_status", "node/program_version",
-               "hosting/status", "hosting/log_figures",
+               "hosting/status", "hosting/log_figures", "cataloging/status",
                "hosting/group_set", "hosting/placement", "hosting/preferred_leader"},
     # What a user of a node names and its driver uses: values. node.hpp itself is above the driver.
     "node values": {"node/announced_address", "node/blocking_executor", "node/check_contracts",
@@ -55,7 +55,8 @@ MEMBERS = {
     "cataloging": {"catalog", "catalog_src"},
     # What a user names of service/. No other layer includes it, and quorate.hpp does not.
     "service": {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
-                "serve_tls", "server", "threaded_node", "while_leading", "with_tls"},
+                "serve_tls", "server", "threaded_node", "while_leading", "with_tls",
+                "catalog_routes"},
 }
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")

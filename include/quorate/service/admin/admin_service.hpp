@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/admin/catalog_port.hpp>
 #include <quorate/service/admin/desk.hpp>
 #include <quorate/service/admin/download_desk.hpp>
 #include <quorate/service/admin/host_desk.hpp>
@@ -60,6 +61,8 @@ public:
     /// Reads the files and listens. Called once, before anything runs on the strand.
     failure open(std::optional<more_routes> more = {}) {
         more_ = std::move(more);
+        if (options_.catalog && !is_host())
+            return {errc::option_invalid, "catalog: only the server of a host takes this option"};
         auto& listen = options_.listen;
         if (parse_integer(listen)) listen.insert(0, "127.0.0.1:");
         endpoints found;
@@ -91,6 +94,8 @@ public:
     port_executor const& strand() const { return strand_; }
     std::shared_ptr<program_hooks> const& hooks() const { return hooks_; }
     std::shared_ptr<drain_progress> const& drain() const { return drain_; }
+    /// Null without `admin_options::catalog`.
+    std::shared_ptr<catalog_port const> const& catalog() const { return catalog_; }
     /// Precondition: `open` has succeeded.
     opened_port controls() {
         auto const self = shared_from_this();
@@ -110,6 +115,17 @@ public:
 
 private:
     bool is_host() const { return owner_.host.has_value(); }
+    std::shared_ptr<catalog_port const> open_catalog() const {
+        if (!options_.catalog || !owner_.host) return nullptr;
+        return std::make_shared<catalog_port>(options_.catalog->open(
+            {strand_, *owner_.host, options_.hints.program, bool{options_.tls},
+             !options_.access.empty(), options_.trust_network}));
+    }
+    admin_route route_for(http_head const& head) const {
+        auto route = route_of(head, is_host());
+        return catalog_ && route.is == admin_route::kind::catalog ? catalog_->route_of(head.path)
+                                                                  : route;
+    }
 
     /// From any thread. The program's functions and numbers are not used after this returns.
     void close() {
@@ -225,7 +241,8 @@ private:
         }
         if (more_)
             if (auto verdict = more_->judge(head, client, policy)) return std::move(*verdict);
-        return judge_admin_request(head, client, policy, more_ ? more_->list : "", is_host());
+        return judge_admin_request(route_for(head), head, client, policy, more_ ? more_->list : "",
+                                   is_host());
     }
     std::vector<std::string> own_addresses() const {
         if (owner_.host)
@@ -243,13 +260,14 @@ private:
             r.head.field(server_field) != std::to_string(id_.value))
             return respond(misdirected_response(id_));
         if (r.handler) return r.handler(r, respond);
-        auto const route = route_of(r.head, is_host());
-        if (route.is == admin_route::kind::openapi)
-            return respond(
-                {200, "application/json", admin_openapi::text(is_host(), bool{access_})});
+        auto const route = route_for(r.head);
         if (route.is_post && drain_->is_draining()) return respond(rejection(503, shutting_down()));
         admin_call const call{
             route, r, client, respond, hooks_, bool{options_.tls}, drain_->has_begun()};
+        if (catalog_ && catalog_->run(call)) return;
+        if (route.is == admin_route::kind::openapi)
+            return respond(
+                {200, "application/json", admin_openapi::text(is_host(), bool{access_})});
         if (host_ && host_->run(call)) return;
         auto const node = owner_.find(route.group);
         if (!node) return respond(missing_group_response(owner_.why_missing(route.group)));
@@ -269,8 +287,9 @@ private:
     std::shared_ptr<node_desk> nodes_ = std::make_shared<node_desk>(strand_);
     std::shared_ptr<download_desk> downloads_ =
         std::make_shared<download_desk>(strand_, hooks_, owner_);
+    std::shared_ptr<catalog_port const> catalog_ = open_catalog();
     std::shared_ptr<host_desk> host_ =
-        owner_.host ? std::make_shared<host_desk>(*owner_.host, nodes_) : nullptr;
+        owner_.host ? std::make_shared<host_desk>(*owner_.host, nodes_, catalog_) : nullptr;
     std::optional<more_routes> more_;
     std::vector<callback<>> finished_;   ///< who waits for the last answers to be sent
     std::optional<access_list> access_;  ///< empty if there is no access file

@@ -42,11 +42,12 @@ http_response message_response(Message const& m) {
     json_writer out;
     return json_response(200, write_object(out, m));
 }
-/// The response to a POST that was applied.
+/// The response to a POST that has succeeded.
 template <class Result>
-http_response result_response(payloads::text text, Result const& result) {
+http_response result_response(payloads::text text, Result const& result,
+                              char const* outcome = "applied") {
     json_writer out;
-    write_fields(out.begin_object(), payloads::answer{"applied", {}, std::move(text)}, omit_nulls);
+    write_fields(out.begin_object(), payloads::answer{outcome, {}, std::move(text)}, omit_nulls);
     return json_response(200, write_object(out.key("result"), result).end_object());
 }
 

@@ -108,8 +108,17 @@ inline bool concerns_autopilot(cluster_request const& r) {
     return r.spare || cluster_verb::zone <= r.verb;
 }
 inline constexpr char const* no_autopilot_for_hosts =
-    "the groups of a host have no autopilot, zones or spares: use the commands 'replace', 'move' "
-    "and 'drain' for hosts";
+    "the groups of a host have no autopilot, zones or spares of their own: use the commands for "
+    "hosts, such as 'autopilot' and 'drain', without --group";
+
+/// Whether the change concerns what a catalog's autopilot decides too.
+inline bool changes_placement(cluster_verb verb) {
+    return (cluster_verb::add <= verb && verb <= cluster_verb::system) ||
+           verb == cluster_verb::priority || verb == cluster_verb::move;
+}
+inline constexpr char const* autopilot_may_undo =
+    "the catalog's autopilot may undo this, unless it is paused; 'quoratectl replicas' and "
+    "'quoratectl drain' make lasting changes";
 
 /// "TERM-INDEX", by which a client names the configuration that its change is based on.
 inline std::string configuration_id_text(log_id at) {

@@ -58,17 +58,23 @@ Status showing_stop(Status s, bool is_stopping) {
     return s;
 }
 
-/// Logs the request for a change, unless it is a plan. Returns the function that logs the outcome
-/// and responds.
-inline callback<cluster_answer const&> begin_change(admin_call const& call, bool is_plan,
-                                                    std::string const& what) {
+/// Logs the request for a change, unless it is a plan. Returns the function that logs the outcome.
+inline auto log_change(admin_call const& call, bool is_plan, std::string const& what) {
     auto subject = is_plan ? "" : call.subject(what);
     if (!is_plan) call.hooks->log(subject);
-    return [hooks = call.hooks, subject = std::move(subject),
-            respond = call.respond](cluster_answer const& a) {
+    return [hooks = call.hooks, subject = std::move(subject)](cluster_answer const& a) {
         if (!subject.empty()) hooks->log(subject + ": " + outcome_name(a.kind) + ": " + a.text);
-        respond(answer_response(a));
     };
+}
+
+/// The same, with a function that also responds.
+inline callback<cluster_answer const&> begin_change(admin_call const& call, bool is_plan,
+                                                    std::string const& what) {
+    return
+        [log = log_change(call, is_plan, what), respond = call.respond](cluster_answer const& a) {
+            log(a);
+            respond(answer_response(a));
+        };
 }
 
 }  // namespace quorate::inline v1::service

@@ -7,6 +7,8 @@
 
 namespace quorate::inline v1::service {
 
+struct catalog_opener;  // the options of both ports point to one
+
 /// The names by which answers to an operator refer to a program's commands and ports. The defaults
 /// fit a program that has an `admin_server` and flags that the library does not know.
 struct admin_hints {

@@ -6,6 +6,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <memory>
 #include <quorate/observers/host_metrics.hpp>
+#include <quorate/service/admin/catalog_port.hpp>
 #include <quorate/service/admin/desk.hpp>
 #include <quorate/service/admin/group_removal.hpp>
 #include <quorate/service/admin/group_requests.hpp>
@@ -24,9 +25,12 @@ namespace quorate::inline v1::service {
 /// groups. It runs on the port's strand.
 class host_desk : public std::enable_shared_from_this<host_desk> {
 public:
-    host_desk(host_handle host, std::shared_ptr<node_desk> nodes)
+    /// `catalog` may be null.
+    host_desk(host_handle host, std::shared_ptr<node_desk> nodes,
+              std::shared_ptr<catalog_port const> catalog)
         : host_{std::move(host)},
           nodes_{std::move(nodes)},
+          catalog_{std::move(catalog)},
           survey_{std::make_shared<host_survey>(strand(), host_)} {}
 
     port_executor const& strand() const { return nodes_->strand(); }
@@ -39,6 +43,10 @@ public:
         else if (call.route.is == drop_replica) drop(call);
         else if (call.route.group) return false;
         else if (call.route.is == groups) list(call);
+        else if (call.route.is == catalog)
+            call.respond(rejection(404, {errc::no_configuration,
+                                         "this port has no catalog: run a program that uses "
+                                         "serve_groups or catalog_routes"}));
         else if (call.route.is == ready)
             call.respond(readiness_response(
                 why_not_serving(showing_stop(host_.status(), call.is_stopping))));
@@ -48,6 +56,7 @@ public:
     /// Ends the waits for new groups, with an unknown outcome.
     void finish() {
         for (auto const& timer : creations_) timer->cancel();
+        if (catalog_) catalog_->finish();
     }
     /// No function may be called afterwards.
     void close() {
@@ -63,13 +72,18 @@ private:
                         respond = call.respond](host_status const& found) {
             auto status = showing_stop(found, is_stopping);
             hide_unreachable_addresses(status, is_local);
+            auto const phase = catalog_ ? catalog_->phase() : std::nullopt;
+            if (is == admin_route::kind::page && phase)
+                return respond(catalog_->page(status, is_local));
             if (is == admin_route::kind::page)
                 return respond(
                     host_page(status, host_.name, host_.groups_max, has_tls, hooks->program()));
             if (is == admin_route::kind::status)
-                return respond(message_response(to_message(status, host_.name, host_.groups_max)));
+                return respond(
+                    message_response(to_message(status, host_.name, host_.groups_max, phase)));
             observers::exposition out;
             observers::put_host(out, status);
+            if (catalog_) catalog_->put_metrics(out);
             respond(text_response(200, hooks->metrics_text(std::move(out))));
         });
     }
@@ -142,6 +156,7 @@ private:
 
     host_handle host_;
     std::shared_ptr<node_desk> nodes_;
+    std::shared_ptr<catalog_port const> catalog_;
     std::shared_ptr<host_survey> survey_;
     std::set<std::shared_ptr<boost::asio::steady_timer>> creations_;  ///< bound their waits
 };

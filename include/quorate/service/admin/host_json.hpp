@@ -20,7 +20,8 @@ namespace quorate::inline v1::service {
 
 /// GET /v1/status
 inline payloads::host_status to_message(host_status const& s, std::string const& name,
-                                        std::size_t groups_max) {
+                                        std::size_t groups_max,
+                                        payloads::text const& catalog_phase = {}) {
     auto const why_not = why_not_ready(s);
     payloads::host_status m{.host = true,
                             .id = s.id.value,
@@ -48,7 +49,8 @@ inline payloads::host_status to_message(host_status const& s, std::string const&
                             .log = {s.log.bytes, s.log.live_bytes},
                             .program_version = text_or_null(s.program_version),
                             .witness = s.witness,
-                            .exposed = s.exposed};
+                            .exposed = s.exposed,
+                            .catalog = catalog_phase};
     for (auto const& l : s.links)
         m.links.push_back({l.id.value, text_or_null(l.address), l.is_up, text_or_null(l.why.text),
                            text_or_null(l.client_address), text_or_null(l.admin_address),

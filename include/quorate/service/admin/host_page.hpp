@@ -104,7 +104,7 @@ inline html host_row(html const& name, html const& state, std::string const& add
         address_code(address)};
 }
 
-inline html hosts_section(host_status const& s, bool has_tls) {
+inline html hosts_section(host_status const& s, bool has_tls, char const* title = "Hosts") {
     auto const own =
         host_row(html{"Host {} <span class='tag'>this host</span>", s.id.value},
                  s.state == run_state::running ? state_label(severity::good, "Up")
@@ -122,10 +122,10 @@ inline html hosts_section(host_status const& s, bool has_tls) {
             host_row(link.empty() ? html{"{}", name} : link, state, l.address, l.witness);
     }
     return html{
-        "<section><h2>Hosts</h2><table><thead><tr><th scope='col'>Host</th>"
+        "<section><h2>{}</h2><table><thead><tr><th scope='col'>Host</th>"
         "<th scope='col'>State</th><th scope='col'>Peer address</th></tr></thead>\n"
         "<tbody>{}{}{}</tbody></table></section>\n",
-        before, own, after};
+        title, before, own, after};
 }
 
 /// Rounds up to whole KiB, or to whole MiB from 10 MiB.
@@ -164,19 +164,23 @@ inline html own_host_section(host_status const& s, std::string const& name,
     return html{"<section><h2>This host</h2><dl>{}</dl></section>\n", facts};
 }
 
+inline http_response host_page(host_status const& s, page_verdict const& verdict,
+                               html const& sections, std::string const& program) {
+    auto const title = "Host " + std::to_string(s.id.value);
+    return page_response(title + ": " + verdict.headline,
+                         page_header(html{"{}", title}, program, why_not_ready(s)),
+                         html{"{}{}", verdict_section(verdict, {}), sections});
+}
+
 /// GET /. `has_tls` selects the scheme of links.
 inline http_response host_page(host_status const& s, std::string const& name,
                                std::size_t groups_max, bool has_tls,
                                std::string const& program = {}) {
-    auto const verdict = verdict_of(s);
-    auto const title = "Host " + std::to_string(s.id.value);
-    auto sections = verdict_section(verdict, {});
-    sections += trouble_section(s);
+    auto sections = trouble_section(s);
     sections += hosts_section(s, has_tls);
     sections += host_programs_section(s);
     sections += own_host_section(s, name, groups_max);
-    return page_response(title + ": " + verdict.headline,
-                         page_header(html{"{}", title}, program, why_not_ready(s)), sections);
+    return host_page(s, verdict_of(s), sections, program);
 }
 
 }  // namespace quorate::inline v1::service

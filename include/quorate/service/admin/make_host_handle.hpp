@@ -68,10 +68,13 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
                     announcements::complete(announced(s.leader).client, m.address);
         return s;
     };
-    h.run = [announced, group, run = std::move(h.run)](cluster_request r,
-                                                       callback<cluster_answer> done) {
+    h.run = [engine, announced, group, run = std::move(h.run)](cluster_request r,
+                                                               callback<cluster_answer> done) {
         r.hosted_group = group;
-        run(std::move(r), [announced, done = std::move(done)](cluster_answer a) {
+        bool const warns = changes_placement(r.verb) && engine->board().summary().has_catalog;
+        run(std::move(r), [announced, warns, done = std::move(done)](cluster_answer a) {
+            if (warns && a.kind == answer_kind::done)
+                a.text.append("; ").append(autopilot_may_undo);
             if (a.view)
                 for (auto& m : a.view->members) add_announcement(m, announced(m.id));
             done(std::move(a));

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_OPENAPI_HPP
 #define QUORATE_SERVICE_ADMIN_OPENAPI_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <quorate/service/admin/group_requests.hpp>
 #include <quorate/service/admin/message_json.hpp>
@@ -17,14 +18,16 @@ namespace quorate::inline v1::service {
 /// Describes the operators' routes of a node or a host in OpenAPI 3.1. Pure.
 class admin_openapi {
 public:
-    /// `needs_token`: the port has an access file.
-    static std::string text(bool is_host, bool needs_token) {
+    /// `needs_token`: the port has an access file. `write_more` adds routes below /v1/.
+    static std::string text(bool is_host, bool needs_token,
+                            void (*write_more)(admin_openapi&) = nullptr) {
         admin_openapi api;
         auto& out = api.out_;
         out.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out.field("title", "quorate admin API").field("version", "1").end_object();
         if (needs_token) out.key("security").literal(R"([{"bearer":[]}])");
         out.key("paths").begin_object();
+        if (write_more) write_more(api);
         if (is_host) api.write_host_routes();
         api.write_node_routes();
         if (!is_host) api.write_autopilot_routes();
@@ -37,6 +40,25 @@ public:
             "application/json", api.describe(json_type_of<payloads::answer>));
         api.schemas_.write(out.end_object().key("schemas"));
         return out.end_object().end_object().take();
+    }
+
+    /// `query` names an optional parameter of text.
+    void get(std::string const& path, char const* id, char const* summary, json_type const& type,
+             char const* query = nullptr) {
+        begin(path, "get", id, summary, query);
+        end("application/json", describe(type));
+    }
+    void get_file(std::string const& path, char const* id, char const* summary) {
+        begin(path, "get", id, summary);
+        end(backup_media, "{}");
+    }
+    void post(std::string const& path, char const* summary, request_fields const& fields,
+              json_type const* result = nullptr, std::string const& id_prefix = {}) {
+        begin(path, "post", id_prefix + path.substr(path.find('/') + 1), summary);
+        out_.key("requestBody").begin_object().field("required", true);
+        write_content("application/json", request_schema(fields));
+        end("application/json", describe(json_type_of<payloads::answer>, result),
+            {409, 412, 415, 422, 500});
     }
 
 private:
@@ -75,33 +97,22 @@ private:
         for (auto const verb : autopilot_verbs) post_change(verb);
     }
 
-    void get(std::string const& path, char const* id, char const* summary, json_type const& type) {
-        begin(path, "get", id, summary);
-        end("application/json", describe(type));
-    }
     void post_change(cluster_verb verb) {
         post(verb_path(verb),
              "Changes the membership, like the quoratectl command of this name. Send it to the "
              "leader, unless `plan` asks for a dry run.",
              fields_of(verb), &json_type_of<payloads::change_result>);
     }
-    void post(std::string const& path, char const* summary, request_fields const& fields,
-              json_type const* result = nullptr) {
-        begin(path, "post", path.substr(path.find('/') + 1), summary);
-        out_.key("requestBody").begin_object().field("required", true);
-        write_content("application/json", request_schema(fields));
-        end("application/json", describe(json_type_of<payloads::answer>, result),
-            {409, 412, 415, 422, 500});
-    }
 
     void begin(std::string const& path, char const* method, std::string const& id,
-               char const* summary) {
+               char const* summary, char const* query = nullptr) {
         out_.key(prefix_ + path).begin_object().key(method).begin_object();
         out_.field("operationId", id).field("summary", summary).key("parameters").begin_array();
         if (prefix_.ends_with("}/")) write_parameter("group", "path", "integer");
         if (path.ends_with('}')) write_parameter("name", "path", "string");
         if (path == "groups")
             for (auto const* name : {"after", "limit"}) write_parameter(name, "query", "integer");
+        if (query) write_parameter(query, "query", "string");
         write_parameter(server_field, "header", "integer");
         out_.end_array();
     }
@@ -111,7 +122,7 @@ private:
         out_.key("responses").begin_object();
         write_response("200", "The request succeeded, or this is a dry run's result.", media,
                        schema);
-        if (media == backup_media) {
+        if (std::ranges::count(statuses, 416U) != 0) {
             write_response("206", "The requested Range of the backup.", media, schema);
             out_.key("304").literal(R"({"description":"The backup's ETag is in If-None-Match."})");
         }
@@ -137,7 +148,7 @@ private:
     }
 
     std::string request_schema(request_fields const& fields) {
-        auto const& type = json_type_of<payloads::request>;
+        auto const& type = *fields.type;
         json_writer out;
         out.begin_object().field("type", "object").key("properties").begin_object();
         for (std::size_t k = 0; k < fields.names.size(); ++k)

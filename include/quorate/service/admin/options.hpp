@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_ADMIN_OPTIONS_HPP
 
 #include <functional>
+#include <memory>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/service/http/limits.hpp>
@@ -51,6 +52,8 @@ struct admin_options {
     /// printable ASCII characters, without a comma. Its numbers tell which of two programs is the
     /// older one. By default, quorate's own version.
     std::string version{};
+    /// For a host with a catalog: `catalog_routes(catalog)` of <quorate/catalog_routes.hpp>.
+    std::shared_ptr<service::catalog_opener const> catalog{};
 };
 
 }  // namespace quorate::inline v1

@@ -43,7 +43,9 @@ struct answer {
     std::optional<std::string> error{}, text{}, based_on{};
     number leader{};
     std::optional<std::string> leader_address{};
-    number id{};  ///< of the server, if the request was meant for another one
+    number id{};    ///< of the server, if the request was meant for another one
+    number host{};  ///< a host that has the group, if this one lacks it
+    std::optional<std::string> host_address{};
 };
 
 struct change_result {
@@ -193,6 +195,7 @@ struct host_status {
     text program_version{};
     bool witness = false;
     std::uint64_t exposed = 0;
+    text catalog{};  ///< its phase; null unless the host has a catalog, and this port its routes
 };
 
 struct replica_member {

@@ -61,6 +61,9 @@ inline std::string why_not_ready(host_status const& status) {
     if (status.failure) return "this host has stopped: " + status.failure.text;
     if (status.state == run_state::running) {
         if (status.is_disk_hung) return "this host's disk hangs; check the disk";
+        if (status.is_joining)
+            return "this host is new: it waits for the catalog to admit it and to restore its "
+                   "replicas; if this lasts, run 'quoratectl autopilot'";
         return status.is_catching_up ? "this host's replicas are still catching up" : "";
     }
     return status.state < run_state::running ? "this host is starting"

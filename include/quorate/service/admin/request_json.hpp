@@ -23,10 +23,11 @@
 /// so that a mistyped "plan" cannot make a change. Pure.
 namespace quorate::inline v1::service {
 
-/// The fields of `payloads::request` that a route takes; the first `required` must be given.
+/// The fields of a request type that a route takes; the first `required` must be given.
 struct request_fields {
     std::vector<std::string_view> names{};
     std::size_t required = 0;
+    json_type const* type = &json_type_of<payloads::request>;
 };
 
 inline request_fields own_fields_of(cluster_verb verb) {
@@ -76,10 +77,13 @@ struct request_check {
 };
 
 /// An empty body counts as an empty object. Errors: request_invalid, naming the field.
-inline failure read_request(std::string_view body, request_fields const& fields,
-                            payloads::request& m) {
+/// Precondition: `fields.type` describes `Request`.
+template <class Request>
+failure read_request(std::string_view body, request_fields const& fields, Request& m) {
     std::vector<json_token> tokens;
-    if (auto bad = parse_json(trimmed(body).empty() ? "{}" : body, tokens)) return bad;
+    if (auto bad =
+            parse_json(trimmed(body).empty() ? "{}" : body, tokens, json_limits{}.tokens_max))
+        return bad;
     request_check check;
     std::string known;
     for (auto const name : fields.names) known.append(known.empty() ? "" : ", ").append(name);
@@ -92,7 +96,7 @@ inline failure read_request(std::string_view body, request_fields const& fields,
     });
     if (check.bad) return check.bad;
     check.bad = json_value_reader{tokens, json_limits{}.value_bytes_max}.read_whole(
-        json_type_of<payloads::request>, &m);
+        json_type_of<Request>, &m);
     for (std::size_t i = 0; i < fields.required; ++i)
         if (std::ranges::count(given, fields.names[i]) == 0)
             check.refuse(fields.names[i], "is missing");

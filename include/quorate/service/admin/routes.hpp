@@ -3,7 +3,9 @@
 #ifndef QUORATE_SERVICE_ADMIN_ROUTES_HPP
 #define QUORATE_SERVICE_ADMIN_ROUTES_HPP
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/group_path.hpp>
@@ -36,6 +38,7 @@ struct admin_route {
         create_group,
         destroy_group,
         drop_replica,
+        catalog,  ///< /v1/catalog, and all below it
         // Refused on a host.
         autopilot,
     };
@@ -47,6 +50,7 @@ struct admin_route {
     group_id group{};                           ///< none unless the path is below /v1/groups/ID/
     /// The same on a host. None on a single node, which has the same routes without the prefix.
     group_id hosted_group{};
+    std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
 };
 
 inline admin_route node_route_of(std::string const& path) {
@@ -95,30 +99,32 @@ inline admin_route route_of(http_head const& head, bool is_host) {
     auto route = node_route_of(head.path);
     if (!is_host) return route;
     if (head.path == "/v1/groups") return {groups};
+    if (head.path == "/v1/catalog" || head.path.starts_with("/v1/catalog/"))
+        return {catalog, right::read, head.method == "POST"};
     return route.is == page || route.is == metrics || route.is == status ? route : admin_route{};
 }
 
 /// `others` lists the routes that the port has in addition, each followed by ", ".
 inline http_response no_such_route(http_head const& head, std::string_view others, bool is_host) {
     auto known = std::string{others} + "/, /ready, /metrics, /v1/admin/openapi.json, /v1/status, ";
-    known +=
-        !is_host
-            ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, /v1/autopilot, "
-              "/v1/autopilot/pause, /v1/autopilot/resume, and below /v1/members/: zone spare"
-            : "/v1/groups, below /v1/groups/ID/: create, destroy, drop, status, members, leader, "
-              "snapshots, backups, and below /v1/groups/ID/members/: move";
+    known += !is_host
+                 ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, /v1/autopilot, "
+                   "/v1/autopilot/pause, /v1/autopilot/resume, and below /v1/members/: zone spare"
+                 : "/v1/catalog, /v1/groups, below /v1/groups/ID/: create, destroy, drop, status, "
+                   "members, leader, "
+                   "snapshots, backups, and below /v1/groups/ID/members/: move";
     for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));
     return rejection(404, {errc::request_invalid,
                            in_quotes(head.path) + " is not a route; the routes are " + known});
 }
 
-/// The verdict on a request to an admin port.
-inline http_verdict judge_admin_request(http_head const& head, http_client const& client,
-                                        http_policy const& policy, std::string_view others,
-                                        bool is_host) {
-    auto const route = route_of(head, is_host);
+/// The verdict on a request for this route.
+inline http_verdict judge_admin_request(admin_route const& route, http_head const& head,
+                                        http_client const& client, http_policy const& policy,
+                                        std::string_view others, bool is_host) {
     auto verdict = check_request(head, route.needs, client, policy);
     if (verdict.answer) return verdict;
+    verdict.body_bytes_max = route.body_bytes_max;
     if (route.is == admin_route::kind::unknown) {
         verdict.answer = no_such_route(head, others, is_host);
     } else if (route.is == admin_route::kind::bad_group) {

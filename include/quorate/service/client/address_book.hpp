@@ -41,7 +41,8 @@ enum class server_check : std::uint8_t {
 class address_book {
 public:
     /// Further addresses are ignored, so that no server can make the book grow without bound.
-    static constexpr std::size_t learned_max = 128;
+    /// A catalog has at most 256 hosts, and those that have left are forgotten only later.
+    static constexpr std::size_t learned_max = 512;
 
     explicit address_book(std::span<std::string const> given) {
         for (auto const& text : given) given_.push_back({text});

@@ -24,7 +24,7 @@ inline request_outcome outcome_of(unsigned status, std::string_view outcome) {
     if (status == 200 && outcome == "applied") return request_outcome::applied;
     if (status == 200 && outcome == "planned") return request_outcome::planned;
     if (status == 503 && outcome == "rejected") return request_outcome::try_again;
-    bool const is_refusal = (400 <= status && status <= 500) || status == 507;
+    bool const is_refusal = (400 <= status && status <= 500) || status == 307 || status == 507;
     if (is_refusal && outcome == "rejected") return request_outcome::rejected;
     return request_outcome::unknown;
 }

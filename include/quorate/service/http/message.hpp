@@ -70,7 +70,7 @@ struct http_response {
     unsigned status = 200;
     std::string_view content_type{};  ///< a literal
     std::string body{};
-    /// More header fields, each with its "\r\n". They never contain text of a client or a peer.
+    /// More header fields, each with its "\r\n". Text of a client or a peer must be encoded.
     std::string fields{};
     /// If set, the body has `source_size` bytes, and comes from here piece by piece.
     body_source source{};

@@ -46,7 +46,8 @@ class machine_service : public std::enable_shared_from_this<machine_service> {
 public:
     machine_service(port_executor const& strand, port_owner of, machine_desks desks,
                     bool needs_credentials, std::vector<std::string> origins,
-                    unsigned unknown_status, std::shared_ptr<program_hooks> const& hooks)
+                    unsigned unknown_status, std::shared_ptr<program_hooks> const& hooks,
+                    std::shared_ptr<catalog_port const> catalog)
         : strand_{strand},
           timer_{strand},
           owner_{std::move(of)},
@@ -55,6 +56,7 @@ public:
           needs_credentials_{needs_credentials},
           origins_{std::move(origins)},
           unknown_status_{unknown_status},
+          catalog_{std::move(catalog)},
           sessions_{std::make_shared<session_monitor>(
               desks_.calls, desks_.metrics,
               [hooks](auto const& line) { hooks->log(line, events::severity::warning); })} {
@@ -142,10 +144,18 @@ private:
                 openapi_ =
                     openapi_text(machine(), needs_credentials_, host() != nullptr, unknown_status_);
             respond({200, "application/json", openapi_});
-        } else if (auto const bad = submit(route, r, is_local, respond)) {
-            respond(refusal_response(bad.code, bad.text));
+        } else if (!refer({route.group, r.head, is_local, true}, respond)) {
+            if (auto const bad = submit(route, r, is_local, respond))
+                respond(refusal_response(bad.code, bad.text));
         }
         if (body_.size() > memory_share::free_bytes) body_ = {};
+    }
+
+    /// See `catalog_port::refer`.
+    bool refer(misplaced_request const& r, http_responder const& respond) const {
+        node_calls served;
+        return catalog_ && r.group && desks_.calls->nodes().find(r.group, served) &&
+               catalog_->refer(r, respond);
     }
 
     /// Nothing reaches the node unless the whole request is well-formed.
@@ -286,6 +296,7 @@ private:
     bool needs_credentials_;
     std::vector<std::string> origins_;
     unsigned unknown_status_;
+    std::shared_ptr<catalog_port const> catalog_;  ///< may be null
     std::shared_ptr<session_monitor> sessions_;
     bool is_closed_ = false;
     writer body_;          ///< the command or query of the present request
@@ -332,7 +343,8 @@ inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_t
                           .outlive_node = o.outlive_node,
                           .limits = http,
                           .hints = std::move(o.hints),
-                          .unknown_status = o.unknown_status};
+                          .unknown_status = o.unknown_status,
+                          .catalog = std::move(o.catalog)};
     auto const admin = std::make_shared<admin_service>(owner, std::move(options));
     auto const& strand = admin->strand();
     auto const desk = std::make_shared<call_desk>(strand, std::move(nodes), machine, o.limits);
@@ -345,7 +357,7 @@ inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_t
                         admin->drain()};
     auto const service = std::make_shared<machine_service>(
         strand, std::move(owner), std::move(desks), needs_credentials, std::move(o.origins),
-        o.unknown_status, admin->hooks());
+        o.unknown_status, admin->hooks(), admin->catalog());
     if (auto bad = admin->open(service->routes())) return bad;
     out = admin->controls();
     return {};

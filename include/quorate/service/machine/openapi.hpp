@@ -38,6 +38,8 @@ struct openapi_error {
 inline constexpr auto openapi_errors = [] {
     using enum openapi_route;
     return std::to_array<openapi_error>({
+        {307, query,
+         "Rejected: this host lacks the group. Send the request to the header Location."},
         {400, ready, "Rejected: the request is malformed. Correct the field that `text` names."},
         {401, query, "Rejected: send a token or certificate that is in the server's access file."},
         {403, ready,
@@ -256,7 +258,9 @@ private:
                                              {"error", text_schema},
                                              {"text", text_schema},
                                              {"session", sessions, false},
-                                             {"leader_address", text_schema, false}}));
+                                             {"leader_address", text_schema, false},
+                                             {"host", R"({"type":"integer"})", false},
+                                             {"host_address", text_schema, false}}));
     }
     void write_components(std::string const& rejected) {
         auto unknown = error_schema("unknown", R"({"type":"string","enum":["ended","passed"]})");
@@ -273,7 +277,9 @@ private:
         out_.end_object();
     }
 
-    bool applies(openapi_error const& e) const { return e.status != 401 || needs_credentials_; }
+    bool applies(openapi_error const& e) const {
+        return (e.status != 401 || needs_credentials_) && (e.status != 307 || is_host_);
+    }
     unsigned status_of(openapi_error const& e) const {
         return e.status == unknown_outcome_status ? unknown_status_ : e.status;
     }

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_MACHINE_OPTIONS_HPP
 
 #include <functional>
+#include <memory>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/service/machine/limits.hpp>
@@ -38,6 +39,7 @@ struct server_options {
     std::vector<std::string> origins{};
     unsigned unknown_status = 520;
     std::string version{};
+    std::shared_ptr<service::catalog_opener const> catalog{};
 };
 
 }  // namespace quorate::inline v1

@@ -82,10 +82,11 @@ public:
     void count(std::size_t route, unsigned status, errc error, clock::duration took) {
         bool const is_watch = first_watch() <= route;
         // A client ends a watch at its deadline by cancelling it.
-        auto const is = status < 400 || (is_watch && error == errc::cancelled) ? outcome::ok
-                        : error == errc::outcome_unknown                       ? outcome::unknown
-                        : status < 500                                         ? outcome::invalid
-                                                                               : outcome::rejected;
+        auto const is = (status < 400 && status != 307) || (is_watch && error == errc::cancelled)
+                            ? outcome::ok
+                        : error == errc::outcome_unknown ? outcome::unknown
+                        : status < 500                   ? outcome::invalid
+                                                         : outcome::rejected;
         routes_[route].requests[static_cast<std::size_t>(is)].add();
         if (!is_watch) routes_[route].latency.add(took);
     }

@@ -50,8 +50,8 @@ struct port {
         if (head.count("Host") == 0 && has_host) head.fields.emplace_back("Host", "127.0.0.1:7579");
         if (head.count("Content-Type") == 0)
             head.fields.emplace_back("content-type", "application/json");
-        verdict =
-            judge_admin_request(head, client, {access ? &*access : nullptr, hosts}, {}, is_host);
+        verdict = judge_admin_request(route_of(head, is_host), head, client,
+                                      {access ? &*access : nullptr, hosts}, {}, is_host);
         return verdict.answer ? verdict.answer->status : 0;
     }
 

@@ -1,0 +1,232 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CATALOG_CATALOG_SERVICE_HPP
+#define QUORATE_SERVICE_CATALOG_CATALOG_SERVICE_HPP
+
+#include <boost/asio/steady_timer.hpp>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <quorate/cataloging/request.hpp>
+#include <quorate/observers/catalog_metrics.hpp>
+#include <quorate/service/admin/catalog_port.hpp>
+#include <quorate/service/admin/group_creation.hpp>
+#include <quorate/service/admin/group_requests.hpp>
+#include <quorate/service/catalog/page.hpp>
+#include <quorate/service/catalog/requests.hpp>
+#include <quorate/service/catalog/responses.hpp>
+#include <utility>
+
+namespace quorate::inline v1::service {
+
+/// Executes the requests of one port that concern the catalog. It runs on the port's strand.
+class catalog_service : public std::enable_shared_from_this<catalog_service> {
+    using verb = cataloging::verb;
+    using reply = cataloging::reply;
+
+public:
+    /// Requests outlive their connections, so those do not bound them. Only changes may use the
+    /// second half, so that clients cannot lock an operator out.
+    static constexpr std::size_t waits_max = 4096;
+
+    catalog_service(cataloging::catalog_handle handle, catalog_port_options port)
+        : catalog_{std::move(handle)}, port_{std::move(port)} {}
+
+    port_executor const& strand() const { return port_.strand; }
+
+    catalog_port functions() {
+        // One function keeps this object alive for the others.
+        return {
+            catalog_route_of,
+            [self = shared_from_this()](admin_call const& call) { return self->run(call); },
+            [this](misplaced_request const& r, http_responder const& to) { return refer(r, to); },
+            [this] {
+                return text_or_null(is_in_charge() ? to_string(catalog_.status().phase) : "");
+            },
+            [this](observers::exposition& out) { observers::put_catalog(out, catalog_.status()); },
+            [this](host_status const& own, bool is_local) { return page(own, is_local); },
+            [this] { finish(); }};
+    }
+
+private:
+    bool is_in_charge() const { return catalog_.status().phase != catalog_phase::none; }
+
+    bool run(admin_call const& call) {
+        using kind = admin_route::kind;
+        auto const is = call.route.is;
+        if (is == kind::catalog) run_own(call);
+        else if (is == kind::openapi)
+            call.respond(
+                {200, "application/json",
+                 admin_openapi::text(true, port_.has_access_file, describe_catalog_routes)});
+        else if (is == kind::create_group && is_in_charge()) create(call);
+        else if (is == kind::destroy_group && is_in_charge()) destroy(call);
+        // A drop is about this host's replica, and must not be led to another one.
+        else
+            return call.route.group && is != kind::drop_replica &&
+                   refer(
+                       {call.route.group, call.request.head, is_loopback(call.client.from), false},
+                       call.respond);
+        return true;
+    }
+
+    void run_own(admin_call const& call) {
+        auto const& head = call.request.head;
+        auto const& route = *find_catalog_route(head.path);
+        cataloging::request r;
+        if (auto bad = read_catalog_request(route, head.query, call.request.body, r))
+            return call.respond(rejection(bad.code == errc::request_too_large ? 413 : 400, bad));
+        if (route.is_change()) return change(call, std::move(r));
+        auto const done = [this, what = r.what, is_local = is_loopback(call.client.from),
+                           respond = call.respond](reply const& result) {
+            respond(catalog_read_response(what, result, port_.host.status(), is_local));
+        };
+        if (r.what == verb::backup) call.hooks->log(call.subject(catalog_request_text(r)));
+        if (r.what == verb::status && head.query.empty()) done({.status = catalog_.status()});
+        else submit(std::move(r), done);
+    }
+
+    void change(admin_call const& call, cataloging::request r) {
+        auto done = [what = r.what, is_plan = r.plan, respond = call.respond,
+                     log = log_change(call, r.plan, catalog_request_text(r))](reply const& result) {
+            auto const a =
+                result.error
+                    ? catalog_refusal(result.error, !is_plan)
+                    : cluster_answer{is_plan ? answer_kind::planned : answer_kind::done, errc::ok,
+                                     catalog_change_text(what, is_plan, result.changed)};
+            log(a);
+            respond(catalog_change_response(a, result.changed));
+        };
+        submit(std::move(r), std::move(done));
+    }
+
+    // ---- the routes of one group. Each begins with a dry run, whose errors are certain.
+
+    void create(admin_call const& call) {
+        auto const group = call.route.group;
+        creation_request r;
+        if (auto bad = read_creation_request(call.request.body, r))
+            return call.respond(rejection(400, bad));
+        cataloging::request trial{.what = verb::create,
+                                  .groups = group_set::only(group).ranges(),
+                                  .replicas = 1,
+                                  .plan = true};
+        if (r.system.empty()) trial.members = r.members;  // only the host can encode a system
+        submit(std::move(trial),
+               [this, group, r, done = begin_change(call, r.plan, to_text(r))](reply const& found) {
+                   if (found.error) done(catalog_refusal(found.error, false));
+                   else create_at_host(group, r, found.changed == 0, done);
+               });
+    }
+    void create_at_host(group_id group, creation_request const& r, bool existed,
+                        callback<cluster_answer const&> const& done) {
+        auto const id = ++last_wait_;
+        auto ended = [id, group, existed, done](catalog_service& self, cluster_answer& a) {
+            self.waits_.erase(id);
+            if (existed && a.error == errc::ok)
+                a.text = creation_answer(group, {}, true, false).text;
+            done(a);
+        };
+        await(id, port_.host.create(group, r, on_strand<cluster_answer>(*this, std::move(ended))),
+              true);
+    }
+
+    void destroy(admin_call const& call) {
+        auto const group = call.route.group;
+        removal_request asked;
+        if (auto bad = read_removal_request(call.request.body, false, asked))
+            return call.respond(rejection(400, bad));
+        auto const log = log_change(call, asked.plan, "destroy");
+        auto const done = [log, respond = call.respond](cluster_answer const& a) {
+            log(a);
+            respond(a.error == errc::wrong_group ? missing_group_response({a.error, a.text})
+                                                 : catalog_error_response(a));
+        };
+        auto const groups = group_set::only(group).ranges();
+        submit({.what = verb::destroy, .groups = groups, .plan = true}, [=,
+                                                                         this](reply const& found) {
+            auto const name = group_name(group);
+            if (found.error) return done(catalog_refusal(found.error, false));
+            if (found.changed == 0)
+                return done({answer_kind::refused, errc::wrong_group,
+                             name + " does not exist, or was destroyed already"});
+            if (asked.plan)
+                return done({answer_kind::planned, errc::ok,
+                             "delete " + name + " and its data from all hosts\n"});
+            submit({.what = verb::destroy, .groups = groups, .waits = true}, [=](reply const& r) {
+                done(r.error ? catalog_refusal(r.error, true) : destruction_answer(group, {}, {}));
+            });
+        });
+    }
+
+    bool refer(misplaced_request const& r, http_responder const& respond) {
+        if (hosting::group_number_max < r.group.value ||
+            port_.host.why_missing(r.group).code != errc::wrong_group || !is_in_charge())
+            return false;
+        group_referral to{r.group, may_redirect(r) ? url_target(r.head) : "", port_.has_tls};
+        auto const address =
+            r.is_for_machine ? &link_status::client_address : &link_status::admin_address;
+        submit(
+            {verb::locate, group_set::only(r.group).ranges()},
+            [this, to, address, respond, is_local = r.is_local_client](reply const& found) mutable {
+                if (found.error)
+                    return respond(answer_response(catalog_refusal(found.error, false)));
+                to.host = found.host;
+                to.address = visible_link(port_.host.status(), found.host, is_local).*address;
+                respond(referral_response(to));
+            });
+        return true;
+    }
+    /// An operator's request may mean something else at another host. Some clients send their token
+    /// wherever they are redirected (rule: credentials-need-trust).
+    bool may_redirect(misplaced_request const& r) const {
+        return (r.is_for_machine || route_of(r.head, true).is == admin_route::kind::page) &&
+               r.head.count(server_field) == 0 &&
+               (port_.has_tls || port_.trusts_network || r.head.count("Authorization") == 0);
+    }
+
+    http_response page(host_status const& own, bool is_local_client) const {
+        return catalog_page(own, visible_part(catalog_.status(), own.address, is_local_client),
+                            port_.host.name, port_.host.groups_max, port_.has_tls, port_.program);
+    }
+
+    // ---- waiting
+
+    /// Calls `done` on the strand, unless this object is gone by then.
+    void submit(cataloging::request r, callback<reply const&> done) {
+        if (waits_max / (route_of(r.what).is_change() ? 1 : 2) <= waits_.size())
+            return done(
+                {{errc::queue_full, "too many requests are waiting for the catalog; try again"}});
+        auto const id = ++last_wait_;
+        bool const needs_limit = r.waits;
+        auto ended = [id, done = std::move(done)](catalog_service& self, reply const& result) {
+            self.waits_.erase(id);
+            done(result);
+        };
+        await(id, catalog_.submit(std::move(r), on_strand<reply>(*this, std::move(ended))),
+              needs_limit);
+    }
+    /// Calls `give_up` when the timer ends in any way. After the answer, that changes nothing.
+    void await(std::uint64_t id, callback<> give_up, bool needs_limit) {
+        auto& timer = waits_.try_emplace(id, strand()).first->second;
+        if (is_finished_) return give_up();
+        timer.expires_after(needs_limit ? port_.host.creation_wait : std::chrono::hours{1});
+        timer.async_wait([give_up = std::move(give_up)](error_code) { give_up(); });
+    }
+    void finish() {
+        is_finished_ = true;
+        waits_.clear();
+    }
+
+    cataloging::catalog_handle catalog_;
+    catalog_port_options port_;
+    std::map<std::uint64_t, boost::asio::steady_timer> waits_;
+    std::uint64_t last_wait_ = 0;
+    bool is_finished_ = false;
+};
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,91 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_CATALOG_PAYLOADS_HPP
+#define QUORATE_SERVICE_CATALOG_PAYLOADS_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/service/admin/payloads.hpp>
+#include <string>
+#include <vector>
+
+/// The bodies of the catalog's routes (doc/admin_http.md), for servers and for quoratectl. Fields
+/// are only ever added. A set of groups is a text such as "1-3000,4000".
+namespace quorate::inline v1::service::payloads {
+
+/// The largest backup of a catalog that a port accepts.
+inline constexpr std::size_t catalog_backup_bytes_max = 24U << 20U;
+
+struct peer_host {
+    std::uint64_t id = 0;
+    std::string address{};
+};
+
+/// The body of every POST. `request_fields` selects the fields that one route takes.
+struct catalog_request {
+    text groups{};
+    std::optional<std::uint32_t> replicas{};
+    number host{};
+    std::optional<std::vector<std::uint64_t>> hosts{}, gone{};
+    text state{};
+    std::optional<std::vector<peer_host>> others{};
+    std::optional<std::vector<std::byte>> backup{};
+    flag force{}, plan{};
+};
+
+struct catalog_change {
+    std::uint64_t changed = 0;
+};
+struct catalog_progress {
+    std::uint64_t live = 0, remaining = 0;
+    text error{}, obstacle{};
+};
+struct catalog_groups {
+    std::string groups{};
+    std::uint64_t count = 0;
+};
+struct group_location {
+    std::uint64_t host = 0;
+    text client_address{}, admin_address{};
+};
+
+struct listed_host {
+    std::uint64_t id = 0;
+    text address{}, client_address{}, admin_address{}, zone{};
+    std::string state{}, health{};
+    std::uint64_t silent_ms = 0;
+    bool witness = false, full = false, catalog = false;
+    std::uint64_t replicas = 0, stored = 0, leaders = 0, needed_by = 0;
+};
+struct listed_zone {
+    std::string name{};
+    std::uint64_t needed_by = 0;
+};
+struct group_note {
+    number group{};
+    std::string text{};
+};
+struct group_counts {
+    std::uint64_t creating = 0, live = 0, destroying = 0, destroyed = 0;
+    std::uint64_t degraded = 0, leaderless = 0, lost = 0, conflicting = 0, moving = 0;
+};
+
+/// GET /v1/catalog. See `catalog_status`.
+struct catalog_overview {
+    std::string phase{}, text{};
+    payloads::text uuid{};
+    number leader{};
+    bool complete = false;
+    std::uint32_t replicas = 0;
+    std::uint64_t dead_after_ms = 0;
+    std::vector<listed_host> hosts{};
+    std::vector<listed_zone> zones{};
+    group_counts groups{};
+    std::uint64_t moves_done = 0, moves_failed = 0, replicas_deleted = 0;
+    std::vector<group_note> moves{}, troubles{};
+};
+
+}  // namespace quorate::inline v1::service::payloads
+
+#endif
