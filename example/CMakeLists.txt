@@ -42,7 +42,7 @@ quorate_program(outbox outbox LINK quorate::serve)
 quorate_program(stock_client stock/client.cpp LINK quorate::client)
 quorate_program(locks locks/server.cpp LINK quorate::serve)
 quorate_program(locks_elect locks/elect.cpp LINK quorate::client)
-quorate_program(shard_server shards/server.cpp LINK quorate::hosted quorate::service)
+quorate_program(shard_server shards/server.cpp WITHOUT_BASE LINK quorate::serve_groups)
 quorate_program(kv_client kv_client LINK ${tls})
 
 # stock with the flags for TLS. Its source differs from stock.cpp in two places.

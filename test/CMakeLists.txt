@@ -244,8 +244,8 @@ quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quor
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)
 quorate_program(leased_server witness/leased_server.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(locks_guard locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
-quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL
-    LINK quorate::hosted quorate::service)
+quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
+    LINK quorate::serve_groups)
 quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)
 quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
 quorate_program(spec_nodes spec/nodes.cpp EXCLUDE_FROM_ALL ${simulating} LINK quorate_sim)

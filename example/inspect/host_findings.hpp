@@ -12,7 +12,7 @@
 #include <quorate/hosting/group_image.hpp>
 #include <quorate/hosting/records.hpp>
 #include <quorate/hosting/replay.hpp>
-#include <quorate/hosting/snapshot_directories.hpp>
+#include <quorate/hosting/replica_directories.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
@@ -87,7 +87,7 @@ public:
              log.joined,
              log.base,
              image->log.id_at(log.last)},
-            hosting::snapshot_directories{stores::posix_files{}, directory_}.path_of(*image)};
+            hosting::replica_directories{stores::posix_files{}, directory_}.snapshots_of(*image)};
     }
 
 private:

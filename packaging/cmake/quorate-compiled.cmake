@@ -119,3 +119,10 @@ quorate_add_compiled_part(serve HEADERS quorate/service/serve_src.hpp
     SEPARATE SERVE COMPILATION LINK quorate::service)
 quorate_add_compiled_part(serve_tls HEADERS quorate/service/serve_tls_src.hpp
     SEPARATE SERVE COMPILATION LINK quorate::service $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
+
+# The same for serve_groups, with its host and its catalog.
+quorate_add_compiled_part(serve_groups HEADERS quorate/service/groups/src.hpp
+    SEPARATE SERVE_GROUPS COMPILATION HOST CATALOG LINK quorate::service)
+quorate_add_compiled_part(serve_groups_tls HEADERS quorate/service/groups/tls_src.hpp
+    SEPARATE SERVE_GROUPS COMPILATION HOST CATALOG
+    LINK quorate::service $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)

@@ -57,6 +57,8 @@ MEMBERS = {
     "service": {"admin_server", "client", "client_src", "client_tls", "json", "right", "serve",
                 "serve_tls", "server", "threaded_node", "while_leading", "with_tls",
                 "catalog_routes"},
+    # With service/groups/: the only part of the service layer that includes a host.
+    "served host": {"serve_groups", "serve_groups_tls"},
 }
 # What a file compiles that only uses nodes: it does not know the engine (doc/compile_time.md).
 CALLS = ("driver/calls/", "driver/machine/")
@@ -105,6 +107,7 @@ ALLOWED = {
     "service": (DRIVER - {"core"}) | POLICIES | {"analysis", "node", "backups", "machines",
                                                  "piloting", "cataloging", "service"},
 }
+ALLOWED["served host"] = ALLOWED["service"] | {"hosting", "served host"}
 
 HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
                "log_stores/wal.hpp", "transports/tcp.hpp")
@@ -124,6 +127,8 @@ UNREACHABLE = [
     ("quorate/host.hpp quorate/hosting/lost_groups.hpp quorate/backups/restore_host.hpp "
      "quorate/backups/salvage_group.hpp",
      ("COMPILATION", "HOST"), HOST_ENGINE, "the host is compiled elsewhere"),
+    ("quorate/serve_groups.hpp", ("COMPILATION", "HOST", "CATALOG", "SERVICE", "SERVE_GROUPS"),
+     HOST_ENGINE, "the host is compiled elsewhere"),
     ("quorate/host_src.hpp", ("COMPILATION", "HOST"), ("boost/beast", "boost/json", "openssl/"),
      "a compiled host needs no other library"),
     ("quorate/server.hpp", ("COMPILATION", "HOST", "HOST_SERVER", "SERVICE"),
@@ -157,6 +162,8 @@ def layer_of(header: str) -> str:
             return layer
     if name.startswith(CALLS):
         return "calls"
+    if name.startswith("service/groups/"):
+        return "served host"
     return name.split("/")[0] if "/" in name else "vocabulary"
 
 

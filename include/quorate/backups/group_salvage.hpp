@@ -9,7 +9,6 @@
 #include <quorate/driver/type_record.hpp>
 #include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/hosting/stopped_log.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/snapshot_stores/small_states.hpp>
@@ -36,17 +35,12 @@ template <class Policies>
     if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
     auto types = driver::type_record_in(options, options.store.files, machine.traits());
     if (auto f = types.open(log.store())) return {{}, std::move(f)};
-    auto const image = log.images().find(group);
+    auto const image = log.find(group);
     if (!image)
         return {{},
                 {errc::wrong_group, codecs::concat({"salvage: this host has no replica of group ",
                                                     group.value, "; use another host"})}};
-    snapshot_stores::small_states::pointer const small_states{new snapshot_stores::small_states};
-    if (auto const& state = image->state)
-        small_states->use([&](snapshot_stores::memory& s) { s.adopt(*state); });
-    hosting::snapshot_directories const directories{options.store.files, options.directory};
-    hosting::group_snapshot_store<Policies> snapshots{
-        {{directories.path_of(*image), options.store.files}, small_states}};
+    hosting::group_snapshot_store<Policies> snapshots{log.snapshots_of(*image)};
     auto const contents = log.contents_of(*image);
     log_salvager salvager{machine, image->log, contents, snapshots, progress};
 

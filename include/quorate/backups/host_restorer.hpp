@@ -6,17 +6,19 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
 #include <map>
 #include <quorate/backups/host_backup.hpp>
 #include <quorate/backups/restore.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/snapshot_directories.hpp>
+#include <quorate/hosting/replica_directories.hpp>
 #include <quorate/hosting/stopped_log.hpp>
 #include <quorate/membership/successor.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -50,6 +52,7 @@ public:
         if (auto f = check_empty(codecs::from_path(directory), exists)) return f;
         auto [listed, bad] = read_groups(backup_);
         if (!bad) bad = select(listed);
+        if (!bad) bad = keep_own_share(listed);
         if (bad) return bad;
         if (options_.groups_max < listed.size())
             return {errc::option_invalid, codecs::concat({"restore: the backup has ", listed.size(),
@@ -90,7 +93,19 @@ private:
         return {};
     }
 
-    /// Reads the whole file of a group, and plans its replica.
+    failure keep_own_share(std::vector<listed_group>& listed) const {
+        if (how_.hosts.empty()) return {};
+        if (std::ranges::count(how_.hosts, options_.id) == 0)
+            return {errc::option_invalid, codecs::concat({"restore: host ", options_.id.value,
+                                                          " is not among the hosts that share the "
+                                                          "restore; check its ID and their list"})};
+        std::erase_if(listed, [&](listed_group const& g) {
+            return restoring_host(g.group, how_.hosts) != options_.id;
+        });
+        return {};
+    }
+
+    /// Plans the replica of a group, and reads its whole file unless a trial will.
     failure check(listed_group const& g, state_versions versions, quorum_of<Policies> const& alone,
                   std::string const& address) {
         file from;
@@ -103,10 +118,7 @@ private:
         auto [replica, refused] = plan<typename Policies::terms>(from.head(), self, fresh, alone,
                                                                  address, how_.skip_ahead);
         if (refused) return std::move(refused);
-        if (auto f = trial_ ? check_loads(trial_, from, group_file(backup_, g.group), g.group, {},
-                                          progress_)
-                            : read_all(from, progress_))
-            return f;
+        if (auto f = trial_ ? failure{} : read_all(from, progress_)) return f;
         report_[g.group] = report_of<quorum_of<Policies>>(g.state, from.head(), replica);
         constexpr std::uint64_t fixed_records = 512;
         log_bytes_ += fixed_records + 2 * replica.head.base.configurations.front().payload.size();
@@ -115,7 +127,22 @@ private:
         return {};
     }
 
+    /// It runs in the unfinished directory, so that a durable machine has room on the same disk.
+    failure load_on_trial(listed_group const& g) {
+        file from;
+        if (auto f = open_group(backup_, g, from)) return f;
+        auto const scratch = options_.directory + "/trial";
+        auto bad =
+            check_loads(trial_, from, group_file(backup_, g.group), g.group, scratch, progress_);
+        std::error_code ignored;
+        std::filesystem::remove_all(codecs::to_path(scratch), ignored);
+        return bad;
+    }
+
     failure write() {
+        for (auto const& each : plans_)
+            if (auto f = trial_ ? load_on_trial(each.first) : failure{})
+                return of_group(each.first.group, f);
         hosting::stopped_log<Policies> log{options_};
         if (auto f = log.open(open_mode::create_if_missing)) return f;
         for (auto const& [g, replica] : plans_) {
@@ -135,9 +162,9 @@ private:
             if (auto f = write_state(replica, from, small_states, progress_)) return f;
             return small_states.pin(small_states.list().back(), store.state.emplace());
         }
-        hosting::snapshot_directories const directories{options_.store.files, options_.directory};
+        hosting::replica_directories const directories{options_.store.files, options_.directory};
         snapshot_stores::files<files_type> snapshots{
-            {directories.path_of(store.image), options_.store.files}};
+            {directories.snapshots_of(store.image), options_.store.files}};
         return write_state(replica, from, snapshots, progress_);
     }
     bool is_small(listed_group const& g) const {

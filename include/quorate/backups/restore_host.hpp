@@ -45,6 +45,9 @@ template <class Policies>
 /// of this host only, and `address` is where others will dial it. Open the host with the same
 /// options, and add hosts with empty directories by membership changes.
 ///
+/// To spread the groups over several hosts, call it on each with the same `how.hosts`. A new
+/// `catalog` of these hosts then adopts and replicates the groups.
+///
 /// To restore lost groups while others still run, list them in `how.groups`. A second copy of a
 /// running group would answer reads with old data, and accept writes that the group never sees.
 ///

@@ -16,7 +16,7 @@ namespace quorate::inline v1::backups {
 /// The arguments of a `trial_load`.
 struct trial_state {
     group_id group;  ///< none for a single node
-    /// Where a durable machine may make a directory, which is removed afterwards. Empty for a host.
+    /// Where a durable machine may make a directory, which is removed afterwards.
     std::string const& scratch_directory;
     reader& in;
     std::uint32_t version;

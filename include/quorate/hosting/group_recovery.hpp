@@ -76,7 +76,7 @@ template <class Policies>
     if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
     std::map<group_id, lost_quorum_report> all;
     auto const recover = [&](group_id group) -> failure {
-        auto const image = log.images().find(group);
+        auto const image = log.find(group);
         if (!image)
             return {errc::wrong_group, "this host has no replica of the group; check its number"};
         auto [survivor, refused] = driver::plan_survival<terms>(log.contents_of(*image), alone);

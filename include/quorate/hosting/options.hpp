@@ -35,6 +35,15 @@ struct group_options {
     bool drain_before_transfer = false;
 };
 
+/// The replica for which a program makes a state machine.
+struct replica_info {
+    group_id group;
+    /// Where a durable state machine keeps its files; empty for other machines. The machine creates
+    /// it, with its parents. The host deletes it after it has dropped the replica, also across a
+    /// crash, and gives a later replica of the group another directory.
+    std::string directory{};
+};
+
 /// What a `host` is constructed with.
 template <class Policies = default_policies>
 struct host_options {

@@ -10,6 +10,7 @@
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
+#include <quorate/hosting/options.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/state_machine.hpp>
@@ -24,6 +25,9 @@ namespace quorate::inline v1::hosting {
 /// Makes the state machine of a group, or declines the group.
 template <class Machine>
 using machine_maker = std::function<std::optional<Machine>(group_id)>;
+/// The same for a machine that needs a directory.
+template <class Machine>
+using replica_machine_maker = std::function<std::optional<Machine>(replica_info const&)>;
 
 /// The node of a replica, without the type of its state machine. Like a `node`, it stops when it is
 /// destroyed. Any thread may use it.
@@ -53,7 +57,7 @@ using prepared_machine = std::function<driver::hosted_machine()>;
 template <class Policies>
 struct replica_maker {
     /// Calls the program's `machine_maker`. The result is empty if that declines the group.
-    std::function<prepared_machine(group_id)> prepare;
+    std::function<prepared_machine(replica_info const&)> prepare;
     /// Makes the node that owns a new engine.
     std::shared_ptr<replica_node<Policies>> (*adopt)(
         typename replica_node<Policies>::engine_type::pointer);
@@ -72,11 +76,15 @@ public:
     explicit replica_of(node_type n) : base{*driver::engine_access::of(n)}, node_{std::move(n)} {}
 
     static replica_maker<Policies> maker(machine_maker<Machine> make) {
-        auto prepare = [shared = std::make_shared<machine_maker<Machine> const>(std::move(make))](
-                           group_id group) -> prepared_machine {
-            auto first = std::make_shared<std::optional<Machine>>((*shared)(group));
+        return maker_with_info(
+            [make = std::move(make)](replica_info const& r) { return make(r.group); });
+    }
+    static replica_maker<Policies> maker_with_info(replica_machine_maker<Machine> make) {
+        auto prepare = [shared = std::make_shared<replica_machine_maker<Machine> const>(
+                            std::move(make))](replica_info const& r) -> prepared_machine {
+            auto first = std::make_shared<std::optional<Machine>>((*shared)(r));
             if (!*first) return {};
-            return [factory = machine_factory{shared, group, std::move(first)}]() mutable {
+            return [factory = machine_factory{shared, r.group, std::move(first)}]() mutable {
                 return driver::hosted_machine::host_from<Machine>(std::move(factory));
             };
         };
@@ -93,13 +101,14 @@ public:
 
 private:
     /// A node's factory: first the machine that the host has made, then one for each snapshot.
+    /// A durable machine makes those itself, so they need no directory.
     struct machine_factory {
-        std::shared_ptr<machine_maker<Machine> const> make;
+        std::shared_ptr<replica_machine_maker<Machine> const> make;
         group_id group;
         std::shared_ptr<std::optional<Machine>> first;
 
         Machine operator()() {
-            auto machine = first ? std::move(*std::exchange(first, {})) : (*make)(group);
+            auto machine = first ? std::move(*std::exchange(first, {})) : (*make)({group});
             if (!machine)
                 boost::throw_exception(
                     std::runtime_error{"the program declined to run this group"});

@@ -535,8 +535,13 @@ private:
         if (!r || is_closing_) return;
         if (r->intent.must_drop) return drop_now(group, *r);
         prepared_machine machine;
-        if (auto bad = make_machine(group, machine)) return decline(group, *r, bad);
-        if (!host_.log->has(group)) host_.log->create(group, hosting::draw_store(host_.options));
+        auto const image = host_.log->image_of(group);
+        auto const store = image ? image->store : hosting::draw_store(host_.options);
+        if (auto bad = make_machine(group, store, machine)) {
+            if (!image && host_.maker.is_durable) host_.log->remove_directories(group, store);
+            return decline(group, *r, bad);
+        }
+        if (!image) host_.log->create(group, store);
         host_.log->when_durable(
             [self = this->shared_from_this(), group, machine](failure const& bad) {
                 if (!bad) self->launch(group, machine);
@@ -553,9 +558,11 @@ private:
         BOOST_CATCH_END
         return {};
     }
-    failure make_machine(group_id group, prepared_machine& machine) const {
+    failure make_machine(group_id group, incarnation store, prepared_machine& machine) const {
         if (auto bad = host_.catalog ? host_.catalog->refuse(group) : failure{}) return bad;
-        auto bad = call_program([&] { machine = maker_of(group).prepare(group); });
+        replica_info info{group};
+        if (maker_of(group).is_durable) info.directory = host_.log->machine_directory(group, store);
+        auto bad = call_program([&] { machine = maker_of(group).prepare(info); });
         if (bad || machine) return bad;
         return {errc::wrong_group,
                 "the program on this host declined to run the group; check its number"};

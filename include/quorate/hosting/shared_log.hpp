@@ -34,8 +34,8 @@
 #include <quorate/hosting/log_figures.hpp>
 #include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/records.hpp>
+#include <quorate/hosting/replica_directories.hpp>
 #include <quorate/hosting/shared_type_record.hpp>
-#include <quorate/hosting/snapshot_directories.hpp>
 #include <quorate/hosting/sync_waiters.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/files.hpp>
@@ -148,14 +148,22 @@ public:
         journal_.create(group, store);
         schedule();
     }
-    /// Stages that the replica is gone. Its snapshots are removed when that is durable. Does
+    /// Stages that the replica is gone. Its files are removed when that is durable. Does
     /// nothing unless has(group). Precondition: its node has stopped.
     void drop(group_id group) {
         auto const image = find(group);
         if (!image) return;
         journal_.drop(*image);
         space_.expect_snapshot(group, 0);
-        directories_.drop(*image, journal_.last());
+        remove_directories(group, image->store);
+    }
+    std::string machine_directory(group_id group, incarnation store) const {
+        return directories_.machine_of(group, store);
+    }
+    /// Removes them once all that is staged is durable. Precondition: no image has this store.
+    void remove_directories(group_id group, incarnation store) {
+        if (!is_open_) return;
+        directories_.drop(group, store, journal_.last());
         schedule();
     }
     /// The group's image, as it is staged; null unless has(group).
@@ -204,7 +212,7 @@ public:
         snapshot_stores::small_states::pointer saved{new snapshot_stores::small_states};
         if (image) image->saved = saved;
         if (image && image->state) saved->use([&](auto& s) { s.adopt(*image->state); });
-        return {{image ? directories_.path_of(*image) : std::string{}, settings_.store.files},
+        return {{image ? directories_.snapshots_of(*image) : std::string{}, settings_.store.files},
                 std::move(saved),
                 is_durable ? 0 : settings_.small_state_bytes_max};
     }
@@ -555,7 +563,7 @@ private:
     driver::context_link<executor_type> link_;
     driver::store_lane<wal_type> disk_;
     journal journal_;
-    snapshot_directories<files_type> directories_;
+    replica_directories<files_type> directories_;
     host_disk<files_type> space_;
     shared_type_record<files_type> types_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;

@@ -7,9 +7,12 @@
 #include <quorate/failure.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/group_image.hpp>
+#include <quorate/hosting/group_snapshot_store.hpp>
 #include <quorate/hosting/journal.hpp>
 #include <quorate/hosting/options.hpp>
+#include <quorate/hosting/replica_directories.hpp>
 #include <quorate/log_store.hpp>
+#include <quorate/snapshot_stores/shared.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <utility>
@@ -68,6 +71,20 @@ public:
     image_list const& images() const { return journal_.images(); }
     /// The number of the catalog that the host obeys; none if there is none.
     group_id catalog() const { return journal_.catalog().group; }
+    /// Null if the host has no replica of the group, or if that is the catalog's own.
+    image_list::pointer find(group_id group) const {
+        return group == catalog() ? nullptr : images().find(group);
+    }
+    /// The options of a store with the snapshots of this image.
+    typename group_snapshot_store<Policies>::options snapshots_of(group_image const& image) const {
+        snapshot_stores::small_states::pointer const small_states{
+            new snapshot_stores::small_states};
+        if (auto const& state = image.state)
+            small_states->use([&](snapshot_stores::memory& s) { s.adopt(*state); });
+        auto const& files = options_.store.files;
+        return {{replica_directories{files, options_.directory}.snapshots_of(image), files},
+                small_states};
+    }
     /// What the node of this image would find.
     recovered_log contents_of(group_image const& image) const {
         auto found = image.log.contents();

@@ -13,7 +13,7 @@
 #include <quorate/core/log_view.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/journal.hpp>
-#include <quorate/hosting/snapshot_directories.hpp>
+#include <quorate/hosting/replica_directories.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/sim/fleet_group.hpp>
 #include <quorate/sim/fleet_options.hpp>
@@ -266,7 +266,7 @@ private:
         core::term_view const held{log.base, log.last, log.terms};
         ++(image.state ? counts_.fleet.small_states : counts_.fleet.state_files);
         if (image.state) return held.holds(image.state->id().at);
-        auto const directory = hosting::snapshot_directories{on, "data"}.path_of(image);
+        auto const directory = hosting::replica_directories{on, "data"}.path_of(image);
         auto const found = snapshot_stores::lazy_files<files>{{directory, on}}.open().first;
         return std::ranges::any_of(found.whole, [&](auto const& id) { return held.holds(id.at); });
     }

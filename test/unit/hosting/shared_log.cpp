@@ -638,13 +638,13 @@ BOOST_AUTO_TEST_CASE(snapshots_are_removed_only_when_the_drop_is_durable) {
 BOOST_AUTO_TEST_CASE(leftovers_of_dropped_replicas_are_removed_with_their_directories) {
     namespace fs = std::filesystem;
     wal_test::temporary_directory const host;
-    hosting::snapshot_directories directories{log_stores::system_files{}, host.path()};
+    hosting::replica_directories directories{log_stores::system_files{}, host.path()};
     hosting::image_list images;
     auto const live = std::make_shared<hosting::group_image>(hosting::group_image{{7}, {1, 2}});
     images.put(live);
-    std::string const kept[] = {directories.path_of(*live), host.path() + "/snapshots/7-mine"};
-    std::string const left[] = {directories.path_of({{7}, {1, 1}}),
-                                directories.path_of({{8}, {1, 2}})};
+    std::string const kept[] = {directories.snapshots_of(*live), host.path() + "/snapshots/7-mine"};
+    std::string const left[] = {directories.snapshots_of({{7}, {1, 1}}),
+                                directories.snapshots_of({{8}, {1, 2}})};
     BOOST_TEST(!directories.drop_leftovers(images));
     for (auto const& path : {kept[0], kept[1], left[0], left[1]}) {
         fs::create_directories(path);

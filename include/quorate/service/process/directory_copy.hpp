@@ -37,11 +37,12 @@ inline std::error_code list_files(std::filesystem::path const& root, std::string
 
 /// Copies a node's log and snapshots to the new directory `to`, whose parent must exist. It only
 /// reads `from`, and takes no lock, so the node may run: a file that it removes is left out.
-/// Folders other than `snapshots`, such as that of a state machine's database, are not copied.
+/// Of its folders, only the files in `folders` are copied, and so no state machine's database.
 ///
 /// Blocks. Errors: store_full if less than `reserve_bytes` would stay free, and store_io.
 inline failure copy_data_directory(std::filesystem::path const& from,
-                                   std::filesystem::path const& to, std::uint64_t reserve_bytes) {
+                                   std::filesystem::path const& to, std::uint64_t reserve_bytes,
+                                   std::vector<std::string> const& folders) {
     namespace fs = std::filesystem;
     auto const is_gone = [](std::error_code e) {
         return e == std::errc::no_such_file_or_directory;
@@ -54,8 +55,9 @@ inline failure copy_data_directory(std::filesystem::path const& from,
     };
     std::vector<fs::path> names;
     if (auto const e = list_files(from, "", names)) return cannot_copy(from, e);
-    if (auto const e = list_files(from, "snapshots", names); e && !is_gone(e))
-        return cannot_copy(from / "snapshots", e);
+    for (auto const& folder : folders)
+        if (auto const e = list_files(from, folder, names); e && !is_gone(e))
+            return cannot_copy(from / folder, e);
     // Windows lets nobody read a lock that is held.
     std::erase(names, "lock");
     // A running node removes the oldest files first.
@@ -73,7 +75,8 @@ inline failure copy_data_directory(std::filesystem::path const& from,
                                 " MiB free, but ", codecs::from_path(to.parent_path()), " has ",
                                 room >> 20U, " MiB; set TMPDIR to a directory with more room"})};
 
-    if (fs::create_directories(to / "snapshots", ec); ec) return cannot_copy(from, ec);
+    for (auto const& folder : folders)
+        if (fs::create_directories(to / folder, ec); ec) return cannot_copy(from, ec);
     for (auto const& name : names) {
         if (fs::copy_file(from / name, to / name, ec))
             fs::permissions(to / name, fs::perms::owner_read | fs::perms::owner_write, ec);

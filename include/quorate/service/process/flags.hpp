@@ -102,6 +102,9 @@ public:
         else *known = std::move(f);
     }
 
+    /// The flag with this name, until the table changes. Precondition: there is one.
+    flag& at(std::string_view name) { return *std::ranges::find(flags_, name, &flag::name); }
+
     /// Removes the flag with this name, if there is one.
     void remove(std::string_view name) {
         std::erase_if(flags_, [name](flag const& f) { return f.name == name; });

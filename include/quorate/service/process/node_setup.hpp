@@ -34,24 +34,18 @@ Credentials credentials_of(certificate_files const& f, bool between_nodes) {
     return Credentials{{f.certificate, f.key, f.authorities, between_nodes}};
 }
 
-/// The options of a node with a log on disk and a TCP or TLS transport. The program adds the
-/// observer and, for TLS, `transport.credentials`.
-template <class Policies>
-node_options<Policies> node_options_of(process_options const& o, peer_place const& place,
-                                       typename Policies::blocking_executor const& disk) {
-    node_options<Policies> n;
+/// Sets what `node_options` and `host_options` have in common. `of_node` has the protocol's options.
+template <class Options, class NodeOptions>
+void set_common_options(process_options const& o, peer_place const& place, Options& n,
+                        NodeOptions& of_node) {
     n.id = o.id;
-    n.core.election_timeout = std::chrono::milliseconds{o.election_timeout};
-    n.core.heartbeat_interval = std::chrono::milliseconds{o.heartbeat};
-    n.core.fast_failover = o.fast_failover;
-    n.snapshot_log_bytes = std::uint64_t{o.snapshot_log} << 20U;
+    of_node.core.election_timeout = std::chrono::milliseconds{o.election_timeout};
+    of_node.core.heartbeat_interval = std::chrono::milliseconds{o.heartbeat};
+    of_node.core.fast_failover = o.fast_failover;
+    of_node.drain_before_transfer = true;
     n.disk_reserve_bytes = std::uint64_t{o.disk_reserve} << 20U;
-    n.store.directory = o.directory;
     n.store.direct_writes = o.direct_writes;
     n.witness = o.witness;
-    // Compaction frees only whole segments, and 1 MiB holds about 30,000 entries of a witness.
-    if constexpr (requires { n.store.segment_bytes; })
-        if (o.witness) n.store.segment_bytes = 1U << 20U;
     n.transport.listen = place.listen;
     n.transport.advertise = place.advertise;
     if constexpr (requires { n.transport.mode; }) {
@@ -59,10 +53,23 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
         auto const with_tls = o.plain_peers ? mode::both : mode::only;
         n.transport.mode = o.peer_tls.certificate.empty() ? mode::plain : with_tls;
     }
-    n.disk = disk;
-    n.drain_before_transfer = true;
-    n.nobody_else = o.nobody_else;
     for (auto const& m : o.peers) n.addresses[m.id] = m.address;
+}
+
+/// The options of a node with a log on disk and a TCP or TLS transport. The program adds the
+/// observer and, for TLS, `transport.credentials`.
+template <class Policies>
+node_options<Policies> node_options_of(process_options const& o, peer_place const& place,
+                                       typename Policies::blocking_executor const& disk) {
+    node_options<Policies> n;
+    service::set_common_options(o, place, n, n);
+    n.snapshot_log_bytes = std::uint64_t{o.snapshot_log} << 20U;
+    n.store.directory = o.directory;
+    // Compaction frees only whole segments, and 1 MiB holds about 30,000 entries of a witness.
+    if constexpr (requires { n.store.segment_bytes; })
+        if (o.witness) n.store.segment_bytes = 1U << 20U;
+    n.disk = disk;
+    n.nobody_else = o.nobody_else;
     return n;
 }
 

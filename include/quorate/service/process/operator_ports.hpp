@@ -63,17 +63,22 @@ public:
     failure open_for_monitors(server_process& process, boost::asio::any_io_executor const& executor,
                               std::function<node_status()> const& status,
                               std::function<std::string()> more) {
-        auto const& address = process.options().metrics;
-        if (address.empty()) return {};
         auto const metrics = [&process, status, more = std::move(more)] {
             return to_prometheus(process.records.numbers, status()) + (more ? more() : "");
         };
-        auto const why_unfit = [&process, status] {
+        return open_for_monitors(process, executor,
+                                 {metrics, [status] { return why_not_serving(status()); }});
+    }
+    /// The same with any answers. `why_unfit` is called only while the process serves.
+    failure open_for_monitors(server_process& process, boost::asio::any_io_executor const& executor,
+                              monitor_answers answers) {
+        auto const& address = process.options().metrics;
+        if (address.empty()) return {};
+        answers.why_unfit = [&process, why = std::move(answers.why_unfit)] {
             auto const& stopped = process.why_stopped();
-            return stopped.empty() ? why_not_serving(status()) : stopped;
+            return stopped.empty() ? why() : stopped;
         };
-        auto bad =
-            open_metrics_port(executor, "--metrics", address, {metrics, why_unfit}, monitors_);
+        auto bad = open_metrics_port(executor, "--metrics", address, std::move(answers), monitors_);
         if (!bad) process.log().info("metrics at http://" + monitors_.address + "/metrics");
         return bad;
     }

@@ -19,6 +19,7 @@ struct program_names {
     std::string program;
     std::string tool = "quoratectl";  ///< has the commands add, replace and backup
     std::string clients = "clients";  ///< who connects to `--client`
+    std::string server = "node";      ///< what the process runs: "node" or "host"
 };
 
 enum class start_mode : std::uint8_t { open, bootstrap, join, restore, recover };

@@ -58,9 +58,24 @@ public:
              "--save-results"});
     }
     /// Saving is all that was asked for, so it needs no comparison.
-    void note_saved(rehearsal const& now, std::string const& file) {
-        has_saved_ = !now.results.empty();
-        add({"saved: the results of ", now.results.size(), " commands in ", file});
+    void note_saved(std::uint64_t commands, std::string const& file) {
+        has_saved_ = commands != 0;
+        add({"saved: the results of ", commands, " commands in ", file});
+    }
+
+    /// Adds the findings for one group of a host, and its lines only if they show a difference.
+    /// Returns whether that group has compared anything.
+    bool add_group(group_id group, rehearsal_report const& own) {
+        if (own.is_different_) lines_ += codecs::concat({"group ", group.value, ":\n", own.lines_});
+        is_different_ = is_different_ || own.is_different_;
+        has_compared_ = has_compared_ || own.has_compared_;
+        has_compared_results_ = has_compared_results_ || own.has_compared_results_;
+        return own.has_compared_;
+    }
+    /// Call it after the last group. `has_file`: the results should have been compared.
+    void end_groups(bool has_file) {
+        is_file_useless_ = has_file && !has_compared_results_;
+        is_of_host_ = true;
     }
 
     bool has_passed() const {
@@ -98,6 +113,11 @@ private:
         if (has_saved_ && !has_compared_results_)
             return "PASSED: now run the new program with --rehearse --compare-results";
         if (has_compared_) return "PASSED: this program can take over the directory";
+        if (is_of_host_)  // the newest snapshot of a small state is only in the host's memory
+            return "FAILED: this program can start on the directory, but nothing was compared. "
+                   "After "
+                   "some writes, run the old program with --save-results, and this one with "
+                   "--compare-results";
         return "FAILED: this program can start on the directory, but nothing was compared. Let the "
                "old server apply some writes, run quoratectl snapshot on it, and rehearse again";
     }
@@ -108,6 +128,7 @@ private:
     bool has_saved_ = false;
     bool is_different_ = false;
     bool is_file_useless_ = false;
+    bool is_of_host_ = false;
 };
 
 }  // namespace quorate::inline v1::service

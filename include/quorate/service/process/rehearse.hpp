@@ -34,39 +34,40 @@
 #include <string>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service {
 
-/// The steps of `--rehearse`, on the copy of a data directory. All calls block, and the arguments
-/// must outlive this object.
+/// The steps of `--rehearse`, on the open log and the snapshots in the copy of a data directory.
+/// All calls block, and the arguments must outlive this object.
 template <class Policies>
 class rehearser {
 public:
-    rehearser(process_options const& flags, node_options<Policies> const& copy,
+    rehearser(process_options const& flags, typename Policies::log_store& store, recovered_log log,
+              typename Policies::snapshot_store::options const& snapshots,
               driver::hosted_machine& machine, rehearsal_report& report)
         : flags_{flags},
-          copy_{copy},
           machine_{machine},
           report_{report},
-          store_{copy.store},
-          shelf_{driver::completed(copy).snapshots} {}
+          store_{store},
+          shelf_{snapshots},
+          log_{std::move(log)} {}
 
-    /// `before` is the content of `--compare-results`, if that was given.
-    failure run(std::optional<saved_results> const& before, saved_results& now) {
-        auto [log, bad] = store_.open({open_mode::must_exist, copy_.id, {}});
-        if (bad) return std::move(bad);
-        log_ = std::move(log);
+    /// `types` is the type record of the store `owner`. `before` is from `--compare-results`, if
+    /// that was given.
+    template <class TypeRecord>
+    failure run(TypeRecord types, incarnation owner, std::optional<saved_results> const& before,
+                saved_results& now) {
         now.cluster = log_.identity.cluster;
         now.last = id_at(log_.last);
-        bad = check_configurations();
-        if (!bad) bad = check_start();
+        auto bad = check_configurations();
+        if (!bad) bad = types.open(owner);
+        if (!bad) bad = check_start(types.has_matched());
         if (!bad && before) bad = check_same_log(*before);
-        if (!bad) bad = replay(before, now.checksums);
-        store_.close();
-        return std::move(bad);
+        return bad ? bad : replay(before, now.checksums);
     }
 
 private:
@@ -97,20 +98,18 @@ private:
                                 ", but this program supports only ", levels::text(known),
                                 "; run a newer program"})};
     }
-    /// Checks the types, the state and the commands, as a node does when it starts.
-    failure check_start() {
-        auto types = driver::make_type_record<Policies>(copy_, machine_.traits());
-        if (auto f = types.open(log_.identity.store)) return f;
+    /// Checks the state and the commands, as a node does when it starts.
+    failure check_start(bool has_types) {
         if (auto f = load_newest_snapshot()) return f;
         auto const applied = std::max(log_.base.index, shelf_.restored().newest.at.index);
-        if (auto f = driver::scan_commands(store_, types.has_matched() ? applied : log_.base.index,
-                                           log_.last, {machine_.traits(), applied}, progress_))
+        if (auto f = driver::scan_commands(store_, has_types ? applied : log_.base.index, log_.last,
+                                           {machine_.traits(), applied}, progress_))
             return f;
         if (!log_.note.empty()) report_.add({"in the copy: ", log_.note});
         report_.add(
             {"checked: this program supports the cluster's level, loads the state, and "
              "decodes the log"});
-        report_.add({types.has_matched()
+        report_.add({has_types
                          ? "checked: this program has the recorded types"
                          : "not checked: the types, because the directory has no command_types"});
         if (machine_.traits().is_durable)
@@ -168,10 +167,9 @@ private:
     }
 
     process_options const& flags_;
-    node_options<Policies> const& copy_;
     driver::hosted_machine& machine_;
     rehearsal_report& report_;
-    typename Policies::log_store store_;
+    typename Policies::log_store& store_;
     driver::snapshot_shelf<Policies> shelf_;
     recovered_log log_;
     work_progress progress_;
@@ -191,13 +189,12 @@ inline failure in_original(failure f, std::string const& copy, std::string const
 }
 
 /// Copies `--dir` to a temporary directory, and rehearses there (rule: rehearsal-changes-nothing).
-template <class Policies>
-failure rehearse_on_copy(process_options const& o, offline_machine_maker const& make_machine,
-                         rehearsal_report& report, saved_results& now) {
+/// `folders` are as for `copy_data_directory`. `rehearse` gets the path of the copy, and that of an
+/// empty directory for state machines.
+template <class Rehearse>
+failure rehearse_on_copy(process_options const& o, std::vector<std::string> const& folders,
+                         Rehearse rehearse) {
     namespace fs = std::filesystem;
-    std::optional<saved_results> before;
-    if (!o.compare_results.empty())
-        if (auto f = read_results(o.compare_results, before.emplace())) return f;
     std::error_code ec;
     auto const unusable = [&](std::string const& why) {
         return failure{errc::store_io, "cannot create a temporary directory: " + why +
@@ -214,31 +211,31 @@ failure rehearse_on_copy(process_options const& o, offline_machine_maker const& 
     if (!ec) fs::create_directory(temporary / "machine", ec);
     if (ec) return unusable(codecs::from_path(temporary) + ": " + ec.message());
 
-    node_options<Policies> copy;
-    copy.id = o.id;
     auto const copy_path = codecs::from_path(temporary / "data");
-    copy.store.directory = copy_path;
     std::printf("copying %s to %s\n", o.directory.c_str(), copy_path.c_str());
     std::fflush(stdout);
     if (auto f = copy_data_directory(codecs::to_path(o.directory), temporary / "data",
-                                     std::uint64_t{o.disk_reserve} << 20U))
+                                     std::uint64_t{o.disk_reserve} << 20U, folders))
         return f;
-    auto machine = make_offline_machine(make_machine, o, codecs::from_path(temporary / "machine"));
-    return in_original(rehearser<Policies>{o, copy, machine, report}.run(before, now), copy_path,
+    return in_original(rehearse(copy_path, codecs::from_path(temporary / "machine")), copy_path,
                        o.directory);
 }
 
 /// Executes `--rehearse`, prints the result, and returns the exit code: 0 if it has passed, or
-/// else 1. Blocks, and throws what `make_machine` throws.
-template <class Policies>
-int rehearse_command(process_options const& o, program_names const& names,
-                     offline_machine_maker const& make_machine) {
+/// else 1. `replay(before, report, now)` does the work. Blocks.
+template <class Results, class Replay>
+int run_rehearsal(process_options const& o, program_names const& names, Replay replay) {
     rehearsal_report report;
-    saved_results now;
-    auto const rehearse = [&] { return rehearse_on_copy<Policies>(o, make_machine, report, now); };
+    Results now;
+    auto const rehearse = [&] {
+        std::optional<Results> before;
+        if (!o.compare_results.empty())
+            if (auto f = read_results(o.compare_results, before.emplace())) return f;
+        return replay(before, report, now);
+    };
     auto const rehearse_and_save = [&](std::string const& part) {
         if (auto f = rehearse()) return f;
-        report.note_saved(now.checksums, o.save_results);
+        report.note_saved(now.commands(), o.save_results);
         return write_results(part, now);
     };
     bool const saves = !o.save_results.empty();
@@ -249,6 +246,32 @@ int rehearse_command(process_options const& o, program_names const& names,
         return print_error(names.program, "the rehearsal failed: " + bad.text);
     std::fputs(report.text().c_str(), stdout);
     return report.has_passed() ? 0 : 1;
+}
+
+/// `run_rehearsal` for a node. Throws what `make_machine` throws.
+template <class Policies>
+int rehearse_command(process_options const& o, program_names const& names,
+                     offline_machine_maker const& make_machine) {
+    auto const replay = [&](std::optional<saved_results> const& before, rehearsal_report& report,
+                            saved_results& now) {
+        return rehearse_on_copy(
+            o, {"snapshots"}, [&](std::string const& data, std::string const& scratch) {
+                node_options<Policies> copy;
+                copy.id = o.id;
+                copy.store.directory = data;
+                auto machine = make_offline_machine(make_machine, o, scratch);
+                typename Policies::log_store store{copy.store};
+                auto [log, bad] = store.open({open_mode::must_exist, copy.id, {}});
+                if (bad) return bad;
+                bad = rehearser<Policies>{o,       store, log, driver::completed(copy).snapshots,
+                                          machine, report}
+                          .run(driver::make_type_record<Policies>(copy, machine.traits()),
+                               log.identity.store, before, now);
+                store.close();
+                return bad;
+            });
+    };
+    return run_rehearsal<saved_results>(o, names, replay);
 }
 
 }  // namespace quorate::inline v1::service

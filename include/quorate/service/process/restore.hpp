@@ -63,17 +63,25 @@ inline failure load_on_trial(offline_machine_maker const& make, process_options 
     return machine->load(s.in, s.version);
 }
 
+/// The address that a restored member gets in its configuration.
+inline std::string const& restored_address(process_options const& o) {
+    return o.advertise.empty() ? o.peer : o.advertise;
+}
+
+/// Returns one line that says why `--restore` cannot run, or an empty string.
+inline std::string refuse_restore(process_options const& o) {
+    if (!is_everywhere(restored_address(o))) return refuse_other_owner(o.directory);
+    return "other nodes cannot connect to " + restored_address(o) + ": give --advertise HOST:PORT";
+}
+
 /// Executes `--restore`, prints the result, and returns the exit code: 0, or 1 after an error.
 /// Blocks.
 template <class Policies>
 int restore_command(process_options const& o, program_names const& names,
                     backups::state_versions versions, quorum_of<Policies> const& alone,
                     offline_machine_maker const& make_machine) {
-    auto const address = o.advertise.empty() ? o.peer : o.advertise;
-    if (is_everywhere(address))
-        return print_error(names.program, "other nodes cannot connect to " + address +
-                                              ": give --advertise HOST:PORT");
-    if (auto const error = refuse_other_owner(o.directory); !error.empty())
+    auto const& address = restored_address(o);
+    if (auto const error = refuse_restore(o); !error.empty())
         return print_error(names.program, error);
     node_options<Policies> options;
     options.id = o.id;

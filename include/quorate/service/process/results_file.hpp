@@ -31,20 +31,28 @@ struct saved_results {
     cluster_id cluster;
     log_id last;  ///< the last entry of that log
     rehearsal checksums;
+
+    static constexpr std::string_view magic = "quorate results\n";
+    std::uint64_t commands() const { return checksums.results.size(); }
+    bool is_sorted() const {
+        return std::ranges::is_sorted(checksums.states, {}, &rehearsal::step::at);
+    }
 };
 
+/// The file's body is a `saved_results`, or a type with the same functions and a `magic` of the same
+/// length.
 struct results_format {
-    static constexpr std::string_view magic = "quorate results\n";
     static constexpr std::uint32_t version = 1;
     /// The magic, the version, the checksum of the body, and its length.
-    static constexpr std::size_t head_bytes = magic.size() + 16;
+    static constexpr std::size_t head_bytes = saved_results::magic.size() + 16;
 };
 
 /// Writes and syncs the file, in place of any with that name. Blocks. Errors: store_*.
-inline failure write_results(std::string const& path, saved_results const& results) {
+template <class Results>
+failure write_results(std::string const& path, Results const& results) {
     auto const body = encode_value(results);
     writer head;
-    head.bytes(std::as_bytes(std::span{results_format::magic}));
+    head.bytes(std::as_bytes(std::span{Results::magic}));
     head.u32(results_format::version);
     head.u32(codecs::crc32c(0, body));
     head.u64(body.size());
@@ -58,7 +66,8 @@ inline failure write_results(std::string const& path, saved_results const& resul
 }
 
 /// Blocks. Errors: store_foreign (another kind of file), store_version, store_corrupt, store_io.
-inline failure read_results(std::string const& path, saved_results& out) {
+template <class Results>
+failure read_results(std::string const& path, Results& out) {
     log_stores::system_files files;
     log_stores::system_files::file file;
     std::array<std::byte, results_format::head_bytes> head{};
@@ -73,7 +82,7 @@ inline failure read_results(std::string const& path, saved_results& out) {
                            " is damaged, truncated or was converted as text; copy it as a binary "
                            "file, or write it again with --save-results"};
     };
-    auto const magic = std::as_bytes(std::span{results_format::magic});
+    auto const magic = std::as_bytes(std::span{Results::magic});
     // A conversion of line ends changes only the last byte of the magic.
     if (!std::equal(magic.begin(), magic.end() - 1, head.begin()))
         return {errc::store_foreign,
@@ -90,8 +99,7 @@ inline failure read_results(std::string const& path, saved_results& out) {
     std::vector<std::byte> body(static_cast<std::size_t>(size - head.size()));
     if (auto f = files.read(file, head.size(), body, got)) return f;
     if (codecs::crc32c(0, body) != checksum || !decode_value(body, out)) return damaged();
-    bool const is_sorted = std::ranges::is_sorted(out.checksums.states, {}, &rehearsal::step::at);
-    return is_sorted ? failure{} : damaged();
+    return out.is_sorted() ? failure{} : damaged();
 }
 
 }  // namespace quorate::inline v1::service

@@ -40,10 +40,12 @@ private:
 };
 
 /// Executes `--salvage`, prints the result, and returns the exit code: 0, or 1 after an error.
-/// Blocks, and throws what `make_machine` throws.
-template <class Policies>
-int salvage_command(process_options const& o, program_names const& names,
-                    offline_machine_maker const& make_machine) {
+/// `salvage(machine, progress)` does the work, and `next` is the last line. Blocks, and throws what
+/// `make_machine` throws.
+template <class Salvage>
+int run_salvage(process_options const& o, program_names const& names,
+                offline_machine_maker const& make_machine, std::string const& next,
+                Salvage salvage) {
     if (o.salvage == "-")
         return print_error(names.program, "--salvage cannot write to a pipe: name a file");
     // Opening the log creates a file, which the server must be able to read.
@@ -56,18 +58,28 @@ int salvage_command(process_options const& o, program_names const& names,
                                               ": " + scratch.error().message() +
                                               "; name another file");
     auto machine = make_offline_machine(make_machine, o, scratch_path);
-    node_options<Policies> options;
-    options.id = o.id;
-    options.store.directory = o.directory;
     work_progress progress;
     auto const [report, bad] = [&] {
         progress_line const line{progress};
-        return backups::salvage_node(machine, options, o.salvage, o.skipped_commands, progress);
+        return salvage(machine, progress);
     }();
     if (bad) return print_error(names.program, bad.text);
-    std::printf("%snext: stop all members, and restore %s into a new directory with %s --restore\n",
-                backups::to_text(report).c_str(), o.salvage.c_str(), names.program.c_str());
+    std::printf("%snext: %s\n", backups::to_text(report).c_str(), next.c_str());
     return 0;
+}
+
+/// `run_salvage` for a node.
+template <class Policies>
+int salvage_command(process_options const& o, program_names const& names,
+                    offline_machine_maker const& make_machine) {
+    node_options<Policies> options;
+    options.id = o.id;
+    options.store.directory = o.directory;
+    auto const next = "stop all members, and restore " + o.salvage + " into a new directory with " +
+                      names.program + " --restore";
+    return run_salvage(o, names, make_machine, next, [&](auto& machine, work_progress& progress) {
+        return backups::salvage_node(machine, options, o.salvage, o.skipped_commands, progress);
+    });
 }
 
 }  // namespace quorate::inline v1::service

@@ -55,9 +55,9 @@ struct node_records {
                 {observers::metrics{numbers}, node_trace{trace_file{o.trace}}}};
     }
     /// Logs how often lines were repeated, and flushes the log. Call it periodically.
-    void log_repeats(node_id id, server_log& log) {
+    void log_repeats(node_id id, server_log& log, std::string const& server = "node") {
         repeated.tell_due(std::chrono::steady_clock::now(), [&](std::string const& line) {
-            log.warn("node " + std::to_string(id.value) + ": " + line);
+            log.warn(server + " " + std::to_string(id.value) + ": " + line);
         });
         log.flush();
     }

@@ -128,6 +128,7 @@ public:
     /// valid and current.
     std::string const& why_stopped() const { return why_stopped_; }
     process_options const& options() const { return options_; }
+    peer_place const& place() const { return place_; }
     program_names const& names() const { return names_; }
     server_log& log() const { return log_; }
 
@@ -135,12 +136,13 @@ public:
     node_records records;
 
 private:
+    std::string subject() const { return "this " + names_.server; }
     bool has_clients() const { return !clients_.address.empty(); }
 
     void announce_stop() {
         manager_.notify("STOPPING=1");
         if (!why_stopped_.empty()) return stop_node();  // it has accepted no request
-        why_stopped_ = "this node is shutting down";
+        why_stopped_ = subject() + " is shutting down";
         // The unit's TimeoutStopSec need not follow the flags. The rest is for the node itself.
         auto const& o = options_.stop;
         std::chrono::microseconds const needed = o.delay + o.timeout + std::chrono::seconds{20};
@@ -174,8 +176,8 @@ private:
         if (!place_.advertise.empty()) text += " (listens at " + place_.listen + ")";
         if (has_clients()) text.insert(0, "clients at " + clients_.address + ", ");
         if (options_.witness)
-            text += has_clients() ? "; this node is a witness, so it refuses reads and writes"
-                                  : "; this node is a witness";
+            text += "; " + subject() + " is a witness" +
+                    (has_clients() ? ", so it refuses reads and writes" : "");
         log_.info(text);
         manager_.notify("READY=1\nSTATUS=" + text);
         node_.when_stopped([this](error_code, node_status const& status) {
@@ -194,7 +196,7 @@ private:
         manager_.notify("STATUS=" + why_stopped_);
     }
     void give_up(std::string const& reason) {
-        if (why_stopped_.empty()) why_stopped_ = "this node is shutting down";
+        if (why_stopped_.empty()) why_stopped_ = subject() + " is shutting down";
         fail(reason);
         stop();
     }
@@ -204,7 +206,7 @@ private:
         timer_.async_wait([this](error_code ec) {
             if (ec || is_stopping_) return;
             clients_.tick();
-            records.log_repeats(options_.id, log_);
+            records.log_repeats(options_.id, log_, names_.server);
             tick_later();
         });
     }
@@ -227,7 +229,7 @@ private:
     boost::asio::steady_timer timer_;  // for the ticks, and after them for the last clients
     node_controls node_;
     client_hooks clients_;
-    std::string why_stopped_ = "this node is starting";
+    std::string why_stopped_ = subject() + " is starting";
     int exit_code_ = 0;
     bool is_stopping_ = false;
 };

@@ -1,0 +1,68 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_GROUPS_MAIN_HPP
+#define QUORATE_SERVICE_GROUPS_MAIN_HPP
+
+#include <quorate/service/groups/flags.hpp>
+#include <quorate/service/groups/offline_commands.hpp>
+#include <quorate/service/groups/program.hpp>
+#include <quorate/service/groups/rehearse.hpp>
+#include <quorate/service/groups/served_host.hpp>
+#include <quorate/service/process/process_main.hpp>
+#include <string>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// Does what the flags say, and returns the exit code.
+template <class Policies>
+int run_host_program(host_program<Policies> const& program, program_names const& names,
+                     host_flags const& flags, host_options<Policies> const& limits,
+                     server_log& log) {
+    auto const& o = flags.process;
+    offline_host<Policies> offline{program, names, flags, service::host_options_of(flags, limits)};
+    if (!flags.lost.empty()) return service::recover_groups_command(offline);
+    if (!o.salvage.empty()) return service::salvage_group_command(offline);
+    if (o.rehearse) return service::rehearse_groups_command(offline);
+    if (o.mode == start_mode::restore) {
+        // A command line with --found serves every start. If --restore could stay in it, a host
+        // that has lost its disk would serve old copies (rule: shared-restore-exits).
+        auto const code = service::restore_groups_command(offline);
+        if (code != 0 || !o.members.empty()) return code;
+    }
+    auto const place = place_of(o);
+    auto const disk_threads = 2 * limits.snapshot_jobs_max + 2;
+    return serving_process<served_host<Policies>>{names,        o,       place, log,
+                                                  disk_threads, program, flags, limits}
+        .run();
+}
+
+template <class Policies>
+int serve_groups_main(int argc, char** argv, host_program<Policies> const& program) {
+    program_names const names{
+        .program = program.name.empty() ? program_name(argc > 0 ? argv[0] : "") : program.name,
+        .clients = "clients and operators",
+        .server = "host"};
+    host_flags flags;
+    if (program.is_durable) flags.machine_threads = 4;
+    host_options<Policies> limits;
+    auto table = serve_groups_flags(flags, names, serves_tls<Policies>);
+    service::add_host_limit_flags(table, limits);
+    for (auto const& f : program.flags) table.add(f);
+    auto const parse = [&](std::vector<std::string> const& arguments) {
+        auto error = table.parse(program.defaults, flags.process.help);
+        if (error.empty()) error = table.parse(arguments, flags.process.help);
+        if (error.empty() && !flags.process.help) error = complete_host_flags(flags);
+        return error.empty() ? service::refuse_limits(limits) : error;
+    };
+    auto const run = [&](server_log& log) {
+        return service::run_host_program(program, names, flags, limits, log);
+    };
+    return run_program(argc, argv, flags.process,
+                       {names, serve_groups_help(table, names, program.summary, program.defaults),
+                        parse, program.versions, run});
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif

@@ -1,0 +1,143 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_GROUPS_OFFLINE_COMMANDS_HPP
+#define QUORATE_SERVICE_GROUPS_OFFLINE_COMMANDS_HPP
+
+#include <cstdio>
+#include <quorate/backups/group_salvage.hpp>
+#include <quorate/backups/host_restorer.hpp>
+#include <quorate/hosting/group_recovery.hpp>
+#include <quorate/service/groups/flags.hpp>
+#include <quorate/service/groups/program.hpp>
+#include <quorate/service/process/first_quorum.hpp>
+#include <quorate/service/process/restore.hpp>
+#include <quorate/service/process/salvage.hpp>
+#include <stdexcept>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The commands of `serve_groups` that work on a directory. Each blocks, prints its result, and
+/// returns the exit code: 0, or 1 after an error.
+namespace quorate::inline v1::service {
+
+/// What a command on the directory of a stopped host needs.
+template <class Policies>
+struct offline_host {
+    host_program<Policies> const& program;
+    program_names const& names;
+    host_flags const& flags;
+    host_options<Policies> options;
+
+    offline_machine_maker maker_of(group_id group) const {
+        return [this, group](process_options const& o) {
+            return program.make_machine({group, o.directory});
+        };
+    }
+    /// The quorum system in which this host is the only voter. Throws if there is none.
+    quorum_of<Policies> alone() const {
+        if (auto q = service::first_quorum<quorum_of<Policies>>({{options.id, {}}}, {})) return *q;
+        throw std::runtime_error{
+            "this program's quorum type cannot express a majority: its developer must add one with "
+            "one_of"};
+    }
+    int fail(std::string const& why) const { return print_error(names.program, why); }
+};
+
+inline void print_line(std::initializer_list<codecs::text_part> parts) {
+    std::puts(codecs::concat(parts).c_str());
+}
+
+/// `--lost`, with or without `--recover`.
+template <class Policies>
+int recover_groups_command(offline_host<Policies>& h) {
+    auto const& f = h.flags;
+    auto [groups, not_found] = hosting::find_groups_without_quorum(h.options, f.lost);
+    if (not_found.code == errc::store_locked) not_found.text += "; stop the host first";
+    if (not_found) return h.fail(not_found.text);
+    for (auto const group : f.except)  // a mistyped number must not let the intended group through
+        if (std::erase(groups, group) == 0)
+            return h.fail("--except " + std::to_string(group.value) +
+                          ": this group is named twice, or is not lost on this host; --lost alone "
+                          "lists the lost groups");
+    if (f.recovers && groups.empty())
+        return h.fail("there is no group to recover: check that --lost names every lost host");
+    auto const [reports, bad] = hosting::recover_groups(h.options, groups, h.alone(), f.recovers);
+    for (auto const& [group, report] : reports)
+        if (!bad || h.options.witness)
+            print_line({"group ", group.value, ": the log ends at index ", report.last.index.value,
+                        " of term ", report.last.term.value});
+    if (bad) return h.fail(bad.text);
+    if (!f.recovers && !reports.empty())
+        std::puts(
+            "Nothing was changed. Run this on each surviving host, and add --recover only "
+            "on the one whose log\nends in the highest term, and then at the highest "
+            "index. Read doc/groups.md first.");
+    print_line({reports.size(), f.recovers ? " groups recovered" : " groups to recover"});
+    return 0;
+}
+
+inline backups::restore_host_options restore_options_of(host_flags const& f) {
+    backups::restore_host_options how{f.process.skip_ahead, f.groups};
+    for (auto const& m : f.process.members)
+        if (!m.witness && is_listed(f.process)) how.hosts.push_back(m.id);
+    return how;
+}
+
+inline char const* after_restore_text(process_options const& o) {
+    if (o.members.empty())
+        return "This host is now the only voter of these groups. To add members, run quoratectl "
+               "add GROUPS HOSTS";
+    if (!is_listed(o))
+        return "next: start this host without --restore. If the catalog knows these groups, choose "
+               "this host's\ncopies (doc/groups.md).";
+    return "next: run the same restore on every other server of --found, and then start all hosts "
+           "without\n--restore. Their catalog adopts the groups, and replicates them.";
+}
+
+/// `--restore`.
+template <class Policies>
+int restore_groups_command(offline_host<Policies>& h) {
+    auto const& o = h.flags.process;
+    // Without --found this process serves the directory itself, so its owner does not matter.
+    if (auto const error = refuse_restore(o); !error.empty())
+        if (!o.members.empty() || is_everywhere(restored_address(o))) return h.fail(error);
+    if (h.program.is_durable)
+        h.options.small_state_bytes_max = 0;  // rule: durable-machines-use-files
+    auto const load = [&](backups::trial_state const& s) {
+        return load_on_trial(h.maker_of(s.group), o, s);
+    };
+    auto const [groups, bad] = [&] {
+        work_progress progress;
+        progress_line const line{progress};
+        return backups::restore_groups(h.program.versions, o.backup, h.options, h.alone(),
+                                       restored_address(o), progress, restore_options_of(h.flags),
+                                       backups::trial_load::by(load));
+    }();
+    if (bad) return h.fail(bad.text);
+    for (auto const& [group, report] : groups)
+        print_line({"group ", group.value, ": restored as of entry ", report.from.at.index.value,
+                    "; its quorum system was ", report.old_quorum_system});
+    print_line({groups.size(), " groups restored\n", after_restore_text(o)});
+    std::fflush(stdout);
+    return 0;
+}
+
+/// `--salvage`.
+template <class Policies>
+int salvage_group_command(offline_host<Policies>& h) {
+    auto o = h.flags.process;
+    while (o.salvage.size() > 1 && o.salvage.ends_with('/')) o.salvage.pop_back();
+    auto const group = h.flags.groups.front();
+    auto const next =
+        "start this host again, and restore " + o.salvage + " on a new host (doc/repair.md)";
+    return run_salvage(o, h.names, h.maker_of(group), next,
+                       [&](auto& machine, work_progress& progress) {
+                           return backups::salvage_replica(machine, h.options, group, o.salvage,
+                                                           o.skipped_commands, progress);
+                       });
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif
