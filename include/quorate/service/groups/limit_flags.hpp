@@ -19,7 +19,7 @@ namespace quorate::inline v1::service {
 inline constexpr std::string_view size_suffixes = "KMGT";
 
 /// A number of bytes with the largest suffix that loses nothing, such as "64K".
-inline std::string size_text(std::uint64_t bytes) {
+inline std::string size_argument(std::uint64_t bytes) {
     std::string suffix;
     for (char const next : size_suffixes) {
         if (bytes == 0 || bytes % 1024 != 0) break;
@@ -38,12 +38,12 @@ inline void add_size_flag(flag_table& t, char const* flag_name, std::string cons
         auto const number = parse_digits(value.substr(0, value.size() - (power == 0 ? 0 : 1)));
         auto const shift = 10 * power;
         if (!number || (most >> shift) < *number || (*number << shift) < least)
-            return name + ": " + in_quotes(value) + " is not a size from " + size_text(least) +
-                   " to " + size_text(most) + ": give bytes, or append K, M, G or T";
+            return name + ": " + in_quotes(value) + " is not a size from " + size_argument(least) +
+                   " to " + size_argument(most) + ": give bytes, or append K, M, G or T";
         out = *number << shift;
         return std::string{};
     };
-    t.add({flag_name, "SIZE", help + "; default " + size_text(out), read});
+    t.add({flag_name, "SIZE", help + "; default " + size_argument(out), read});
 }
 
 inline void add_group_limit_flags(flag_table& t, group_options& o) {
@@ -103,7 +103,7 @@ void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
 template <class Policies>
 std::string refuse_limits(host_options<Policies> const& o) {
     auto const entry = o.node.entry_bytes_max;
-    auto const rule = " must be at least --max-entry, which is " + size_text(entry);
+    auto const rule = " must be at least --max-entry, which is " + size_argument(entry);
     if (o.group_log_bytes_max < entry) return "--max-group-log" + rule;
     return o.node.proposal_bytes_max < entry ? "--max-group-write-bytes" + rule : "";
 }
