@@ -11,6 +11,7 @@
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/client/address_book.hpp>
+#include <quorate/service/planning/texts.hpp>
 #include <quorate/service/text/group_set.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -24,6 +25,7 @@ namespace service = quorate::service;
 using steady = std::chrono::steady_clock;
 using quorate::group_id, quorate::node_id;
 using service::group_number_max, service::group_set, service::parse_group;
+using service::planning::count_text, service::planning::joined;
 
 /// What a server reports of itself. Its texts are not escaped.
 struct seen_server {
@@ -71,17 +73,6 @@ inline void drop_witnesses(sight& seen) {
             seen.missing.push_back(node_name(s.id) +
                                    " is a witness, which has no data: put a server in --at");
     std::erase_if(seen.servers, [](seen_server const& s) { return s.is_witness(); });
-}
-
-/// "1 group" or "2 groups".
-inline std::string count_text(std::uint64_t groups) {
-    return std::to_string(groups) + (groups == 1 ? " group" : " groups");
-}
-
-inline std::string joined(std::vector<std::string> const& parts, std::string_view separator) {
-    std::string out;
-    for (auto const& part : parts) out.append(out.empty() ? "" : separator).append(part);
-    return out;
 }
 
 /// None unless the text is 32 hexadecimal digits.

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <cstdio>
 #include <string>
-#include "ledger.hpp"
+#include "planning.hpp"
 #include "report.hpp"
 #include "request.hpp"
 
@@ -27,7 +27,7 @@ public:
         if (shown_at_ != steady::time_point{}) std::fputs("\r\033[K", stderr);
     }
 
-    void show(ledger const& groups) {
+    void show(outcome_table const& groups) {
         constexpr std::uint64_t worth_lines = 8;
         auto const done = groups.successes();
         std::uint64_t const all = groups.entries().size();

@@ -8,8 +8,7 @@
 #include <quorate/service/client/address_book.hpp>
 #include <string>
 #include "../json.hpp"
-#include "plan.hpp"
-#include "survey.hpp"
+#include "planning.hpp"
 
 /// The bodies of the requests and answers of a host's admin port (doc/admin_http.md). Pure.
 namespace quoratectl {

@@ -14,9 +14,8 @@
 #include <utility>
 #include <vector>
 #include "../common/ending.hpp"
-#include "ledger.hpp"
+#include "planning.hpp"
 #include "request.hpp"
-#include "survey.hpp"
 
 /// What a change to many groups prints in the end. Pure.
 namespace quoratectl {
@@ -77,14 +76,30 @@ inline std::string missing_lines(std::vector<missing_host> const& missing, node_
     return out;
 }
 
+/// What a step does, in words that all groups with a similar step share.
+inline std::string action_text(step const& s) {
+    switch (s.kind) {
+        case step_kind::create: return "create on " + hosts_name(s.to);
+        case step_kind::destroy: return "destroy";
+        case step_kind::drop: return "drop from " + hosts_name(s.at);
+        case step_kind::add: return "add " + hosts_name(s.to);
+        case step_kind::move: return "move from " + host_name(s.from) + " to " + hosts_name(s.to);
+        case step_kind::upgrade: return "upgrade";
+        case step_kind::address: return "update the address of " + hosts_name(s.to);
+        case step_kind::backup: break;
+    }
+    return "back up";
+}
+
 /// How the rounds of a command have ended.
 struct run_result {
-    ledger groups;
+    outcome_table groups;
     std::string refusal{};  ///< why there was no further round; usually empty
     std::vector<missing_host> missing{};
 
     bool is_complete() const {
-        return refusal.empty() && groups.count(ledger::stage::done) == groups.entries().size();
+        return refusal.empty() &&
+               groups.count(outcome_table::stage::done) == groups.entries().size();
     }
 };
 
@@ -139,7 +154,7 @@ inline ending report_of(host_request const& r, run_result const& run) {
     for (auto const& [group, e] : run.groups.entries()) {
         if (e.is_unchanged) continue;
         has_effect = has_effect || (e.has_succeeded && !e.last.at.empty());
-        if (e.at != ledger::stage::done) {
+        if (e.at != outcome_table::stage::done) {
             (e.may_have_run ? unknown : failed).add(e.why, group);
         } else if (!r.plan) {
             ++done;
@@ -166,7 +181,7 @@ inline ending report_of(host_request const& r, run_result const& run) {
                          count_text(r.groups.count() - run.groups.entries().size()) +
                          " that no other host has; start it, and repeat the command");
     if (!failed.empty()) errors.push_back("these groups failed:" + failed.lines());
-    if (!failed.empty() && run.refusal.empty() && run.groups.count(ledger::stage::open) != 0)
+    if (!failed.empty() && run.refusal.empty() && run.groups.count(outcome_table::stage::open) != 0)
         errors.emplace_back("the time for waiting (--wait) is over; you can repeat the command");
     if (!unknown.empty())
         errors.push_back("the outcome is unknown for these groups; you can repeat the command:" +

@@ -14,38 +14,10 @@
 #include <string_view>
 #include <variant>
 #include <vector>
-#include "../common/seen_server.hpp"
+#include "planning.hpp"
 
 /// The commands for hosts of many groups, and their arguments. Pure.
 namespace quoratectl {
-
-enum class host_verb : std::uint8_t {
-    hosts,
-    groups,
-    create,
-    destroy,
-    drop,
-    add,
-    move,
-    drain,
-    replace,
-    upgrade,
-    backup,
-    address,
-};
-
-struct host_request {
-    host_verb verb = host_verb::hosts;
-    bool plan = false;  ///< a dry run
-    bool force = false;
-    bool only_trouble = false;  ///< for `groups`
-    group_set groups = group_set::all();
-    group_set except{};  ///< for `backup`
-    /// The host that loses its replicas. With `drop`, it was removed from the groups already.
-    node_id from{};
-    std::vector<node_id> hosts{};  ///< those that get or drop replicas, or have moved; ascending
-    std::string directory{};       ///< for `backup`
-};
 
 struct host_syntax {
     std::string_view word;
@@ -91,17 +63,6 @@ inline std::string not_for_hosts_text(std::span<std::string const> words) {
     std::string const text = "--at names hosts of many groups: ";
     if (is("replace") && words.size() > 1) return text + new_id_advice(words[1]);
     return text + (is("add") ? "use 'add GROUPS HOST,...', or " : "") + "name a group with --group";
-}
-
-/// Whether the command is refused while any group, even one that it does not name, has leaders of
-/// two clusters. `drop` is the remedy, and `backup` changes nothing.
-inline bool needs_all_groups(host_verb verb) {
-    return verb != host_verb::drop && verb != host_verb::backup;
-}
-
-/// For `drop`: only for one group on named hosts does `force` extend to replicas that work.
-inline bool drops_working_replicas(host_request const& r) {
-    return r.force && !r.hosts.empty() && r.groups.count() == 1;
 }
 
 /// Whom a command is for, judging by its words.

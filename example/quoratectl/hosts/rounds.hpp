@@ -14,8 +14,7 @@
 #include <utility>
 #include <vector>
 #include "group_progress.hpp"
-#include "ledger.hpp"
-#include "plan.hpp"
+#include "planning.hpp"
 #include "report.hpp"
 #include "request.hpp"
 #include "sender.hpp"
@@ -25,6 +24,13 @@ namespace quoratectl {
 
 /// Carries out one step. Called from several threads at once.
 using step_runner = std::function<answer(step_sender&, step const&)>;
+
+inline service::request_outcome outcome_of(answer const& a) {
+    using enum service::request_outcome;
+    if (a.what == answer::kind::done) return applied;
+    if (a.what == answer::kind::refused) return rejected;
+    return a.what == answer::kind::try_again ? try_again : unknown;
+}
 
 /// Surveys, plans and sends steps, until nothing is left or nothing has succeeded for --wait. It
 /// keeps no state that a later run would need.
@@ -38,7 +44,7 @@ public:
           parallel_{parallel},
           hosts_{o, own},
           progress_{request_, o.json},
-          result_{ledger{request_.plan || !request_.from}} {}
+          result_{outcome_table{request_.plan || !request_.from}} {}
 
     /// By default, a step is sent to its hosts.
     run_result run(step_runner const& runner = {}) && {
@@ -59,10 +65,10 @@ public:
                 auto const steps = groups.begin_round(std::move(plan), seen);
                 note_progress();
                 if (request_.verb == host_verb::backup && groups.rounds() == 2) admit_no_more();
-                if (groups.count(ledger::stage::open) == 0 || is_stalled()) break;
+                if (groups.count(outcome_table::stage::open) == 0 || is_stalled()) break;
                 send(steps, seen, runner);
                 if (result_.is_complete() && !must_confirm()) break;
-                if (!steps.empty() && groups.count(ledger::stage::open) == 0) continue;
+                if (!steps.empty() && groups.count(outcome_table::stage::open) == 0) continue;
             }
             std::this_thread::sleep_for(pause);
         }
@@ -109,7 +115,7 @@ private:
                 lock.unlock();
                 auto a = runner ? runner(sender, s) : sender.send(s, request_.plan);
                 lock.lock();
-                result_.groups.record(s.group, std::move(a), request_.plan);
+                result_.groups.record(s.group, outcome_of(a), std::move(a.text), request_.plan);
                 note_progress();
             }
         };

@@ -13,7 +13,7 @@
 #include "../admin_client.hpp"
 #include "../http_link.hpp"
 #include "host_json.hpp"
-#include "plan.hpp"
+#include "planning.hpp"
 
 namespace quoratectl {
 

@@ -3,95 +3,14 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_STOP_CHECK_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_HOSTS_STOP_CHECK_HPP
 
-#include <algorithm>
-#include <cstddef>
-#include <cstdint>
-#include <map>
-#include <optional>
-#include <quorate/quorums/threshold_tree.hpp>
+#include <quorate/service/planning/stop_check.hpp>
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
-#include "survey.hpp"
+#include "planning.hpp"
 
+/// Prepares the surveys of `safe-to-stop`. Pure.
 namespace quoratectl {
-
-/// Decides from successive surveys whether a server can be stopped. It counts only voters that
-/// have reported in this survey, because a leader takes two election timeouts to miss one. Pure.
-class stop_check {
-public:
-    /// `noun` is "node" or "host".
-    stop_check(node_id server, std::string noun) : server_{server}, noun_{std::move(noun)} {}
-
-    /// Why the group would have no caught-up quorum without the server; empty if it would.
-    std::string why_unsafe(group_id id, seen_group const& group, survey const& seen) {
-        auto const& leader = group.guide();
-        auto const* const own = group.on(server_);
-        if (own ? own->is_abandoned() || own->is_empty() : !leader.has_member(server_)) return "";
-        // A leader that is stopping no longer reports who votes.
-        if (!leader.leads || leader.voters().empty()) return "no leader was found";
-        // Under load a follower always lags a little, so it need only reach the previous survey.
-        auto const goal =
-            std::exchange(commits_.try_emplace(id, leader.commit).first->second, leader.commit);
-        if (leader.is_changing) return "a membership change is in progress";
-        if (!leader.has_voter(server_)) return "";
-        // A witness may have entries that only the leader has, even if the others have caught up.
-        bool const may_be_needed = server_ == leader.host || leader.newest_on.empty() ||
-                                   std::ranges::count(leader.newest_on, server_) != 0;
-        if (leader.is_exposed && may_be_needed)
-            return "the cluster is exposed: wait until the other servers have all writes";
-        auto const& system = parsed(leader.system);
-        if (!system) return "its custom quorum system cannot be evaluated: see the status page";
-        quorate::slot_set fit;
-        std::vector<std::string> reasons;
-        for (std::size_t slot = 0; slot < system->members().size(); ++slot) {
-            auto const voter = system->members()[slot];
-            if (voter == server_) continue;
-            auto const why = why_unfit(voter, group, seen, goal);
-            if (why.empty()) fit.insert(slot);
-            else reasons.push_back(noun_ + " " + std::to_string(voter.value) + " " + why);
-        }
-        if (system->commits(fit) && system->elects(fit)) return "";
-        return reasons.empty() ? "the other voters are too few for a quorum"
-                               : joined(reasons, "; ");
-    }
-
-private:
-    std::string why_unfit(node_id voter, seen_group const& group, survey const& seen,
-                          std::uint64_t goal) const {
-        auto const& leader = group.guide();
-        auto const* const r = group.on(voter);
-        if (!r) return seen.hosts.contains(voter) ? "has no replica" : "cannot be reached";
-        auto const& host = seen.hosts.at(voter);
-        if (!host.why_not_ready.empty()) return "is not ready: " + host.why_not_ready;
-        if (host.is_full) return "is full, so it takes no writes";
-        // Followers need no link to each other until they have to elect a leader.
-        for (auto const& l : host.links)
-            if (!l.is_up && l.id != server_ && leader.has_voter(l.id) && seen.hosts.contains(l.id))
-                return "has no link to host " + std::to_string(l.id.value);
-        if (!r->runs() || r->cluster != leader.cluster || r->leader != leader.host ||
-            !leader.has_voter(voter))
-            return "does not follow the leader";
-        if (r->trouble == "stalled") return "is stalled: " + r->text;
-        // A witness trails by design, and catches up without any data (rule: witness-trails).
-        if (leader.has_witness(voter)) return "";
-        return r->applied < goal ? "has not caught up" : "";
-    }
-    /// Parsing checks the quorums, which is slow, and many groups have the same system.
-    std::optional<quorate::threshold_tree> const& parsed(std::string const& text) {
-        auto const [at, is_new] = systems_.try_emplace(text);
-        quorate::letter_names names;
-        if (is_new && quorate::threshold_tree::parse(text, names, at->second.emplace()))
-            at->second.reset();
-        return at->second;
-    }
-
-    node_id server_;
-    std::string noun_;
-    std::map<group_id, std::uint64_t> commits_;  ///< of the leaders, in the previous survey
-    std::map<std::string, std::optional<quorate::threshold_tree>> systems_;
-};
 
 /// Says that no server has this ID, and which IDs exist. Empty if one has it, or may have it: a
 /// cluster has no leader, or an address of --at does not tell which host it is.

@@ -20,7 +20,7 @@
 #include "../common/servers.hpp"
 #include "../http_link.hpp"
 #include "host_json.hpp"
-#include "survey.hpp"
+#include "planning.hpp"
 
 namespace quoratectl {
 

@@ -11,8 +11,8 @@
 #include <vector>
 #include "../common/ending.hpp"
 #include "../common/members_table.hpp"
+#include "planning.hpp"
 #include "report.hpp"
-#include "survey.hpp"
 
 /// What the commands `hosts` and `groups` print. Pure.
 namespace quoratectl {

@@ -2,8 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quoratectl/hosts/ledger.hpp>
-#include <quoratectl/hosts/plan.hpp>
+#include <quoratectl/hosts/planning.hpp>
 #include <quoratectl/hosts/report.hpp>
 #include <quoratectl/hosts/tables.hpp>
 #include <set>
@@ -17,7 +16,7 @@ BOOST_AUTO_TEST_SUITE(example_quoratectl_hosts)
 
 namespace ctl = quoratectl;
 using ids = std::vector<quorate::node_id>;
-using kind = ctl::answer::kind;
+using kind = quorate::service::request_outcome;
 
 namespace {
 
@@ -90,7 +89,7 @@ struct four_hosts {
     ids asked(std::string const& line) const {
         return ctl::plan_of(request(line), seen).steps.at(0).at;
     }
-    std::size_t begin(ctl::ledger& l, std::string const& line) const {
+    std::size_t begin(ctl::outcome_table& l, std::string const& line) const {
         return l.begin_round(ctl::plan_of(request(line), seen, l.placed()), seen).size();
     }
 };
@@ -295,9 +294,9 @@ BOOST_FIXTURE_TEST_CASE(no_command_leaves_the_replica_of_a_former_member, four_h
     BOOST_TEST(plan("move 1 1 3") == "1 unchanged");
     seen.hosts.at({1}).is_disk_hung = false;
 
-    ctl::run_result run{ctl::ledger{true}};
+    ctl::run_result run{ctl::outcome_table{true}};
     begin(run.groups, "destroy 1");
-    run.groups.record({1}, {kind::done}, false);
+    run.groups.record({1}, kind::applied, "", false);
     BOOST_TEST(!run.is_complete());
     lose(1);  // a host that does not answer is not waited for
     BOOST_TEST(begin(run.groups, "destroy 1") == 1U);
@@ -310,10 +309,10 @@ BOOST_FIXTURE_TEST_CASE(no_command_leaves_the_replica_of_a_former_member, four_h
 BOOST_FIXTURE_TEST_CASE(dropping_a_former_member_does_not_destroy_the_group, four_hosts) {
     add(1, {2});
     add_replica(1, 1, "running").cluster = {1, 1};
-    ctl::run_result run{ctl::ledger{true}};
+    ctl::run_result run{ctl::outcome_table{true}};
     BOOST_TEST(plan("destroy 1") == "1 drop from host 1");
     begin(run.groups, "destroy 1");
-    run.groups.record({1}, {kind::done}, false);
+    run.groups.record({1}, kind::applied, "", false);
     seen.groups.at({1}).replicas.pop_back();
     lose(2);
     begin(run.groups, "destroy 1");
@@ -322,11 +321,11 @@ BOOST_FIXTURE_TEST_CASE(dropping_a_former_member_does_not_destroy_the_group, fou
 
 BOOST_FIXTURE_TEST_CASE(a_move_that_leaves_the_old_replica_is_not_rejected, four_hosts) {
     add(1, {2, 1});
-    ctl::run_result run{ctl::ledger{false}};
+    ctl::run_result run{ctl::outcome_table{false}};
     auto const report = [&] { return ctl::json_of(ctl::report_of(request("move 1 1 3"), run)); };
     begin(run.groups, "move 1 1 3");
     BOOST_TEST(has(report(), R"("rejected")"));
-    run.groups.record({1}, {kind::done}, false);
+    run.groups.record({1}, kind::applied, "", false);
     replica(1, 0).members = {{2}, {3}};
     begin(run.groups, "move 1 1 3");
     BOOST_TEST(has(report(), R"("partial")"));
@@ -334,7 +333,7 @@ BOOST_FIXTURE_TEST_CASE(a_move_that_leaves_the_old_replica_is_not_rejected, four
 
 BOOST_FIXTURE_TEST_CASE(a_move_that_only_waited_is_rejected, four_hosts) {
     add(1, {2, 1});
-    ctl::run_result run{ctl::ledger{false}};
+    ctl::run_result run{ctl::outcome_table{false}};
     ctl::host_plan waits;
     waits.obstacles.push_back({{1}, "no leader"});
     run.groups.begin_round(waits, seen);
@@ -356,7 +355,7 @@ BOOST_FIXTURE_TEST_CASE(only_a_lost_host_is_replaced, four_hosts) {
 BOOST_FIXTURE_TEST_CASE(a_replacement_claims_nothing_about_unknown_members, four_hosts) {
     lose(3);
     auto const text = [&] {
-        ctl::run_result run{ctl::ledger{true}, "", seen.missing};
+        ctl::run_result run{ctl::outcome_table{true}, "", seen.missing};
         begin(run.groups, "replace 3 4");
         return ctl::report_of(request("replace 3 4"), run).text;
     };
@@ -394,21 +393,21 @@ BOOST_FIXTURE_TEST_CASE(an_unknown_outcome_stays_until_a_survey_decides_it, four
     add(2, {2});
     add(3, {2});
     std::string const line = "destroy 1-3 force";
-    ctl::run_result run{ctl::ledger{true}};
+    ctl::run_result run{ctl::outcome_table{true}};
     auto& l = run.groups;
     BOOST_TEST(begin(l, line) == 3);
-    l.record({1}, {kind::unknown, "silence"}, false);
-    l.record({2}, {kind::refused, "no\x1b"}, false);
-    l.record({3}, {kind::done}, false);
+    l.record({1}, kind::unknown, "silence", false);
+    l.record({2}, kind::rejected, "no\x1b", false);
+    l.record({3}, kind::applied, "", false);
     BOOST_TEST(begin(l, line) == 1);
-    l.record({1}, {kind::try_again, "busy"}, false);
+    l.record({1}, kind::try_again, "busy", false);
     auto e = ctl::report_of(request(line), run);
     BOOST_TEST((e.code == ctl::exit_code::unknown && e.text == "destroyed 1 group"));
     BOOST_TEST((has(e.error, "group 1: busy") && has(e.error, "group 2: no\\x1b")), e.error);
     auto const before = seen;
     lose(1);
     begin(l, line);
-    BOOST_TEST(l.count(ctl::ledger::stage::open) == 1);
+    BOOST_TEST(l.count(ctl::outcome_table::stage::open) == 1);
     seen = before;
     seen.groups.erase({1});
     begin(l, line);
@@ -421,8 +420,8 @@ BOOST_FIXTURE_TEST_CASE(a_group_that_recovers_by_itself_counts_as_unchanged, fou
     for (std::string const line : {"create 1", "drop 1-2 force"}) {
         replica(1, 0).leads = false;
         replica(1, 0).trouble = "orphan";
-        ctl::run_result run{ctl::ledger{true}};
-        if (begin(run.groups, line) != 0) run.groups.record({1}, {kind::try_again}, false);
+        ctl::run_result run{ctl::outcome_table{true}};
+        if (begin(run.groups, line) != 0) run.groups.record({1}, kind::try_again, "", false);
         replica(1, 0).leads = true;
         replica(1, 0).trouble = "";
         begin(run.groups, line);
@@ -448,8 +447,8 @@ BOOST_FIXTURE_TEST_CASE(a_group_on_a_missing_host_is_not_destroyed, four_hosts) 
     lose(1);
     add(2, {2});
     auto const code = [&](std::string const& line) {
-        ctl::run_result run{ctl::ledger{true}, "", seen.missing};
-        if (begin(run.groups, line) != 0) run.groups.record({2}, {kind::done}, false);
+        ctl::run_result run{ctl::outcome_table{true}, "", seen.missing};
+        if (begin(run.groups, line) != 0) run.groups.record({2}, kind::applied, "", false);
         return ctl::report_of(request(line), run).code;
     };
     for (auto const* const line : {"destroy 1", "destroy 1 force", "destroy 1-2 force"})
@@ -461,9 +460,9 @@ BOOST_FIXTURE_TEST_CASE(a_group_on_a_missing_host_is_not_destroyed, four_hosts) 
 BOOST_FIXTURE_TEST_CASE(a_redirected_destruction_stays_unknown_while_a_host_is_missing,
                         four_hosts) {
     add(1, {1, 2});
-    ctl::run_result run{ctl::ledger{true}};
+    ctl::run_result run{ctl::outcome_table{true}};
     begin(run.groups, "destroy 1");
-    run.groups.record({1}, {kind::unknown, "silence"}, false);
+    run.groups.record({1}, kind::unknown, "silence", false);
     lose(2);
     seen.groups.clear();
     begin(run.groups, "destroy 1");
@@ -534,16 +533,16 @@ BOOST_FIXTURE_TEST_CASE(the_new_address_of_a_host_goes_to_all_its_groups, four_h
 
 BOOST_FIXTURE_TEST_CASE(a_drain_believes_only_surveys_and_does_not_run_for_ever, four_hosts) {
     add(1, {1, 2, 3});
-    ctl::run_result run{ctl::ledger{false}};
+    ctl::run_result run{ctl::outcome_table{false}};
     auto& l = run.groups;
     auto const says_stop = [&] {
         return has(ctl::report_of(request("drain 1"), run).text, "stop");
     };
     begin(l, "drain 1");
-    l.record({1}, {kind::done}, false);
+    l.record({1}, kind::applied, "", false);
     auto const advances = l.advances();
     BOOST_TEST((begin(l, "drain 1") == 1 && !says_stop()));
-    l.record({1}, {kind::done}, false);
+    l.record({1}, kind::applied, "", false);
     BOOST_TEST(l.advances() == advances);
     seen.groups.clear();
     BOOST_TEST((begin(l, "drain 1") == 0 && says_stop()));
@@ -551,10 +550,10 @@ BOOST_FIXTURE_TEST_CASE(a_drain_believes_only_surveys_and_does_not_run_for_ever,
 
 BOOST_FIXTURE_TEST_CASE(a_dry_run_joins_equal_steps_and_keeps_warnings, four_hosts) {
     for (std::uint64_t g = 1; g <= 3; ++g) add(g, {1, 2, 3});
-    ctl::run_result run{ctl::ledger{true}};
+    ctl::run_result run{ctl::outcome_table{true}};
     begin(run.groups, "plan drain 1");
     for (std::uint64_t g = 1; g <= 3; ++g)
-        run.groups.record({g}, {kind::done, g == 2 ? "step\nWARNING: risk\n" : "step\n"}, true);
+        run.groups.record({g}, kind::applied, g == 2 ? "step\nWARNING: risk\n" : "step\n", true);
     BOOST_TEST(ctl::report_of(request("plan drain 1"), run).text ==
                "dry run: 3 groups would be moved\n  groups 1-3: move from host 1 to host 4\n"
                "  group 2: WARNING: risk");
@@ -642,8 +641,8 @@ BOOST_FIXTURE_TEST_CASE(another_address_of_a_host_is_checked, four_hosts) {
 
 BOOST_FIXTURE_TEST_CASE(failures_name_what_to_do, four_hosts) {
     auto const report = [&](std::string const& line) {
-        ctl::run_result run{ctl::ledger{true}};
-        if (begin(run.groups, line) != 0) run.groups.record({1}, {kind::try_again, "no"}, false);
+        ctl::run_result run{ctl::outcome_table{true}};
+        if (begin(run.groups, line) != 0) run.groups.record({1}, kind::try_again, "no", false);
         auto const e = ctl::report_of(request(line), run);
         return e.text + e.error;
     };

@@ -1,23 +1,27 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_LEDGER_HPP
-#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_LEDGER_HPP
+#ifndef QUORATE_SERVICE_PLANNING_OUTCOME_TABLE_HPP
+#define QUORATE_SERVICE_PLANNING_OUTCOME_TABLE_HPP
 
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <quorate/service/client/outcome.hpp>
+#include <quorate/service/planning/plan.hpp>
+#include <quorate/service/planning/survey.hpp>
 #include <set>
 #include <string>
 #include <utility>
 #include <vector>
-#include "../common/link.hpp"
-#include "plan.hpp"
 
-namespace quoratectl {
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::service::planning {
 
 /// What became of each group that a command had to work on. A command runs in *rounds*: it surveys
 /// the hosts, plans, and sends the steps. Pure.
-class ledger {
+class outcome_table {
 public:
     enum class stage : std::uint8_t { open, done, failed };
     struct entry {
@@ -32,7 +36,7 @@ public:
     };
 
     /// `trusts_answers`: a group whose step has succeeded is done, whatever later surveys show.
-    explicit ledger(bool trusts_answers) : trusts_answers_{trusts_answers} {}
+    explicit outcome_table(bool trusts_answers) : trusts_answers_{trusts_answers} {}
 
     /// Returns the steps to send. Precondition: the plan was made from `seen`, and has no refusal.
     std::vector<step> begin_round(host_plan plan, survey const& seen) {
@@ -68,22 +72,22 @@ public:
         return steps;
     }
 
-    /// Precondition: `begin_round` has returned a step for this group.
-    void record(group_id group, answer a, bool is_dry_run) {
+    /// Precondition: `begin_round` has returned a step for this group. A dry run that has succeeded counts as applied.
+    void record(group_id group, request_outcome outcome, std::string text, bool is_dry_run) {
         auto& e = entries_.at(group);
-        if (a.what == answer::kind::done && e.last.is_preparation) {
+        if (outcome == request_outcome::applied && e.last.is_preparation) {
             if (!std::exchange(e.is_prepared, true)) ++advances_;
             return;
         }
-        if (a.what == answer::kind::done) {
+        if (outcome == request_outcome::applied) {
             e.at = stage::done;
-            if (is_dry_run) e.answer = std::move(a.text);
+            if (is_dry_run) e.answer = std::move(text);
             return succeed(e);
         }
-        e.why = std::move(a.text) + e.last.hint;
-        if (a.what == answer::kind::refused) e.at = stage::failed;
+        e.why = std::move(text) + e.last.hint;
+        if (outcome == request_outcome::rejected) e.at = stage::failed;
         // A later rejection says nothing about this try (rule: no-outcome-means-unknown).
-        if (a.what == answer::kind::unknown) e.may_have_run = true;
+        if (outcome == request_outcome::unknown) e.may_have_run = true;
     }
 
     std::map<group_id, entry> const& entries() const { return entries_; }
@@ -158,6 +162,8 @@ private:
     std::uint64_t least_open_ = UINT64_MAX;
 };
 
-}  // namespace quoratectl
+}  // namespace quorate::inline v1::service::planning
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_VOTERS_HPP
-#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_VOTERS_HPP
+#ifndef QUORATE_SERVICE_PLANNING_VOTERS_HPP
+#define QUORATE_SERVICE_PLANNING_VOTERS_HPP
 
 #include <algorithm>
 #include <cstdint>
@@ -10,12 +10,12 @@
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/system_text.hpp>
+#include <quorate/service/planning/survey.hpp>
 #include <string_view>
 #include <vector>
-#include "survey.hpp"
 
 /// The membership changes that add voters to a group, and keep leaders spread over the hosts. Pure.
-namespace quoratectl {
+namespace quorate::inline v1::service::planning {
 
 /// The one of these data voters that `spread_leader` prefers. Precondition: there is one.
 inline node_id preferred_leader(group_id g, std::vector<node_id> const& hosts) {
@@ -23,19 +23,19 @@ inline node_id preferred_leader(group_id g, std::vector<node_id> const& hosts) {
         std::vector<node_id> const& ids;
         std::vector<node_id> const& members() const { return ids; }
     };
-    std::vector<service::member_view> all;
+    std::vector<member_view> all;
     all.reserve(hosts.size());
     for (auto const id : hosts) all.push_back({.id = id});
-    quorate::spread_leader(g, all, voters{hosts});
-    return std::ranges::max_element(all, {}, &service::member_view::priority)->id;
+    spread_leader(g, all, voters{hosts});
+    return std::ranges::max_element(all, {}, &member_view::priority)->id;
 }
 
 /// Whether this text of a quorum system is a majority without weights.
 inline bool is_plain_majority(std::string_view system) {
-    quorate::threshold_tree tree;
-    quorate::letter_names names;
-    return quorate::threshold_tree::parse(system, names, tree).fault == quorate::tree_fault::none &&
-           service::is_majority(tree);
+    threshold_tree tree;
+    letter_names names;
+    return threshold_tree::parse(system, names, tree).fault == tree_fault::none &&
+           is_majority(tree);
 }
 
 /// Whether the priorities are neither all 0, nor those of `spread_leader`.
@@ -52,10 +52,10 @@ inline bool has_own_priorities(group_id g, seen_replica const& now) {
 /// If the preferred leader changes, the first request clears the old priority and the last one sets
 /// the new. So an interrupted run never looks like a group with its own priorities, and leadership
 /// moves only at the end.
-inline std::vector<service::cluster_request> edits_to_add(group_id g, seen_replica const& now,
-                                                          std::vector<node_id> hosts,
-                                                          survey const& seen = {}) {
-    using enum service::cluster_verb;
+inline std::vector<cluster_request> edits_to_add(group_id g, seen_replica const& now,
+                                                 std::vector<node_id> hosts,
+                                                 survey const& seen = {}) {
+    using enum cluster_verb;
     std::erase_if(hosts, [&](node_id id) { return now.has_voter(id); });
     auto const witnesses =
         std::ranges::stable_partition(hosts, [&](node_id id) { return !seen.is_witness(id); });
@@ -63,7 +63,7 @@ inline std::vector<service::cluster_request> edits_to_add(group_id g, seen_repli
     voters.insert(voters.end(), hosts.begin(), witnesses.begin());
     auto const best = preferred_leader(g, voters.empty() ? hosts : voters);
     bool const spreads = !has_own_priorities(g, now) && !now.priorities.contains(best);
-    std::vector<service::cluster_request> edits;
+    std::vector<cluster_request> edits;
     if (spreads && !now.priorities.empty())
         edits.push_back({.verb = priority, .id = now.priorities.begin()->first, .priority = 0});
     for (auto const id : hosts) {
@@ -74,6 +74,6 @@ inline std::vector<service::cluster_request> edits_to_add(group_id g, seen_repli
     return edits;
 }
 
-}  // namespace quoratectl
+}  // namespace quorate::inline v1::service::planning
 
 #endif

@@ -1,23 +1,24 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_SURVEY_HPP
-#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_SURVEY_HPP
+#ifndef QUORATE_SERVICE_PLANNING_SURVEY_HPP
+#define QUORATE_SERVICE_PLANNING_SURVEY_HPP
 
 #include <algorithm>
 #include <cstdint>
 #include <map>
 #include <quorate/hosting/status.hpp>
+#include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/client/address_book.hpp>
+#include <quorate/service/planning/texts.hpp>
 #include <quorate/types.hpp>
 #include <set>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
-#include "../common/seen_server.hpp"
 
 /// What hosts report about themselves and their replicas. Their texts are not escaped.
-namespace quoratectl {
+namespace quorate::inline v1::service::planning {
 
 struct seen_link {
     node_id id{};
@@ -28,7 +29,7 @@ struct seen_link {
 
 struct seen_host {
     node_id id{};
-    service::server_address at{};  ///< where it was asked
+    server_address at{};  ///< where it was asked
     std::string name{};
     std::string address{};  ///< where other hosts reach it
     std::string state{};
@@ -49,7 +50,7 @@ struct seen_host {
 
 struct seen_replica {
     node_id host{};
-    quorate::cluster_id cluster{};
+    cluster_id cluster{};
     std::string state{};  ///< empty if it has no node
     bool leads = false;
     std::uint64_t term = 0;
@@ -176,17 +177,6 @@ struct survey {
     }
 };
 
-inline std::string host_name(node_id id) { return "host " + std::to_string(id.value); }
-
-inline std::string ids_text(std::vector<node_id> const& ids) {
-    std::string out;
-    for (auto const id : ids) out += (out.empty() ? "" : ",") + std::to_string(id.value);
-    return out;
-}
-inline std::string hosts_name(std::vector<node_id> const& ids) {
-    return (ids.size() == 1 ? "host " : "hosts ") + ids_text(ids);
-}
-
 inline std::string missing_text(missing_host const& m) {
     return (m.id ? host_name(m.id) + ": " : "") + m.why;
 }
@@ -198,8 +188,8 @@ inline std::string missing_text(survey const& seen) {
 }
 
 /// The hosts with their programs' versions.
-inline std::vector<service::member_view> programs_in(survey const& seen) {
-    std::vector<service::member_view> all;
+inline std::vector<member_view> programs_in(survey const& seen) {
+    std::vector<member_view> all;
     all.reserve(seen.hosts.size());
     for (auto const& [id, h] : seen.hosts)
         all.push_back({.id = id, .program_version = h.program_version, .witness = h.is_witness});
@@ -236,6 +226,6 @@ inline std::string trouble_text(seen_replica const& r) {
     return r.trouble + " on " + host_name(r.host) + ": " + r.text;
 }
 
-}  // namespace quoratectl
+}  // namespace quorate::inline v1::service::planning
 
 #endif

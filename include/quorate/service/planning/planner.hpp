@@ -1,67 +1,30 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_PLAN_HPP
-#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_PLAN_HPP
+#ifndef QUORATE_SERVICE_PLANNING_PLANNER_HPP
+#define QUORATE_SERVICE_PLANNING_PLANNER_HPP
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <optional>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/hosting/placement.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/service/admin/program_versions.hpp>
+#include <quorate/service/planning/drops.hpp>
+#include <quorate/service/planning/plan.hpp>
+#include <quorate/service/planning/request.hpp>
+#include <quorate/service/planning/survey.hpp>
+#include <quorate/service/planning/voters.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <string>
-#include <tuple>
 #include <utility>
 #include <vector>
-#include "request.hpp"
-#include "survey.hpp"
-#include "voters.hpp"
 
-/// Decides what is left to do for a request, from what the hosts report. Pure.
-namespace quoratectl {
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
-enum class step_kind : std::uint8_t { create, destroy, drop, add, move, upgrade, backup, address };
-
-/// What is done to one group. Every step may be repeated.
-struct step {
-    step_kind kind = step_kind::create;
-    group_id group{};
-    /// The hosts to ask: each of them for `drop`, one after the other for `backup`, otherwise one.
-    std::vector<node_id> at{};
-    node_id from{};             ///< for `move`
-    std::vector<node_id> to{};  ///< the hosts that get a replica, or a new address
-    bool force = false;
-    std::vector<service::cluster_request> edits{};  ///< for `add`, in order
-    std::string hint{};                             ///< is appended to the reason if the step fails
-    /// For `drop`: the hosts whose replicas are outdated, with their commit indexes.
-    std::map<node_id, std::uint64_t> outdated{};
-    std::string enables{};        ///< for `upgrade`, in words
-    bool is_preparation = false;  ///< the group needs another step after this one
-    /// For a `move` that changes the role: whether the new host is a witness.
-    std::optional<bool> new_role_is_witness{};
-    friend bool operator==(step const&, step const&) = default;
-};
-
-/// Why nothing can be done to a group now.
-struct obstacle {
-    group_id group{};
-    std::string why{};
-    bool is_final = false;  ///< waiting does not help
-};
-
-struct host_plan {
-    obstacle refusal{};  ///< of the whole request, if its text is not empty
-    std::vector<step> steps{};
-    std::vector<obstacle> obstacles{};
-    std::uint64_t unchanged = 0;  ///< groups that are as the request wants them
-};
-
-/// The hosts that earlier steps of this run have chosen for a group. The choice must stay, because
-/// such a step may still take effect.
-using placements = std::map<group_id, std::vector<node_id>>;
+/// Decides what is left to do for an operator's request, from what the hosts report. Pure.
+namespace quorate::inline v1::service::planning {
 
 class planner {
 public:
@@ -102,10 +65,6 @@ private:
     bool is_selected(group_id g) const {
         return request_.groups.contains(g) && !request_.except.contains(g);
     }
-    void wait(group_id g, std::string why) { plan_.obstacles.push_back({g, std::move(why)}); }
-    void refuse(group_id g, std::string why) {
-        plan_.obstacles.push_back({g, std::move(why), true});
-    }
     /// An obstacle that a missing host might remove by answering.
     obstacle unless_missing(group_id g, std::string why) const {
         return {g, std::move(why), seen_.missing.empty()};
@@ -145,7 +104,7 @@ private:
     obstacle check_request() const {
         if (request_.force) return {};
         if (is(host_verb::upgrade))
-            if (auto why = service::why_not_upgradable(programs_in(seen_), "host"); !why.empty())
+            if (auto why = why_not_upgradable(programs_in(seen_), "host"); !why.empty())
                 return {{}, std::move(why), true};
         auto const lost = seen_.hosts.find(request_.from);
         if (is(host_verb::replace) && lost != seen_.hosts.end() && lost->second.groups != 0)
@@ -193,23 +152,19 @@ private:
 
     // ---- placement
 
-    /// Adds the least loaded of `candidates` to the step's new hosts, until there are `count`.
-    /// Servers come before witnesses. False if too few have room.
-    bool place(std::vector<node_id> candidates, std::size_t count, step& s) {
+    /// Adds the best of `hosts` to the step's new ones, until there are `count`. False if too few
+    /// have room.
+    bool place(std::vector<node_id> const& hosts, std::size_t count, step& s) {
         auto& chosen = s.to;
-        std::erase_if(candidates, [&](node_id id) {
-            return std::ranges::count(chosen, id) != 0 || !why_unfit(id).empty();
-        });
-        if (chosen.size() + candidates.size() < count) return false;
-        // A hash breaks ties. By ID, six hosts would form two sets that share no group, and so have
-        // no link by which a later command could discover the other set.
-        std::ranges::sort(candidates, {}, [&](node_id id) {
-            auto state = (s.group.value << 16U) + id.value;
-            return std::tuple{seen_.is_witness(id), load_[id], quorate::codecs::splitmix64(state)};
-        });
-        for (std::size_t i = 0; chosen.size() < count; ++i) {
-            chosen.push_back(candidates[i]);
-            ++load_[candidates[i]];
+        std::vector<hosting::candidate> candidates;
+        for (auto const id : hosts)
+            if (std::ranges::count(chosen, id) == 0 && why_unfit(id).empty())
+                candidates.push_back({id, load_[id], {}, seen_.is_witness(id)});
+        auto const needed = count - std::min(count, chosen.size());
+        if (candidates.size() < needed) return false;
+        for (auto const id : hosting::choose_hosts(s.group, std::move(candidates), needed)) {
+            chosen.push_back(id);
+            ++load_[id];
         }
         std::ranges::sort(chosen);
         return true;
@@ -224,7 +179,7 @@ private:
         return why_unreachable(id);
     }
     std::string why_unreachable(node_id id) const {
-        if (service::is_dialable(seen_.hosts.at(id).address)) return "";
+        if (is_dialable(seen_.hosts.at(id).address)) return "";
         return host_name(id) +
                " advertises no usable peer address: configure one (transport.advertise)";
     }
@@ -243,7 +198,7 @@ private:
         for (auto const id : candidates)
             if (auto unfit = why_unfit(id); !unfit.empty()) why = std::move(unfit);
         // With `force`, a creation does without the missing hosts.
-        if (is(host_verb::create) && request_.force) return refuse(g, std::move(why));
+        if (is(host_verb::create) && request_.force) return plan_.refuse(g, std::move(why));
         plan_.obstacles.push_back(unless_missing(g, std::move(why)));
     }
     /// Repeats the choice of an earlier step; false if there was none.
@@ -253,7 +208,7 @@ private:
         s.to = found->second;
         auto const gone =
             std::ranges::find_if(s.to, [&](node_id id) { return !seen_.hosts.contains(id); });
-        if (gone != s.to.end()) wait(s.group, host_name(*gone) + " does not answer");
+        if (gone != s.to.end()) plan_.wait(s.group, host_name(*gone) + " does not answer");
         else add_placed(std::move(s));
         return true;
     }
@@ -262,8 +217,9 @@ private:
         if (s.kind == step_kind::create) {
             auto const servers = in_role(s.to, false);
             if (2 * servers.size() <= s.to.size())  // (rule: data-decides-alone)
-                return refuse(s.group, "the servers would not be a majority of " +
-                                           hosts_name(s.to) + ": use more servers than witnesses");
+                return plan_.refuse(s.group, "the servers would not be a majority of " +
+                                                 hosts_name(s.to) +
+                                                 ": use more servers than witnesses");
             s.at = {preferred_leader(s.group, servers)};
         } else if (bool const is_witness = seen_.is_witness(s.to.front());
                    is_witness != seen_.groups.at(s.group).guide().has_witness(s.from)) {
@@ -286,9 +242,9 @@ private:
         if (repeat(s)) return;
         auto const& named = request_.hosts;
         if (!named.empty() && !std::ranges::includes(named, s.to))
-            return refuse(g, "an earlier 'create' has begun it on " + hosts_name(s.to) +
-                                 ": list those after 'on' too, or first run 'drop " +
-                                 std::to_string(g.value) + "'");
+            return plan_.refuse(g, "an earlier 'create' has begun it on " + hosts_name(s.to) +
+                                       ": list those after 'on' too, or first run 'drop " +
+                                       std::to_string(g.value) + "'");
         // A witness must not take the place of a server that is only full.
         auto candidates = in_role(allowed_hosts(), false);
         if (!named.empty() || candidates.size() < replicas_default) candidates = allowed_hosts();
@@ -300,12 +256,12 @@ private:
     }
     void check_existing(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
-        if (group.rival()) return refuse(g, rivalry_text(group));
-        if (!guide.leads) return wait(g, "it exists already, but " + why_leaderless(group));
+        if (group.rival()) return plan_.refuse(g, rivalry_text(group));
+        if (!guide.leads) return plan_.wait(g, "it exists already, but " + why_leaderless(group));
         if (!request_.hosts.empty() && !std::ranges::is_permutation(request_.hosts, guide.members))
-            return refuse(g, "it exists already, on " + hosts_name(guide.members) +
-                                 "; 'move' and 'add' change its hosts");
-        if (guide.commit == 0) return wait(g, "it is still being created");
+            return plan_.refuse(g, "it exists already, on " + hosts_name(guide.members) +
+                                       "; 'move' and 'add' change its hosts");
+        if (guide.commit == 0) return plan_.wait(g, "it is still being created");
         ++plan_.unchanged;
     }
     static std::string why_leaderless(seen_group const& group) {
@@ -333,28 +289,30 @@ private:
 
     void change(group_id g, seen_group const& group) {
         bool const moves = static_cast<bool>(request_.from);
-        if (is(host_verb::drop) && !moves) return drop(g, group);
+        if (is(host_verb::drop) && !moves) return plan_drop(request_, seen_, g, plan_);
         auto const& guide = group.guide();
         if (moves && !group.on(request_.from) && !guide.has_member(request_.from)) {
             if (guide.members.empty() && !is(host_verb::drain))
-                return wait(g, "its members are unknown, because " + why_leaderless(group));
+                return plan_.wait(g, "its members are unknown, because " + why_leaderless(group));
             return check_moved(g, guide);
         }
-        if (group.rival()) return refuse(g, rivalry_text(group));
+        if (group.rival()) return plan_.refuse(g, rivalry_text(group));
         if (is(host_verb::destroy) && has_only_orphans(group)) {
             if (!seen_.missing.empty())
-                return wait(g,
-                            "only leftover replicas (orphans) were found, but a missing host may "
-                            "still run it: start that host");
-            return refuse(g, "only leftover replicas (orphans) remain: delete them with 'drop " +
-                                 request_.groups.text() + " force'");
+                return plan_.wait(
+                    g,
+                    "only leftover replicas (orphans) were found, but a missing host may "
+                    "still run it: start that host");
+            return plan_.refuse(g,
+                                "only leftover replicas (orphans) remain: delete them with 'drop " +
+                                    request_.groups.text() + " force'");
         }
         if (is(host_verb::address) && !guide.members.empty() && !has_old_address(guide)) {
             plan_.unchanged += guide.has_member(request_.hosts.front()) ? 1U : 0U;
             return;
         }
         if (!guide.runs() || guide.is_abandoned() || guide.has_witness(guide.host))
-            return wait(g, why_leaderless(group));
+            return plan_.wait(g, why_leaderless(group));
         // A replica that knows no leader is asked too, because that may start an election.
         if (moves) return move(g, group);
         if (is(host_verb::add)) return add(g, guide);
@@ -374,114 +332,36 @@ private:
         plan_.steps.push_back({step_kind::destroy, g, {guide.host}});
     }
 
-    void drop(group_id g, seen_group const& group) {
-        bool const drops_any = drops_working_replicas(request_);
-        step s{.kind = step_kind::drop, .group = g, .force = drops_any};
-        bool keeps_one = false;
-        for (auto const& r : group.replicas) {
-            if (!request_.hosts.empty() && std::ranges::count(request_.hosts, r.host) == 0)
-                continue;
-            if (!drops_any && group.is_outdated(r)) s.outdated[r.host] = r.commit;
-            if (drops_any || group.is_outdated(r) || r.is_abandoned() || r.is_empty())
-                s.at.push_back(r.host);
-            else keeps_one = true;
-        }
-        bool const deletes_all = deletes_all_copies(s, group);
-        if (deletes_all && !request_.force)
-            return refuse(g,
-                          "this would delete all copies of its data that were found; append "
-                          "'force' only if the group was destroyed or is given up");
-        if (may_delete_newest_writes(s, group) && !request_.force)
-            return refuse(g,
-                          "it has a witness and no leader, so a stopped replica may have the only "
-                          "copy of its newest writes: restart that host, or append 'force' to give "
-                          "them up");
-        // A host wants `force` for what may be a last copy. With it, it would also drop a replica
-        // that only looks like an orphan during an election.
-        auto const is_idle = [&](node_id id) {
-            auto const& r = *group.on(id);
-            return is_stranded(r, group) ||
-                   (deletes_all && (r.trouble == "stopped" || r.is_empty()));
-        };
-        s.force = drops_any || (request_.force && std::ranges::all_of(s.at, is_idle));
-        auto const needs_force = [&](node_id id) { return is_stopped_server(id, group); };
-        if (std::ranges::all_of(s.at, needs_force)) s.force = true;
-        if (!s.at.empty()) return plan_.steps.push_back(std::move(s));
-        if (keeps_one && request_.groups.count() == 1)
-            return refuse(g,
-                          "no replica is an orphan, outdated, stopped or empty: "
-                          "use 'destroy' or 'move'; "
-                          "if the group has lost its quorum for good and was recovered elsewhere "
-                          "or given up, use 'drop ID on HOST force'");
-        ++plan_.unchanged;
-    }
-
-    /// Whether the step deletes a replica that may have data, and leaves no other such replica of
-    /// its cluster. A group of the same number that was created later is no copy.
-    static bool deletes_all_copies(step const& s, seen_group const& group) {
-        auto const has_data = [](seen_replica const& r) {
-            return !r.is_empty() && !(r.runs() && r.members.empty()) && !r.has_witness(r.host);
-        };
-        return std::ranges::any_of(s.at, [&](node_id id) {
-            auto const& deleted = *group.on(id);
-            return has_data(deleted) && std::ranges::none_of(group.replicas, [&](auto const& r) {
-                       return has_data(r) && std::ranges::count(s.at, r.host) == 0 &&
-                              (!r.cluster || !deleted.cluster || r.cluster == deleted.cluster);
-                   });
-        });
-    }
-    /// Whether it is a stopped server of a group with a witness. Its host cannot tell whether it
-    /// has the only copy of the newest writes, and so wants `force`.
-    static bool is_stopped_server(node_id id, seen_group const& group) {
-        auto const& guide = group.guide();
-        return !guide.witnesses.empty() && !guide.has_witness(id) &&
-               group.on(id)->trouble == "stopped";
-    }
-    /// Whether the step deletes a stopped server that an exposed group may be waiting for. A leader
-    /// has all committed writes, so nothing is lost while there is one.
-    static bool may_delete_newest_writes(step const& s, seen_group const& group) {
-        return !group.guide().leads &&
-               std::ranges::any_of(s.at, [&](node_id id) { return is_stopped_server(id, group); });
-    }
-    /// Whether it is an orphan or has stopped, and at most half of its members may run its group.
-    bool is_stranded(seen_replica const& r, seen_group const& group) const {
-        auto const running = std::ranges::count_if(r.members, [&](node_id id) {
-            auto const* const other = group.on(id);
-            return other ? other->runs() && other->cluster == r.cluster : !seen_.hosts.contains(id);
-        });
-        return r.is_abandoned() && !r.members.empty() &&
-               std::cmp_less_equal(2 * running, r.members.size());
-    }
-
     bool has_old_address(seen_replica const& guide) const {
         auto const at = guide.addresses.find(request_.hosts.front());
         return at != guide.addresses.end() && at->second != seen_.hosts.at(at->first).address;
     }
     void update_address(group_id g, seen_replica const& guide) {
         auto const id = request_.hosts.front();
-        if (auto why = why_unreachable(id); !why.empty()) return refuse(g, std::move(why));
-        if (guide.members.empty()) return wait(g, "its members are unknown");
+        if (auto why = why_unreachable(id); !why.empty()) return plan_.refuse(g, std::move(why));
+        if (guide.members.empty()) return plan_.wait(g, "its members are unknown");
         plan_.steps.push_back({step_kind::address, g, {guide.host}, {}, {id}, request_.force});
     }
 
     void add(group_id g, seen_replica const& guide) {
-        if (guide.is_changing && guide.leads) return wait(g, "a membership change is unfinished");
+        if (guide.is_changing && guide.leads)
+            return plan_.wait(g, "a membership change is unfinished");
         step s{.kind = step_kind::add,
                .group = g,
                .at = {guide.host},
                .to = request_.hosts,
                .edits = edits_to_add(g, guide, request_.hosts, seen_)};
         if (s.edits.empty()) {
-            if (guide.is_changing) wait(g, "a membership change is unfinished");
+            if (guide.is_changing) plan_.wait(g, "a membership change is unfinished");
             else ++plan_.unchanged;
             return;
         }
         for (auto const id : s.to)
             if (auto why = why_unfit(id); !why.empty() && !guide.has_member(id))
-                return refuse(g, std::move(why));
+                return plan_.refuse(g, std::move(why));
         for (auto& edit : s.edits) {
             edit.force = request_.force;
-            if (edit.verb != service::cluster_verb::add) continue;
+            if (edit.verb != cluster_verb::add) continue;
             edit.address = seen_.hosts.at(edit.id).address;
             ++load_[edit.id];
         }
@@ -492,17 +372,19 @@ private:
     void check_moved(group_id g, seen_replica const& guide) {
         if (request_.hosts.size() != 1 || is(host_verb::drain)) return;
         if (guide.has_member(request_.hosts.front()) && guide.is_changing)
-            return wait(g, "a membership change is unfinished");
+            return plan_.wait(g, "a membership change is unfinished");
         if (guide.has_member(request_.hosts.front())) ++plan_.unchanged;
         else if (request_.groups.count() == 1)
-            refuse(g, host_name(request_.from) +
-                          " is not a member of it, so there is nothing to move");
+            plan_.refuse(g, host_name(request_.from) +
+                                " is not a member of it, so there is nothing to move");
     }
     void move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();
         if (!guide.has_member(request_.from)) return finish_move(g, group);
-        if (is(host_verb::drop)) return wait(g, host_name(request_.from) + " is still a member");
-        if (guide.is_changing && guide.leads) return wait(g, "a membership change is unfinished");
+        if (is(host_verb::drop))
+            return plan_.wait(g, host_name(request_.from) + " is still a member");
+        if (guide.is_changing && guide.leads)
+            return plan_.wait(g, "a membership change is unfinished");
         step s{step_kind::move, g, {guide.host}, request_.from, {}, request_.force};
         if (repeat(s)) return;
         auto candidates = allowed_hosts();
@@ -535,11 +417,12 @@ private:
         if (!is(host_verb::drain) && (is_foreign || is_elsewhere || !can_delete(old)))
             return check_moved(g, guide);
         if (is_foreign && guide.leads && !guide.is_changing)
-            return refuse(g, host_name(old.host) +
-                                 " has a leftover replica of an earlier group with this number; if "
-                                 "that data is not needed, run 'quoratectl drop " +
-                                 std::to_string(g.value) + " on " + ids_text({old.host}) +
-                                 " force', which keeps the other hosts' replicas");
+            return plan_.refuse(
+                g, host_name(old.host) +
+                       " has a leftover replica of an earlier group with this number; if "
+                       "that data is not needed, run 'quoratectl drop " +
+                       std::to_string(g.value) + " on " + ids_text({old.host}) +
+                       " force', which keeps the other hosts' replicas");
         await_removal(g, group, old);
     }
     /// A host with a hung disk is treated like one that does not respond.
@@ -548,7 +431,7 @@ private:
     /// learn of its removal.
     void await_removal(group_id g, seen_group const& group, seen_replica const& old) {
         auto const& guide = group.guide();
-        if (!guide.leads) return wait(g, why_leaderless(group));
+        if (!guide.leads) return plan_.wait(g, why_leaderless(group));
         step s{.kind = step_kind::drop,
                .group = g,
                .at = {old.host},
@@ -556,11 +439,11 @@ private:
         if (group.is_outdated(old)) s.outdated[old.host] = old.commit;
         // If its former partners have left too, its host takes it for the last copy.
         else if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
-            s.force =
-                (!old.runs() && is_stranded(old, group)) || is_stopped_server(old.host, group);
+            s.force = (!old.runs() && is_stranded(old, group, seen_)) ||
+                      is_stopped_server(old.host, group);
         else
-            return wait(g, host_name(old.host) +
-                               " is no longer a member, but has not yet deleted its replica");
+            return plan_.wait(g, host_name(old.host) +
+                                     " is no longer a member, but has not yet deleted its replica");
         plan_.steps.push_back(std::move(s));
     }
 
@@ -570,15 +453,15 @@ private:
         for (auto const& r : group.replicas)
             if (r.runs() && guide.has_member(r.host) && !guide.has_witness(r.host) &&
                 r.level_known != guide.level_known)
-                return refuse(
+                return plan_.refuse(
                     g, hosts_name({std::min(guide.host, r.host), std::max(guide.host, r.host)}) +
                            " run different versions: update all hosts first");
-        if (quorate::levels::covers(guide.level, guide.level_known)) return void(++plan_.unchanged);
+        if (levels::covers(guide.level, guide.level_known)) return void(++plan_.unchanged);
         plan_.steps.push_back({.kind = step_kind::upgrade,
                                .group = g,
                                .at = {guide.host},
                                .force = request_.force,
-                               .enables = service::enabled_text(guide.level, guide.level_known)});
+                               .enables = enabled_text(guide.level, guide.level_known)});
     }
 
     /// Followers come first, in an order that spreads the work.
@@ -609,21 +492,8 @@ inline host_plan plan_of(host_request const& request, survey const& seen,
     return planner{request, seen, earlier}.run();
 }
 
-/// What a step does, in words that all groups with a similar step share.
-inline std::string action_text(step const& s) {
-    switch (s.kind) {
-        case step_kind::create: return "create on " + hosts_name(s.to);
-        case step_kind::destroy: return "destroy";
-        case step_kind::drop: return "drop from " + hosts_name(s.at);
-        case step_kind::add: return "add " + hosts_name(s.to);
-        case step_kind::move: return "move from " + host_name(s.from) + " to " + hosts_name(s.to);
-        case step_kind::upgrade: return "upgrade";
-        case step_kind::address: return "update the address of " + hosts_name(s.to);
-        case step_kind::backup: break;
-    }
-    return "back up";
-}
+}  // namespace quorate::inline v1::service::planning
 
-}  // namespace quoratectl
+#include <quorate/macros/pop.hpp>
 
 #endif

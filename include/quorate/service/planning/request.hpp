@@ -1,0 +1,56 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PLANNING_REQUEST_HPP
+#define QUORATE_SERVICE_PLANNING_REQUEST_HPP
+
+#include <cstdint>
+#include <quorate/hosting/group_set.hpp>
+#include <quorate/types.hpp>
+#include <string>
+#include <vector>
+
+/// What an operator asks of hosts, without a catalog or past it (doc/quoratectl.md).
+namespace quorate::inline v1::service::planning {
+
+enum class host_verb : std::uint8_t {
+    hosts,
+    groups,
+    create,
+    destroy,
+    drop,
+    add,
+    move,
+    drain,
+    replace,
+    upgrade,
+    backup,
+    address,
+};
+
+struct host_request {
+    host_verb verb = host_verb::hosts;
+    bool plan = false;  ///< a dry run
+    bool force = false;
+    bool only_trouble = false;  ///< for `groups`
+    group_set groups = group_set::all();
+    group_set except{};  ///< for `backup`
+    /// The host that loses its replicas. With `drop`, it was removed from the groups already.
+    node_id from{};
+    std::vector<node_id> hosts{};  ///< those that get or drop replicas, or have moved; ascending
+    std::string directory{};       ///< for `backup`
+};
+
+/// Whether the command is refused while any group, even one that it does not name, has leaders of
+/// two clusters. `drop` is the remedy, and `backup` changes nothing.
+inline bool needs_all_groups(host_verb verb) {
+    return verb != host_verb::drop && verb != host_verb::backup;
+}
+
+/// For `drop`: only for one group on named hosts does `force` extend to replicas that work.
+inline bool drops_working_replicas(host_request const& r) {
+    return r.force && !r.hosts.empty() && r.groups.count() == 1;
+}
+
+}  // namespace quorate::inline v1::service::planning
+
+#endif
