@@ -10,6 +10,7 @@
 #include <quorate/core/witness.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -34,12 +35,19 @@ bool is_failing_over(state<Rules> const& s) {
 }
 
 /// Whether voter `a` campaigns before voter `b`: the higher priority first, then the lower id.
+///
+/// The groups of a host use their replicas' random store UUIDs before the id, or else one host would
+/// get all leaders of a dead one (rule: ties-differ-by-group). An earlier release does not, and two
+/// rivals that each come first would block each other. So the id soon decides again.
 template <class Rules>
 bool campaigns_before(state<Rules> const& s, member_id a, member_id b) {
     auto const priority = [&](member_id who) {
         auto const at = s.voters.position(who);
         return at && !s.voters.is_witness(*at) ? int{s.priority(*at)} : -1;
     };
+    if constexpr (Rules::rests)
+        if (s.failover && s.now < s.failover->since + 2 * s.options.heartbeat_interval)
+            return std::tuple{priority(b), a.store, a.id} < std::tuple{priority(a), b.store, b.id};
     return std::pair{priority(b), a.id} < std::pair{priority(a), b.id};
 }
 

@@ -61,7 +61,8 @@ void hand_over_to(state<Rules>& s, leader& l, std::size_t position, bool ask_fir
 /// The best voter to hand over to: one that answers and holds what is committed, if there is such a
 /// voter; of these one that does not decline (rule: stalled-leader-offers-office); of these one
 /// without a slow disk; of these the one that holds most of the log; of these the one with the
-/// highest priority. None if there is no other data voter.
+/// highest priority; on a host, of these the one with the lowest store UUID
+/// (rule: ties-differ-by-group). None if there is no other data voter.
 template <class Rules>
 std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l) {
     std::optional<std::size_t> best;
@@ -70,8 +71,14 @@ std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l
         return std::tuple{p.reachable() == reachability::yes && s.commit <= p.match, !p.declines,
                           !p.has_slow_disk && !p.is_spared, p.match, s.priority(at)};
     };
+    auto const is_better = [&](std::size_t at, std::size_t than) {
+        if constexpr (Rules::rests)
+            if (rank(at) == rank(than))
+                return s.voters.members()[at].store < s.voters.members()[than].store;
+        return rank(than) < rank(at);
+    };
     for (std::size_t at = 0; at < l.peers.size(); ++at)
-        if (s.voters.is_data_voter(at) && !s.is_self(at) && (!best || rank(*best) < rank(at)))
+        if (s.voters.is_data_voter(at) && !s.is_self(at) && (!best || is_better(at, *best)))
             best = at;
     return best;
 }

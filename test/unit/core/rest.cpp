@@ -543,4 +543,28 @@ BOOST_AUTO_TEST_CASE(after_random_faults_a_write_commits_and_the_group_rests_aga
     }
 }
 
+BOOST_AUTO_TEST_CASE(the_store_decides_between_equal_successors) {
+    for (bool const descend : {false, true})
+        for (bool const is_killed : {false, true}) {
+            idle_group g{{.preferred = 3, .stores_descend = descend}};
+            if (is_killed) g.kill(3);
+            for (id const n : {id{1}, id{2}})
+                if (is_killed)
+                    g.feed(n, [&](core_type& c, effects& out) { c.peer_down({3}, g.now, out); });
+            g.feed(3, [&](core_type& c, effects& out) { c.transfer({}, g.now, out); });
+            BOOST_TEST(g.until(beat, [&] { return g.leader() == (descend ? 2U : 1U); }));
+        }
+}
+
+// A rival of an earlier release never yields to a higher id.
+BOOST_AUTO_TEST_CASE(the_id_decides_if_a_failover_lasts) {
+    idle_group g{{.preferred = 3, .stores_descend = true}};
+    g.kill(3);
+    g.drops = [](message const&) { return true; };
+    g.feed(2, [&](core_type& c, effects& out) { c.peer_down({3}, g.now, out); });
+    BOOST_TEST(core::campaigns_before(g[2].state(), g.who(2), g.who(1)));
+    g.run(3 * beat);
+    BOOST_TEST(core::campaigns_before(g[2].state(), g.who(1), g.who(2)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -41,6 +41,7 @@ public:
         duration lease{};
         std::uint64_t seed = 1;
         id witness = 0;
+        bool stores_descend = false;  ///< a higher id has a lower store UUID
     };
     struct node {
         std::optional<core_type> core;
@@ -79,7 +80,8 @@ public:
     }
 
     quorate::member_id who(id n) const {
-        return {{n}, {n == shape_.witness ? quorate::witness_mark : n, 1}};
+        auto const store = shape_.stores_descend ? 1000 - n : n;
+        return {{n}, {n == shape_.witness ? quorate::witness_mark : store, 1}};
     }
     id size() const { return nodes_.size(); }
     node& at(id n) { return nodes_[n - 1]; }
