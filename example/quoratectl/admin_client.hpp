@@ -52,6 +52,7 @@ public:
     void pin(node_id server) { at_.pinned = server; }
     /// From now on, a path `/v1/REST` is that of this group. Initially it is that of --group.
     void set_group(group_id group) { group_ = group; }
+    void allow_bodies_up_to(std::size_t bytes) { body_bytes_max_ = bytes; }
     void set_patience(steady::duration patience) {
         deadline_ = steady::now() + patience;
         if (connection_) connection_->set_deadline(deadline_);
@@ -103,8 +104,6 @@ public:
     }
 
 private:
-    static constexpr std::size_t body_bytes_max = 4U << 20U;
-
     /// `rest` is the request after the common header fields.
     http_answer send(char const* method, std::string const& path, std::string const& rest,
                      bool is_download = false) {
@@ -150,7 +149,7 @@ private:
             head += service::server_field + (": " + std::to_string(at_.pinned.value)) + "\r\n";
         http_answer a{true, connection_->request(head + rest) ? connection_->status() : 0};
         if (is_download && a.status / 100 == 2) return a;
-        if (a.status == 0 || !connection_->read_rest(a.body, body_bytes_max)) return {true};
+        if (a.status == 0 || !connection_->read_rest(a.body, body_bytes_max_)) return {true};
         a.tokens = parse_body(a.body);
         a.fields = read_response<payloads::answer>(a.tokens).value_or(payloads::answer{});
         if (auto const view = path.ends_with("/members") ? read_members(a.tokens) : std::nullopt)
@@ -201,6 +200,7 @@ private:
     service::server_address at_;
     group_id group_ = own_.group;
     steady::time_point deadline_;
+    std::size_t body_bytes_max_ = 4U << 20U;
     std::unique_ptr<http_connection> connection_;
     bool is_lost_ = false;  ///< the last request reached only other servers than the pinned one
 };

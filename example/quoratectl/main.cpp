@@ -71,20 +71,41 @@ Commands and queries of a service (JSON may be - for standard input, or @FILE; t
   limit-sessions N            set the maximum number of client sessions (at first 10000)
 Omit NAME if the command or query is not a variant. --json also prints the position.
 
-Hosts of many groups (GROUPS is like 7 or 1-3000,4000; HOST is an ID; add a new host to --at):
+Hosts of many groups (GROUPS is like 7 or 1-3000,4000; HOST is an ID):
   hosts                       list the hosts
   groups [GROUPS] [trouble]   list the groups, or only those in trouble
-  create GROUPS [on HOST,...] create groups, by default on the three least loaded hosts
-  add GROUPS HOST,...         make hosts voters of the groups, such as after a restore
-  move GROUPS FROM TO         move replicas from one host to another
-  drain HOST [to HOST,...]    move all replicas away from a host, so that it can be stopped
-  replace LOST NEW            give the replicas of a lost host to a host with a new ID
+  create GROUPS [on HOST,...] create groups, by default on the least loaded hosts
   destroy GROUPS              delete groups and their data
-  drop GROUPS [on HOST,...]   delete replicas that are orphans, outdated, stopped or empty
-  address HOST                store a host's new peer address in all its groups
+  drain HOST [to HOST,...]    move all replicas away from a host, so that it can be stopped
+  replace LOST NEW            replace the replicas of a lost host, with a host that has a new ID
   upgrade [GROUPS]            upgrade the groups, as above
   backup DIRECTORY [except GROUPS], verify DIRECTORY
                               back up all groups, or check such a backup
+With a catalog, one address is enough, and its autopilot places the replicas:
+  autopilot [pause|resume]    show, stop or allow its moves and repairs
+  autopilot wait              wait until it has nothing left to do
+  replicas GROUPS N|default   set the number of replicas
+  gone HOST,...               give up hosts that are lost or drained
+  activate HOST,...           let drained or gone hosts have replicas again
+  catalog adopt [gone HOST,...]
+                              create a catalog for hosts that have none; list all of them in --at
+  catalog backup FILE         save the catalog's records, without the data of the groups
+  catalog rebuild [FILE] [gone HOST,...]
+                              replace a catalog that has lost its quorum
+  catalog choose GROUPS on HOST
+                              keep that host's restored or recovered groups, and delete the old ones
+Placing replicas and leaders by hand (without a catalog, add a new host to --at):
+  add GROUPS HOST,...         make hosts voters of the groups, such as after a restore
+  remove GROUPS HOST          take a host out of the groups
+  move GROUPS FROM TO         move replicas from one host to another
+  priority GROUPS HOST N      set a host's priority for leadership
+  priority GROUPS spread      reset the priorities, so that the hosts lead equal shares
+  transfer GROUPS to|from HOST
+                              transfer leadership to a host, or away from it
+  drop GROUPS [on HOST,... [working]]
+                              delete replicas that are orphans, outdated, stopped or empty, or with
+                              'working' all replicas on those hosts
+  address HOST                store a host's new peer address in all its groups
 Put 'plan' before a change for a dry run. Repeat an interrupted change to finish it. Append 'force'
 to destroy or drop several groups, or to drop a group's last copies. With --group, all other
 commands go to one group.
@@ -99,8 +120,8 @@ To restore a backup, use the server program itself (doc/backup_howto.md).
 
 Options:
   --at HOST:PORT,...          the admin ports, or a service's client ports; one is enough to find
-                              the other members, but list every host that shares no group with
-                              the others (default: $QUORATE_AT)
+                              the other members, but without a catalog list every host that shares
+                              no group with the others (default: $QUORATE_AT)
   --group ID                  send the command to this group of the hosts
   --token-file FILE           read the token from FILE (default: the value of $QUORATE_TOKEN)
   --cacert FILE               use TLS, and trust the certificate authorities in FILE

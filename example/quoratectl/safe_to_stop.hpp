@@ -70,7 +70,9 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
         if (is_host) add_systems(seen, own);
         stop_check fresh{*id, is_host ? "host" : "node"};
         if (!check && !seen.hosts.empty()) check = fresh;
-        auto const why = why_unsafe(check ? *check : fresh, seen, *id, is_host);
+        auto why = why_unsafe(check ? *check : fresh, seen, *id, is_host);
+        if (why.empty() && seen.has_catalog())
+            why = why_catalog_needs(*id, overview_of(own, seen).value_or(catalog_overview{}), seen);
         auto const name = is_host ? host_name(*id) : node_name(*id);
         if (why.empty()) return {.text = name + " can be stopped: a caught-up quorum remains"};
         auto const text = ("it is not safe to stop " + name).append(" yet: ").append(why);

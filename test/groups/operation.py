@@ -271,7 +271,8 @@ class Trial:
         self.ctl("members", [1, 2], 1, "quoratectl: --at names hosts of many groups: name a group")
         self.ctl("replace 3 127.0.0.1:1", [1], 1, "run 'replace 3 NEW'")
         self.ctl("--group 1 advise", [1], 2, "does not support hosts")
-        for line in ("autopilot", "zone 1 east", "--group 1 autopilot", "--group 1 autopilot pause",
+        self.ctl("autopilot", [1], 1, "these hosts have no catalog")
+        for line in ("zone 1 east", "--group 1 autopilot", "--group 1 autopilot pause",
                      "--group 1 plan zone 1 east", "--group 1 add 4 127.0.0.1:1 spare"):
             self.ctl(line, [1], 1, "the groups of a host have no autopilot")
         self.ctl("drain 1", [1], 1, "add a new host to --at")

@@ -17,6 +17,7 @@
 #include "../common/ending.hpp"
 #include "../settings.hpp"
 #include "backup.hpp"
+#include "catalog_commands.hpp"
 #include "report.hpp"
 #include "request.hpp"
 #include "rounds.hpp"
@@ -39,10 +40,37 @@ inline ending list_hosts(options const& o, credentials const& own, host_request 
     bool const lists_groups = r.verb == host_verb::groups;
     auto const seen = surveyor{o, own}.look(lists_groups ? r.groups : group_set{});
     if (seen.hosts.empty()) return fail(exit_code::refused, missing_text(seen));
-    auto e = lists_groups ? groups_table(seen, r.only_trouble) : hosts_table(seen);
+    auto e = lists_groups
+                 ? groups_table(seen, r.only_trouble)
+                 : hosts_table(seen, read_catalog<catalog_overview>(own, seen, "/v1/catalog", false)
+                                         .value_or(catalog_overview{}));
     if (!seen.refusal.empty()) e.code = exit_code::refused;
     e.error = service::terminal_text(seen.refusal);
     return e;
+}
+
+inline ending run_catalog_words(options const& o, credentials const& own) {
+    auto const parsed = parse_catalog_command(o.words);
+    if (auto const* const error = std::get_if<std::string>(&parsed))
+        return fail(exit_code::wrong_arguments, *error);
+    surveyor hosts{o, own};
+    return run_catalog_command(o, own, hosts, hosts.look_at_given(),
+                               std::get<catalog_command>(parsed));
+}
+
+/// Returns nothing if the hosts have no catalog, or if the request does not need it.
+inline std::optional<ending> run_through_catalog(options const& o, credentials const& own,
+                                                 host_request const& r) {
+    auto const command = catalog_command_for(r);
+    if (!command) return std::nullopt;
+    surveyor hosts{o, own};
+    auto given = hosts.look_at_given();
+    if (!given.has_catalog()) return std::nullopt;
+    if (r.verb == host_verb::drain && !r.hosts.empty())
+        given.refusal =
+            "the catalog's autopilot chooses the new hosts: leave out 'to', or run 'autopilot "
+            "pause' and then 'move'";
+    return run_catalog_command(o, own, hosts, given, *command);
 }
 
 /// Returns nothing if the command is for a single node or one group.
@@ -52,7 +80,8 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
         std::filesystem::is_directory(o.words[1], ignored))
         return verify_directory(o.words[1]);
     host_parser parser{o.words};
-    auto const whom = parser.meant_for();
+    auto const of_catalog = catalog_addressee(o.words);
+    auto const whom = of_catalog == addressee::node ? parser.meant_for() : of_catalog;
     if (whom == addressee::host && own.group)
         return fail(exit_code::wrong_arguments, "this command is for hosts, and takes no --group");
     if (own.group && o.is_command("advise"))
@@ -60,11 +89,13 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
     if (whom == addressee::node || own.group ||
         (whom == addressee::either && !is_at_a_host(o, own)))
         return std::nullopt;
+    if (of_catalog != addressee::node) return run_catalog_words(o, own);
     auto const parsed = parser.parse();
     if (auto const* const error = std::get_if<std::string>(&parsed))
         return fail(exit_code::wrong_arguments, *error);
     auto const& r = std::get<host_request>(parsed);
     if (r.verb <= host_verb::groups) return list_hosts(o, own, r);
+    if (auto e = run_through_catalog(o, own, r)) return e;
     if (r.verb == host_verb::backup && !r.plan) return back_up_hosts(o, own, r, parallel_of(o));
     return report_of(r, rounds{o, own, r, parallel_of(o)}.run());
 }

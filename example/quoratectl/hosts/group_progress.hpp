@@ -8,9 +8,8 @@
 #include <cstdint>
 #include <cstdio>
 #include <string>
-#include "planning.hpp"
-#include "report.hpp"
-#include "request.hpp"
+#include <string_view>
+#include "../common/seen_server.hpp"
 
 namespace quoratectl {
 
@@ -19,18 +18,16 @@ namespace quoratectl {
 class group_progress {
 public:
     /// `is_quiet`: prints nothing unless there is a terminal.
-    group_progress(host_request const& r, bool is_quiet)
-        : verb_{r.plan ? "planned" : syntax_of(r.verb).participle}, is_quiet_{is_quiet} {}
+    group_progress(std::string_view participle, bool is_quiet)
+        : verb_{participle}, is_quiet_{is_quiet} {}
     group_progress(group_progress const&) = delete;
     group_progress& operator=(group_progress const&) = delete;
     ~group_progress() {
         if (shown_at_ != steady::time_point{}) std::fputs("\r\033[K", stderr);
     }
 
-    void show(outcome_table const& groups) {
+    void show(std::uint64_t done, std::uint64_t all) {
         constexpr std::uint64_t worth_lines = 8;
-        auto const done = groups.successes();
-        std::uint64_t const all = groups.entries().size();
         auto const line = verb_ + " " + std::to_string(done) + " of " + count_text(all);
         if (is_terminal_) {
             if (steady::now() < shown_at_ + std::chrono::milliseconds{100}) return;

@@ -33,7 +33,8 @@ inline std::optional<seen_host> read_host(json_tokens body) {
                 .why_not_ready = m->why_not_ready.value_or(""),
                 .is_disk_hung = m->disk_hung,
                 .is_witness = m->witness,
-                .exposed = m->exposed};
+                .exposed = m->exposed,
+                .catalog = m->catalog.value_or("")};
     for (auto const& l : m->links)
         if (l.id != 0)
             h.links.push_back({{l.id}, l.up, l.admin_address.value_or(""), l.address.value_or("")});
@@ -68,7 +69,7 @@ inline seen_replica read_replica(payloads::replica const& m, node_id host) {
     return r;
 }
 
-/// Below the group's prefix. Precondition: the step is neither `backup` nor `add`.
+/// Below the group's prefix. Precondition: the step has no edits, and is no `backup`.
 inline char const* path_of(step_kind kind) {
     return kind == step_kind::create    ? "/v1/create"
            : kind == step_kind::destroy ? "/v1/destroy"

@@ -86,6 +86,9 @@ inline std::string action_text(step const& s) {
         case step_kind::move: return "move from " + host_name(s.from) + " to " + hosts_name(s.to);
         case step_kind::upgrade: return "upgrade";
         case step_kind::address: return "update the address of " + hosts_name(s.to);
+        case step_kind::remove: return "remove " + host_name(s.from);
+        case step_kind::priority: return "change the priorities";
+        case step_kind::transfer: return "transfer the leadership from " + host_name(s.from);
         case step_kind::backup: break;
     }
     return "back up";
@@ -96,6 +99,7 @@ struct run_result {
     outcome_table groups;
     std::string refusal{};  ///< why there was no further round; usually empty
     std::vector<missing_host> missing{};
+    bool may_be_undone = false;  ///< by the autopilot of a catalog
 
     bool is_complete() const {
         return refusal.empty() &&
@@ -118,7 +122,8 @@ inline std::string unchanged_text(host_request const& r) {
     if (r.hosts.empty()) return " had no orphan, outdated, stopped or empty replica";
     if (drops_working_replicas(r)) return " had no replica on " + hosts_name(r.hosts);
     return " had no orphan, outdated, stopped or empty replica on " + hosts_name(r.hosts) +
-           "; only 'drop ID on HOST force', for a single group, deletes any other replica";
+           "; 'drop ID on HOST force', for a single group, deletes any other replica, and so does "
+           "'drop GROUPS on HOST working force'";
 }
 
 /// `done` is the number of groups that were changed.
@@ -154,6 +159,8 @@ inline ending report_of(host_request const& r, run_result const& run) {
     for (auto const& [group, e] : run.groups.entries()) {
         if (e.is_unchanged) continue;
         has_effect = has_effect || (e.has_succeeded && !e.last.at.empty());
+        if (e.at == outcome_table::stage::done && !e.last.warning.empty())
+            warnings.add("WARNING: " + e.last.warning, group);
         if (e.at != outcome_table::stage::done) {
             (e.may_have_run ? unknown : failed).add(e.why, group);
         } else if (!r.plan) {
@@ -170,9 +177,14 @@ inline ending report_of(host_request const& r, run_result const& run) {
     }
     ending e;
     if (run.groups.rounds() != 0)
-        e.text = summary_text(r, run, done) + planned.lines() +
-                 (done == 1 ? details : warnings.lines()) +
-                 missing_lines(run.missing, r.verb == host_verb::replace ? r.from : node_id{});
+        e.text =
+            summary_text(r, run, done) + planned.lines() +
+            (details.empty() ? warnings.lines() : details) +
+            missing_lines(run.missing, r.verb == host_verb::replace || r.verb == host_verb::remove
+                                           ? r.from
+                                           : node_id{});
+    if (run.may_be_undone && done != 0)
+        e.text.append("\nwarning: ").append(service::autopilot_may_undo);
     std::vector<std::string> errors;
     if (!run.refusal.empty()) errors.push_back(service::terminal_text(run.refusal));
     else if (r.verb == host_verb::destroy && !run.missing.empty() &&
@@ -198,7 +210,7 @@ inline ending report_of(host_request const& r, run_result const& run) {
                 missing = run.missing](service::json_writer& out) {
         out.field("outcome", outcome).field("done", done).field("unchanged", same);
         if (is_plan) planned.write(out, "steps");
-        if (is_plan) warnings.write(out, "warnings");
+        if (is_plan || !warnings.empty()) warnings.write(out, "warnings");
         failed.write(out, "failed");
         unknown.write(out, "unknown");
         write_missing(out, missing);

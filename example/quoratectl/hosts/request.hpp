@@ -15,6 +15,7 @@
 #include <variant>
 #include <vector>
 #include "planning.hpp"
+#include "word_reader.hpp"
 
 /// The commands for hosts of many groups, and their arguments. Pure.
 namespace quoratectl {
@@ -31,7 +32,7 @@ inline constexpr host_syntax host_words[] = {
     {"groups", " [GROUPS] [trouble]", ""},
     {"create", " GROUPS [on HOST,...] [force]", "created"},
     {"destroy", " GROUPS [force]", "destroyed"},
-    {"drop", " GROUPS [on HOST,...] [force]", "dropped"},
+    {"drop", " GROUPS [on HOST,... [working]] [force]", "dropped"},
     {"add", " GROUPS HOST,... [force]", "extended"},
     {"move", " GROUPS FROM TO [force]", "moved"},
     {"drain", " HOST [to HOST,...] [force]", "moved"},
@@ -39,6 +40,9 @@ inline constexpr host_syntax host_words[] = {
     {"upgrade", " [GROUPS] [force]", "upgraded"},
     {"backup", " DIRECTORY [except GROUPS] [force]", "backed up"},
     {"address", " HOST [force]", "updated"},
+    {"remove", " GROUPS HOST [force]", "reduced"},
+    {"priority", " GROUPS HOST N [force], or priority GROUPS spread", "updated"},
+    {"transfer", " GROUPS to|from HOST", "transferred"},
 };
 inline host_syntax const& syntax_of(host_verb verb) {
     return host_words[static_cast<std::size_t>(verb)];
@@ -48,7 +52,7 @@ inline host_syntax const& syntax_of(host_verb verb) {
 inline std::string new_id_advice(std::string const& lost) {
     return "a lost host is replaced by one with a new ID: start that with an empty directory, add "
            "it to --at, and run 'replace " +
-           lost + " NEW'";
+           lost + " NEW'; with a catalog, just start it again under its own ID";
 }
 
 /// Why hosts do not take this command of a node.
@@ -62,16 +66,21 @@ inline std::string not_for_hosts_text(std::span<std::string const> words) {
         return service::no_autopilot_for_hosts;
     std::string const text = "--at names hosts of many groups: ";
     if (is("replace") && words.size() > 1) return text + new_id_advice(words[1]);
-    return text + (is("add") ? "use 'add GROUPS HOST,...', or " : "") + "name a group with --group";
+    auto const* const for_many = is("add")        ? "use 'add GROUPS HOST,...', or "
+                                 : is("remove")   ? "use 'remove GROUPS HOST', or "
+                                 : is("priority") ? "use 'priority GROUPS HOST N', or "
+                                 : is("transfer") ? "use 'transfer GROUPS to HOST', or "
+                                                  : "";
+    return text + for_many + "name a group with --group";
 }
 
 /// Whom a command is for, judging by its words.
 enum class addressee : std::uint8_t { node, host, either };
 
 /// Reads one request, word by word. Of several errors it reports the first.
-class host_parser {
+class host_parser : word_reader {
 public:
-    explicit host_parser(std::span<std::string const> words) : words_{words} {
+    explicit host_parser(std::span<std::string const> words) : word_reader{words} {
         request_.plan = take("plan");
         auto const* const found =
             std::ranges::find_if(host_words, [&](host_syntax const& s) { return take(s.word); });
@@ -79,27 +88,34 @@ public:
         if (is_known_) request_.verb = static_cast<host_verb>(found - std::begin(host_words));
     }
 
-    /// Nodes also have `add`, `replace`, `upgrade`, `backup` and `address`.
+    /// Nodes have commands of the same names, from `add` on, except `move` and `drain`.
     /// Precondition: `parse` was not called.
     addressee meant_for() const {
         using enum addressee;
         auto const is_number = [&](std::size_t i) {
-            return i < words_.size() && group_set::parse(words_[i]);
+            return i < rest().size() && group_set::parse(rest()[i]);
         };
         if (!is_known_) return node;
         if (request_.verb == host_verb::add) {
             // `add 4 7479` may also be a node's command with a mistyped address.
             auto const is_list = [&](std::size_t i) {
-                return is_number(i) && !parse_group(words_[i]);
+                return is_number(i) && !parse_group(rest()[i]);
             };
-            return is_list(at_) || is_list(at_ + 1) ? host : is_number(at_ + 1) ? either : node;
+            return is_list(0) || is_list(1) ? host : is_number(1) ? either : node;
         }
-        if (request_.verb == host_verb::replace) return is_number(at_ + 1) ? host : node;
-        if (request_.verb == host_verb::upgrade) return is_number(at_) ? host : either;
+        if (request_.verb == host_verb::remove) return is_number(1) ? either : node;
+        if (request_.verb == host_verb::transfer) return rest().size() > 1 ? either : node;
+        if (request_.verb == host_verb::priority) {
+            bool const spreads = rest().size() > 1 && service::same_word(rest()[1], "spread");
+            return spreads || (rest().size() > 2 && !service::same_word(rest()[2], "force"))
+                       ? either
+                       : node;
+        }
+        if (request_.verb == host_verb::replace) return is_number(1) ? host : node;
+        if (request_.verb == host_verb::upgrade) return is_number(0) ? host : either;
         if (request_.verb == host_verb::address) {
-            auto const rest = words_.size() - at_;
-            bool const is_forced = rest == 2 && service::same_word(words_.back(), "force");
-            return rest == 1 || is_forced ? either : node;
+            bool const is_forced = rest().size() == 2 && service::same_word(rest().back(), "force");
+            return rest().size() == 1 || is_forced ? either : node;
         }
         return request_.verb == host_verb::backup ? either : host;
     }
@@ -110,15 +126,14 @@ public:
         if (request_.plan && only_lists) fail("this changes nothing, so there is nothing to plan");
         arguments(request_);
         request_.force = !only_lists && take("force");
-        if (at_ != words_.size())
-            fail(service::in_quotes(words_[at_]) + " is an unexpected argument");
+        if (request_.even_working && !request_.force) fail("'working' needs 'force'");
         if (std::ranges::count(request_.hosts, request_.from) != 0)
             fail(request_.verb == host_verb::replace
                      ? new_id_advice(std::to_string(request_.from.value))
                      : "replicas cannot move to the host that they leave");
-        if (error_.empty()) return request_;
         auto const& syntax = syntax_of(request_.verb);
-        return error_.append("; usage: ").append(syntax.word).append(syntax.arguments);
+        if (auto bad = error(syntax.word, syntax.arguments); !bad.empty()) return bad;
+        return request_;
     }
 
 private:
@@ -126,16 +141,19 @@ private:
         constexpr std::uint64_t created_max = 1'000'000;
         using enum host_verb;
         auto const is = [&](auto... verbs) { return ((r.verb == verbs) || ...); };
-        bool const has_more = at_ < words_.size() && !is_next("trouble") && !is_next("force");
-        if (is(create, destroy, drop, add, move) || (is(groups, upgrade) && has_more))
+        bool const has_more = !rest().empty() && !is_next("trouble") && !is_next("force");
+        if (is(create, destroy, drop, add, move, remove, priority, transfer) ||
+            (is(groups, upgrade) && has_more))
             r.groups = read_groups();
         if (is(create) && r.groups.count() > created_max)
             fail("create at most " + count_text(created_max) + " at a time");
-        if (is(move, drain, replace)) r.from = read_host(word("a host"));
+        if (is(move, drain, replace, remove)) r.from = read_host(word("a host"));
         if (is(move, replace)) r.hosts = {read_host(word("the new host"))};
         if (is(address)) r.hosts = {read_host(word("a host"))};
         if (is(add) || (is(create, drop) && take("on")) || (is(drain) && take("to")))
             r.hosts = read_hosts();
+        if (is(drop) && !r.hosts.empty()) r.even_working = take("working");
+        if (is(priority, transfer)) leader_arguments(r);
         if (is(groups)) r.only_trouble = take("trouble");
         if (!is(backup)) return;
         r.directory = word("the directory");
@@ -143,49 +161,16 @@ private:
             fail("the backup of hosts needs a directory; --group ID backs up one group");
         if (take("except")) r.except = read_groups();
     }
-    group_set read_groups() {
-        auto const text = word("a list of groups");
-        auto const set = group_set::parse(text);
-        if (!set)
-            fail(service::in_quotes(text) + " is not a list of groups, such as 7 or 1-3000,4000");
-        return set.value_or(group_set{});
+    void leader_arguments(host_request& r) {
+        bool const transfers = r.verb == host_verb::transfer;
+        if (!transfers && take("spread")) return;
+        r.is_away = transfers && take("from");
+        if (transfers && !r.is_away && !take("to")) fail("'to' or 'from' is missing");
+        r.hosts = {read_host(word("a host"))};
+        if (!transfers) r.priority = read_number("the priority", 0, 255);
     }
-    node_id read_host(std::string_view text) {
-        auto const id = service::parse_id(text);
-        if (!id) fail(service::in_quotes(text) + " is not a host's ID, which is a number from 1");
-        return id.value_or(node_id{});
-    }
-    std::vector<node_id> read_hosts() {
-        std::vector<node_id> ids;
-        for (auto const part : service::split_list(word("a list of hosts")))
-            ids.push_back(read_host(part));
-        std::ranges::sort(ids);
-        if (std::ranges::adjacent_find(ids) != ids.end()) fail("a host is named twice");
-        return ids;
-    }
-
-    std::string_view word(char const* what) {
-        if (at_ < words_.size()) return words_[at_++];
-        fail(std::string{what} + " is missing");
-        return {};
-    }
-    bool is_next(std::string_view w) const {
-        return at_ < words_.size() && service::same_word(words_[at_], w);
-    }
-    bool take(std::string_view w) {
-        if (!is_next(w)) return false;
-        ++at_;
-        return true;
-    }
-    void fail(std::string const& what) {
-        if (error_.empty()) error_ = what;
-    }
-
-    std::span<std::string const> words_;
-    std::size_t at_ = 0;
     host_request request_;
     bool is_known_ = false;
-    std::string error_;
 };
 
 }  // namespace quoratectl

@@ -10,9 +10,11 @@
 #include <functional>
 #include <future>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
 #include <vector>
+#include "catalog_client.hpp"
 #include "group_progress.hpp"
 #include "planning.hpp"
 #include "report.hpp"
@@ -43,7 +45,7 @@ public:
           wait_{request_.plan ? std::min(o.wait, search_time) : o.wait},
           parallel_{parallel},
           hosts_{o, own},
-          progress_{request_, o.json},
+          progress_{request_.plan ? "planned" : syntax_of(request_.verb).participle, o.json},
           result_{outcome_table{request_.plan || !request_.from}} {}
 
     /// By default, a step is sent to its hosts.
@@ -53,11 +55,13 @@ public:
         for (;;) {
             auto const began = steady::now();
             bool const lists_all = groups.rounds() == 0 && needs_all_groups(request_.verb);
-            auto const seen = hosts_.look(lists_all ? group_set::all() : request_.groups);
+            auto seen = hosts_.look(lists_all ? group_set::all() : request_.groups);
+            if (request_.verb == host_verb::backup) add_live_groups(seen);
             // Surveys take at most half of the hosts' time.
             auto const pause = std::max<steady::duration>(200ms, steady::now() - began);
             auto plan = plan_of(request_, seen, groups.placed());
-            result_.missing = seen.missing;
+            result_.missing = seen.live ? std::vector<missing_host>{} : seen.missing;
+            result_.may_be_undone = seen.has_catalog() && changes_placement(request_.verb);
             result_.refusal = plan.refusal.why;
             if (!result_.refusal.empty()) {
                 if (plan.refusal.is_final || is_tired_of_looking(seen)) break;
@@ -84,6 +88,11 @@ private:
     bool must_confirm() const {
         return !request_.plan && (request_.from || request_.verb == host_verb::backup);
     }
+    /// If the catalog loses its leader during a backup, its last list still has all older groups.
+    void add_live_groups(survey& seen) {
+        if (auto now = live_groups(own_, seen)) live_ = std::move(now);
+        seen.live = live_;
+    }
     /// A backup must end although groups are created all the time.
     void admit_no_more() {
         request_.groups = {};
@@ -93,7 +102,7 @@ private:
     void note_progress() {
         auto const advances = result_.groups.advances();
         if (std::exchange(advances_, advances) != advances) advanced_at_ = steady::now();
-        progress_.show(result_.groups);
+        progress_.show(result_.groups.successes(), result_.groups.entries().size());
     }
     bool is_stalled() const { return advanced_at_ + wait_ <= steady::now(); }
     bool is_tired_of_looking(survey const& seen) const {
@@ -132,6 +141,7 @@ private:
     surveyor hosts_;
     group_progress progress_;
     run_result result_;
+    std::optional<group_set> live_;
     std::uint64_t advances_ = 0;
     steady::time_point advanced_at_ = steady::now();
 };

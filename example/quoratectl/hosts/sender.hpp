@@ -62,8 +62,9 @@ public:
 
     /// Precondition: a backup is a dry run, which needs no request.
     answer send(step const& s, bool is_dry_run) {
-        if (s.kind == step_kind::backup) return {answer::kind::done};
-        if (s.kind == step_kind::add) return send_edits(s, is_dry_run);
+        if (s.kind == step_kind::backup || (s.kind == step_kind::transfer && is_dry_run))
+            return {answer::kind::done};
+        if (!s.edits.empty()) return send_edits(s, is_dry_run);
         auto const body = body_of(s, round_.seen, is_dry_run);
         answer worst{answer::kind::done};
         for (auto host : s.at) {
@@ -96,25 +97,40 @@ private:
         return send_to(host, s.group, path_of(s.kind), body_of(s, round_.seen, false), false);
     }
     /// Stops at the first edit that fails. A dry run checks each edit against the present members,
-    /// so the hosts' texts would mislead, and are left out.
+    /// so the hosts' texts would mislead, except for a removal.
     answer send_edits(step const& s, bool is_dry_run) {
         auto host = s.at.front();
-        if (auto a = check_majority(host, s); a.what != answer::kind::done) return a;
+        if (auto a = check_edits(host, s); a.what != answer::kind::done) return a;
+        answer result{answer::kind::done};
         for (auto edit : s.edits) {
             // A priority may be that of a host that an earlier edit would have added.
-            if (is_dry_run && edit.verb == service::cluster_verb::priority) continue;
+            if (is_dry_run && s.kind == step_kind::add &&
+                edit.verb == service::cluster_verb::priority)
+                continue;
             edit.plan = is_dry_run;
             auto a = send_to(host, s.group, path_of(edit.verb), body_of(edit), is_dry_run);
             // A request of an interrupted run may have taken effect since the survey.
             if (a.what == answer::kind::refused && is_obsolete(edit, host, s.group))
                 a.what = answer::kind::try_again;
             if (a.what != answer::kind::done) return a;
+            if (s.kind == step_kind::remove) result = std::move(a);
         }
-        return {answer::kind::done};
+        return result;
+    }
+
+    /// A removal that will be refused must not leave a changed priority behind.
+    answer check_edits(node_id& host, step const& s) {
+        if (s.kind == step_kind::add) return check_majority(host, s);
+        if (s.kind != step_kind::remove || s.edits.size() == 1) return {answer::kind::done};
+        auto trial = s.edits.back();
+        trial.plan = true;
+        return send_to(host, s.group, path_of(trial.verb), body_of(trial), true);
     }
     bool is_obsolete(service::cluster_request const& edit, node_id host, group_id group) {
-        if (edit.verb == service::cluster_verb::priority) return false;
+        using enum service::cluster_verb;
+        if (edit.verb == priority || edit.verb == transfer) return false;
         auto const view = ask_members(client_for(host, group)).members;
+        if (edit.verb == remove) return view && !view->find(edit.id);
         return view && std::ranges::any_of(view->members, [&](auto const& m) {
                    return m.id == edit.id && (m.votes || edit.verb == service::cluster_verb::add);
                });
@@ -153,7 +169,9 @@ private:
                 return {answer::kind::try_again, client.reason(a)};
             if (what == answer::kind::done) return {what, a.text()};
             node_id const leader{a.fields.leader.value_or(0)};
-            bool const is_redirected = code == "not_leader" && round_.seen.hosts.contains(leader);
+            // The new leader may be the one that a transfer was meant to make.
+            bool const is_redirected =
+                code == "not_leader" && path != "/v1/leader" && round_.seen.hosts.contains(leader);
             if (what != answer::kind::try_again || tries == tries_max ||
                 !(is_redirected || code == "queue_full"))
                 return {what, client.reason(a)};

@@ -37,8 +37,10 @@ public:
     surveyor(surveyor const&) = delete;
     surveyor& operator=(surveyor const&) = delete;
 
+    /// Asks only the hosts of --at, and lists no replica.
+    survey look_at_given() { return find_hosts(reach::given); }
     survey look(group_set const& wanted) {
-        auto seen = find_hosts();
+        auto seen = find_hosts(reach::all);
         std::vector<std::pair<node_id, std::future<listing>>> pending;
         pending.reserve(seen.hosts.size());
         for (auto const& [id, host] : seen.hosts)
@@ -93,10 +95,10 @@ private:
         return server;
     }
 
-    survey find_hosts() {
+    survey find_hosts(reach wanted) {
         reports_.clear();
         hosts_.clear();
-        auto const found = finder_.look(reach::all);
+        auto const found = finder_.look(wanted);
         survey seen{.refusal = found.conflict};
         if (!found.denied.empty()) seen.refusal = reports_.at(found.denied.front().text).error;
         for (auto const& server : found.servers) {

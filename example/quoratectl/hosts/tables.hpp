@@ -11,6 +11,7 @@
 #include <vector>
 #include "../common/ending.hpp"
 #include "../common/members_table.hpp"
+#include "catalog_table.hpp"
 #include "planning.hpp"
 #include "report.hpp"
 
@@ -30,7 +31,13 @@ inline void write_ids(service::json_writer& out, char const* key, std::vector<no
     out.end_array();
 }
 
-inline ending hosts_table(survey const& seen) {
+/// What the catalog adds to the state of a host.
+inline std::string listing_text(payloads::catalog_overview const& catalog, node_id id) {
+    auto const* const h = find_host(catalog, id);
+    return h ? (h->zone ? ", zone " + *h->zone : "") + roles_text(*h) : "";
+}
+
+inline ending hosts_table(survey const& seen, payloads::catalog_overview const& catalog = {}) {
     using std::to_string;
     std::vector<table_row> rows{
         {"id", "at", "address", "version", "groups", "leading", "resting", "trouble", "state"}};
@@ -42,15 +49,16 @@ inline ending hosts_table(survey const& seen) {
         rows.push_back({to_string(id.value), h.at.text, h.address, h.program_version,
                         to_string(h.groups), to_string(h.leading), to_string(h.resting),
                         to_string(h.in_trouble),
-                        h.state + (h.is_witness ? ", witness" : "") +
+                        h.state + listing_text(catalog, id) + (h.is_witness ? ", witness" : "") +
                             (h.exposed == 0 ? "" : ", " + to_string(h.exposed) + " EXPOSED") +
                             (h.is_full ? ", FULL" : "") + (is_old ? ", OLD PROGRAM" : "") +
                             (down.empty() ? "" : ", no link to " + hosts_name(down))});
     }
     for (auto const& m : seen.missing)
         rows.push_back({m.id ? to_string(m.id.value) : "?", "", "", "", "?", "?", "?", "?",
-                        "MISSING: " + m.why});
-    auto const fields = [hosts = seen.hosts, missing = seen.missing](service::json_writer& out) {
+                        "MISSING" + listing_text(catalog, m.id) + ": " + m.why});
+    auto const fields = [catalog, hosts = seen.hosts,
+                         missing = seen.missing](service::json_writer& out) {
         out.key("hosts").begin_array();
         for (auto const& [id, h] : hosts) {
             out.begin_object().field("id", id.value).field("at", h.at.text);
@@ -59,6 +67,10 @@ inline ending hosts_table(survey const& seen) {
             out.field("leading", h.leading).field("program_version", h.program_version);
             out.field("resting", h.resting).field("trouble", h.in_trouble);
             write_ids(out, "links_down", links_down(h));
+            if (auto const* const listed = find_host(catalog, id))
+                out.text_or_null("zone", listed->zone.value_or(""))
+                    .field("state", listed->state)
+                    .field("catalog", listed->catalog);
             out.field("witness", h.is_witness).field("exposed", h.exposed).end_object();
         }
         write_missing(out.end_array(), missing);

@@ -65,6 +65,10 @@ inline void plan_drop(host_request const& request, survey const& seen, group_id 
             s.at.push_back(r.host);
         else keeps_one = true;
     }
+    if (request.even_working && s.at.size() == group.replicas.size())
+        return plan.refuse(g,
+                           "no other host has a replica of this number: use 'destroy', or name "
+                           "this group alone and leave out 'working'");
     bool const deletes_all = deletes_all_copies(s, group);
     if (deletes_all && !request.force)
         return plan.refuse(g,

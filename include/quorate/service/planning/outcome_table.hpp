@@ -131,7 +131,8 @@ private:
         // After its preparation, the group is still on its members' hosts.
         bool const destroys = e.last.kind == step_kind::destroy || e.last.is_preparation;
         bool const may_live = destroys && !seen.missing.empty();
-        if (is_hidden || may_live) {
+        bool const is_destroyed = seen.live && !seen.live->contains(group);
+        if ((is_hidden || may_live) && !is_destroyed) {
             if (e.at == stage::open) e.why = "its host does not answer, so its state is unknown";
             return;
         }

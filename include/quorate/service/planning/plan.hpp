@@ -14,7 +14,19 @@
 /// What is left to do for a request.
 namespace quorate::inline v1::service::planning {
 
-enum class step_kind : std::uint8_t { create, destroy, drop, add, move, upgrade, backup, address };
+enum class step_kind : std::uint8_t {
+    create,
+    destroy,
+    drop,
+    add,
+    move,
+    upgrade,
+    backup,
+    address,
+    remove,
+    priority,
+    transfer
+};
 
 /// What is done to one group. Every step may be repeated.
 struct step {
@@ -22,10 +34,10 @@ struct step {
     group_id group{};
     /// The hosts to ask: each of them for `drop`, one after the other for `backup`, otherwise one.
     std::vector<node_id> at{};
-    node_id from{};             ///< for `move`
+    node_id from{};             ///< for `move`, `remove` and `transfer`
     std::vector<node_id> to{};  ///< the hosts that get a replica, or a new address
     bool force = false;
-    std::vector<cluster_request> edits{};  ///< for `add`, in order
+    std::vector<cluster_request> edits{};  ///< in order; for `add` and from `remove` on
     std::string hint{};                    ///< is appended to the reason if the step fails
     /// For `drop`: the hosts whose replicas are outdated, with their commit indexes.
     std::map<node_id, std::uint64_t> outdated{};
@@ -33,6 +45,7 @@ struct step {
     bool is_preparation = false;  ///< the group needs another step after this one
     /// For a `move` that changes the role: whether the new host is a witness.
     std::optional<bool> new_role_is_witness{};
+    std::string warning{};  ///< for the operator, although the step succeeds
     friend bool operator==(step const&, step const&) = default;
 };
 

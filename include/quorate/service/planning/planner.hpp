@@ -11,6 +11,7 @@
 #include <quorate/known_types.hpp>
 #include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/planning/drops.hpp>
+#include <quorate/service/planning/leaders.hpp>
 #include <quorate/service/planning/plan.hpp>
 #include <quorate/service/planning/request.hpp>
 #include <quorate/service/planning/survey.hpp>
@@ -49,8 +50,10 @@ public:
         }
         for (auto const& [g, group] : seen_.groups)
             if (is_selected(g)) change(g, group);
-        if (is(host_verb::add) || is(host_verb::move) || is(host_verb::upgrade))
+        if (is(host_verb::add) || is(host_verb::move) || is(host_verb::upgrade) ||
+            host_verb::remove <= request_.verb)
             report_unknown_groups();
+        if (seen_.live) report_unseen_groups(*seen_.live);
         if (!is(host_verb::drop))
             for (auto& s : plan_.steps) s.hint = quorum_hint(seen_.groups.at(s.group));
         // Requests to groups without a leader may wait, and must not hold up the others.
@@ -63,7 +66,8 @@ public:
 private:
     bool is(host_verb verb) const { return request_.verb == verb; }
     bool is_selected(group_id g) const {
-        return request_.groups.contains(g) && !request_.except.contains(g);
+        return request_.groups.contains(g) && !request_.except.contains(g) &&
+               (!seen_.live || seen_.live->contains(g));
     }
     /// An obstacle that a missing host might remove by answering.
     obstacle unless_missing(group_id g, std::string why) const {
@@ -76,6 +80,7 @@ private:
         if (!seen_.refusal.empty()) return {{}, seen_.refusal, true};
         if (seen_.hosts.empty()) return {{}, missing_text(seen_)};
         auto needed = request_.hosts;
+        if (is(host_verb::priority) && is_member(needed)) needed.clear();  // it may be down
         if (is(host_verb::drain)) needed.push_back(request_.from);
         for (auto const id : needed) {
             if (seen_.hosts.contains(id)) continue;
@@ -90,6 +95,12 @@ private:
         }
         return {};
     }
+    bool is_member(std::vector<node_id> const& hosts) const {
+        return !hosts.empty() && std::ranges::any_of(seen_.groups, [&](auto const& each) {
+            return each.second.guide().has_member(hosts.front());
+        });
+    }
+
     /// The hosts may be those of two stores, such as an original and its restored backup.
     obstacle check_leaders() const {
         if (!needs_all_groups(request_.verb)) return {};
@@ -102,6 +113,13 @@ private:
         return {};
     }
     obstacle check_request() const {
+        // Each would repeat its own change after the other's.
+        if (request_.from && !is(host_verb::drop) && seen_.is_piloted())
+            return {{},
+                    "the catalog's autopilot places the replicas, and may undo this: use 'drain', "
+                    "'gone' or 'replicas', or first run 'autopilot pause'",
+                    true};
+        if (seen_.live && seen_.live->count() != 0) return {};
         if (request_.force) return {};
         if (is(host_verb::upgrade))
             if (auto why = why_not_upgradable(programs_in(seen_), "host"); !why.empty())
@@ -125,10 +143,7 @@ private:
                 {}, "no group was found: check --at, or append 'force' for an empty backup", true};
         bool const deletes = is(host_verb::destroy) || is(host_verb::drop);
         if (!deletes || request_.plan || request_.groups.count() == 1 || selected_ == 0) return {};
-        return {{},
-                "this can delete the data of " + count_text(selected_) +
-                    " permanently, so nothing was done; check it with 'plan', then append 'force'",
-                true};
+        return {{}, needs_force_text(selected_), true};
     }
     /// A host with outdated replicas keeps dialing their former members, which then seem missing.
     std::string outdated_hint() const {
@@ -148,6 +163,12 @@ private:
                 plan_.obstacles.push_back(unless_missing({r.first}, "no host has it"));
         if (selected_ == 0 && plan_.obstacles.empty() && !is(host_verb::upgrade))
             plan_.refusal = unless_missing({}, "no host has any of these groups");
+    }
+
+    void report_unseen_groups(group_set const& live) {
+        for (group_id g; (g = live.next(g));)
+            if (is_selected(g) && !seen_.groups.contains(g))
+                plan_.wait(g, "the catalog lists it, but no host that answers has a replica");
     }
 
     // ---- placement
@@ -297,6 +318,7 @@ private:
             return check_moved(g, guide);
         }
         if (group.rival()) return plan_.refuse(g, rivalry_text(group));
+        if (is(host_verb::priority) || is(host_verb::transfer)) return choose_leader(g, group);
         if (is(host_verb::destroy) && has_only_orphans(group)) {
             if (!seen_.missing.empty())
                 return plan_.wait(
@@ -320,6 +342,21 @@ private:
         if (is(host_verb::backup)) return back_up(g, group);
         if (is(host_verb::address)) return update_address(g, guide);
         destroy(g, group);
+    }
+
+    void choose_leader(group_id g, seen_group const& group) {
+        auto const& guide = group.guide();
+        auto const is_outside = [&](node_id id) { return !guide.has_member(id); };
+        if (!guide.members.empty() && std::ranges::any_of(request_.hosts, is_outside)) {
+            if (request_.groups.count() != 1 || request_.is_away) ++plan_.unchanged;
+            else plan_.refuse(g, hosts_name(request_.hosts) + " is not a member of it");
+        } else if (!guide.leads) {
+            plan_.wait(g, why_leaderless(group));
+        } else if (is(host_verb::priority)) {
+            plan_priority(request_, g, guide, plan_);
+        } else {
+            plan_transfer(request_, g, guide, plan_);
+        }
     }
 
     /// Former members delete their replicas first. Afterwards, nobody could tell them to.
@@ -370,6 +407,7 @@ private:
 
     /// The old host has no replica, and is no member.
     void check_moved(group_id g, seen_replica const& guide) {
+        if (is(host_verb::remove)) ++plan_.unchanged;
         if (request_.hosts.size() != 1 || is(host_verb::drain)) return;
         if (guide.has_member(request_.hosts.front()) && guide.is_changing)
             return plan_.wait(g, "a membership change is unfinished");
@@ -385,6 +423,7 @@ private:
             return plan_.wait(g, host_name(request_.from) + " is still a member");
         if (guide.is_changing && guide.leads)
             return plan_.wait(g, "a membership change is unfinished");
+        if (is(host_verb::remove)) return remove(g, guide);
         step s{step_kind::move, g, {guide.host}, request_.from, {}, request_.force};
         if (repeat(s)) return;
         auto candidates = allowed_hosts();
@@ -407,6 +446,13 @@ private:
                            : "it has a replica on " + hosts_name(request_.hosts) +
                                  " already: choose another host");
     }
+    void remove(group_id g, seen_replica const& guide) {
+        step s{step_kind::remove, g, {guide.host}, request_.from};
+        s.edits = edits_to_remove(g, guide, request_.from);
+        for (auto& edit : s.edits) edit.force = request_.force;
+        plan_.steps.push_back(std::move(s));
+    }
+
     /// The old host is no member, and still has a replica of this number.
     void finish_move(group_id g, seen_group const& group) {
         auto const& guide = group.guide();

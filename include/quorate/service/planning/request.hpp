@@ -25,6 +25,9 @@ enum class host_verb : std::uint8_t {
     upgrade,
     backup,
     address,
+    remove,
+    priority,
+    transfer,
 };
 
 struct host_request {
@@ -36,8 +39,11 @@ struct host_request {
     group_set except{};  ///< for `backup`
     /// The host that loses its replicas. With `drop`, it was removed from the groups already.
     node_id from{};
-    std::vector<node_id> hosts{};  ///< those that get or drop replicas, or have moved; ascending
+    std::vector<node_id> hosts{};  ///< the other hosts that the command names; ascending
     std::string directory{};       ///< for `backup`
+    std::uint8_t priority = 0;     ///< for `priority`; without `hosts`, it spreads the leaders
+    bool is_away = false;          ///< for `transfer`: away from the host in `hosts`, and not to it
+    bool even_working = false;     ///< for `drop`
 };
 
 /// Whether the command is refused while any group, even one that it does not name, has leaders of
@@ -46,9 +52,15 @@ inline bool needs_all_groups(host_verb verb) {
     return verb != host_verb::drop && verb != host_verb::backup;
 }
 
-/// For `drop`: only for one group on named hosts does `force` extend to replicas that work.
+/// Whether the command concerns what a catalog's autopilot decides too.
+inline bool changes_placement(host_verb verb) {
+    return (host_verb::add <= verb && verb <= host_verb::replace) || verb == host_verb::remove ||
+           verb == host_verb::priority;
+}
+
+/// For `drop`: `force` extends to replicas that work only on named hosts. For several groups it is needed anyway, so they also need `even_working`.
 inline bool drops_working_replicas(host_request const& r) {
-    return r.force && !r.hosts.empty() && r.groups.count() == 1;
+    return r.force && !r.hosts.empty() && (r.groups.count() == 1 || r.even_working);
 }
 
 }  // namespace quorate::inline v1::service::planning

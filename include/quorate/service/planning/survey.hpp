@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <quorate/hosting/group_set.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/client/address_book.hpp>
@@ -13,6 +15,7 @@
 #include <quorate/types.hpp>
 #include <set>
 #include <string>
+#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -46,6 +49,7 @@ struct seen_host {
     bool is_disk_hung = false;
     bool is_witness = false;
     std::uint64_t exposed = 0;  ///< of the groups that it leads
+    std::string catalog{};      ///< the name of a `catalog_phase`; empty without a catalog
 };
 
 struct seen_replica {
@@ -78,6 +82,9 @@ struct seen_replica {
     bool is_abandoned() const { return trouble == "orphan" || trouble == "stopped"; }
     bool has_member(node_id id) const { return std::ranges::count(members, id) != 0; }
     bool has_witness(node_id id) const { return std::ranges::count(witnesses, id) != 0; }
+    std::uint64_t priority_of(node_id id) const {
+        return priorities.contains(id) ? priorities.at(id) : 0;
+    }
     bool has_voter(node_id id) const {
         return has_member(id) && std::ranges::count(learners, id) == 0;
     }
@@ -161,6 +168,20 @@ struct survey {
     std::map<group_id, seen_group> groups{};  ///< only those that were asked for
     /// Why this survey must not be used, and another one would be no better; usually empty.
     std::string refusal{};
+    std::optional<group_set> live{};  ///< all groups, if a catalog has listed them
+
+    bool has_catalog() const {
+        return std::ranges::any_of(hosts, [](auto const& h) { return !h.second.catalog.empty(); });
+    }
+    /// Whether any host reports this phase of the catalog.
+    bool reports(std::string_view phase) const {
+        return std::ranges::any_of(hosts, [&](auto const& h) { return h.second.catalog == phase; });
+    }
+    /// Whether a catalog's autopilot may move replicas now.
+    bool is_piloted() const {
+        return !reports("paused") &&
+               (reports("working") || reports("waiting") || reports("settled"));
+    }
 
     /// False for a host that was not found.
     bool is_witness(node_id id) const { return hosts.contains(id) && hosts.at(id).is_witness; }

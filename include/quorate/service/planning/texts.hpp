@@ -17,6 +17,11 @@ inline std::string count_text(std::uint64_t groups) {
     return std::to_string(groups) + (groups == 1 ? " group" : " groups");
 }
 
+inline std::string needs_force_text(std::uint64_t groups) {
+    return "this can delete the data of " + count_text(groups) +
+           " permanently, so nothing was done; check it with 'plan', then append 'force'";
+}
+
 inline std::string joined(std::vector<std::string> const& parts, std::string_view separator) {
     std::string out;
     for (auto const& part : parts) out.append(out.empty() ? "" : separator).append(part);

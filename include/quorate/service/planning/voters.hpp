@@ -14,7 +14,7 @@
 #include <string_view>
 #include <vector>
 
-/// The membership changes that add voters to a group, and keep leaders spread over the hosts. Pure.
+/// The membership changes that add or remove voters, and keep leaders spread over the hosts. Pure.
 namespace quorate::inline v1::service::planning {
 
 /// The one of these data voters that `spread_leader` prefers. Precondition: there is one.
@@ -71,6 +71,33 @@ inline std::vector<cluster_request> edits_to_add(group_id g, seen_replica const&
         if (!now.has_member(id) && seen.is_witness(id)) edits.back().witness = true;
     }
     if (spreads) edits.push_back({.verb = priority, .id = best, .priority = 1});
+    return edits;
+}
+
+inline cluster_request priority_edit(node_id id, std::uint8_t value) {
+    return {.verb = cluster_verb::priority, .id = id, .priority = value};
+}
+
+/// The requests that remove a member. If it is the only preferred leader, another voter first gets
+/// its priority, because a repeated run could not tell afterwards that the group had one.
+inline std::vector<cluster_request> edits_to_remove(group_id g, seen_replica const& now,
+                                                    node_id id) {
+    auto others = now.data_voters();
+    std::erase(others, id);
+    std::vector<cluster_request> edits;
+    if (!others.empty() && now.priorities.size() == 1 && now.priority_of(id) == 1)
+        edits.push_back(priority_edit(preferred_leader(g, others), 1));
+    edits.push_back({.verb = cluster_verb::remove, .id = id});
+    return edits;
+}
+
+/// The requests that set the priorities of `spread_leader`. Precondition: there is a data voter.
+inline std::vector<cluster_request> edits_to_spread(group_id g, seen_replica const& now) {
+    auto const best = preferred_leader(g, now.data_voters());
+    std::vector<cluster_request> edits;
+    for (auto const& each : now.priorities)
+        if (each.first != best) edits.push_back(priority_edit(each.first, 0));
+    if (now.priority_of(best) != 1) edits.push_back(priority_edit(best, 1));
     return edits;
 }
 

@@ -1,0 +1,106 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_EXAMPLE_QUORATECTL_HOSTS_CATALOG_TABLE_HPP
+#define QUORATE_EXAMPLE_QUORATECTL_HOSTS_CATALOG_TABLE_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/piloting/time_text.hpp>
+#include <quorate/service/planning/catalog_progress.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "../common/ending.hpp"
+#include "../common/table.hpp"
+#include "../json.hpp"
+#include "planning.hpp"
+
+/// What the command `autopilot` prints for hosts. Pure.
+namespace quoratectl {
+
+/// Each word is preceded by ", ".
+inline std::string roles_text(payloads::listed_host const& h) {
+    return (h.state == "active" ? "" : ", " + h.state) + (h.catalog ? ", catalog" : "");
+}
+
+inline table_row row_of(payloads::listed_host const& h, bool is_complete) {
+    constexpr std::uint64_t silent_ms_max = 1'000'000'000'000;  // fits into a `duration`
+    std::chrono::milliseconds const silent{std::min(h.silent_ms, silent_ms_max)};
+    auto const health =
+        responds(h) ? h.health : h.health + " for " + quorate::piloting::time_text(silent);
+    return {std::to_string(h.id),
+            h.address.value_or("?"),
+            h.zone.value_or("-"),
+            std::to_string(h.replicas),
+            std::to_string(h.leaders),
+            !responds(h)       ? "-"
+            : !is_complete     ? "?"
+            : h.needed_by == 0 ? "yes"
+                               : "NO",
+            health + roles_text(h) + (h.witness ? ", witness" : "") + (h.full ? ", FULL" : "")};
+}
+
+inline std::string counts_text(payloads::group_counts const& n) {
+    auto out = std::to_string(n.live) + " live";
+    for (auto const& [name, count] : {std::pair{" being created", n.creating},
+                                      {" being destroyed", n.destroying},
+                                      {" with too few replicas", n.degraded},
+                                      {" WITHOUT A LEADER", n.leaderless},
+                                      {" WITHOUT ANY REPLICA", n.lost},
+                                      {" WITH A SECOND COPY", n.conflicting}})
+        if (count != 0) out += ", " + std::to_string(count) + name;
+    return out;
+}
+
+inline std::string catalog_table(payloads::catalog_overview const& all) {
+    using std::to_string;
+    std::string out;
+    auto const line = [&](std::string const& name, std::string const& text) {
+        if (!text.empty()) out += service::terminal_text(name + ": " + text) + "\n";
+    };
+    line("autopilot",
+         all.phase + (all.leader ? " (" + host_name({*all.leader}) + " leads the catalog)" : ""));
+    line("status", all.text);
+    std::vector<table_row> rows{
+        {"id", "address", "zone", "replicas", "leaders", "may fail", "state"}};
+    std::vector<node_id> members;
+    for (auto const& h : all.hosts) {
+        rows.push_back(row_of(h, all.complete));
+        if (h.catalog) members.push_back({h.id});
+    }
+    if (!all.leader) {
+        line("the catalog's last known hosts", ids_text(members));
+        return out;
+    }
+    out += "\n" +
+           aligned(std::move(rows), [](std::size_t i) { return i == 0 || i == 3 || i == 4; }) +
+           "\n";
+    line("groups", counts_text(all.groups));
+    line("moves", to_string(all.groups.moving) + " in flight, " + to_string(all.moves_done) +
+                      " done, " + to_string(all.moves_failed) + " failed");
+    std::vector<std::string> survived, needed;
+    for (auto const& z : all.zones)
+        if (all.complete) (z.needed_by == 0 ? survived : needed).push_back(z.name);
+    line("any one of these zones may fail", joined(survived, ", "));
+    line("zones that MUST NOT fail", joined(needed, ", "));
+    auto const name_of = [](auto const& n) {
+        return n.group ? "group " + to_string(*n.group) : "the catalog";
+    };
+    for (auto const& n : all.troubles) line("NEEDS AN OPERATOR: " + name_of(n), n.text);
+    for (auto const& n : all.moves) line(name_of(n), n.text);
+    return out;
+}
+
+inline ending catalog_ending(payloads::catalog_overview const& all) {
+    auto const fields = [all](service::json_writer& out) {
+        service::write_fields(out, all, [](std::string_view) { return false; });
+    };
+    return {.text = catalog_table(all), .fields = fields, .is_table = true};
+}
+
+}  // namespace quoratectl
+
+#endif

@@ -1,0 +1,106 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PLANNING_CATALOG_PROGRESS_HPP
+#define QUORATE_SERVICE_PLANNING_CATALOG_PROGRESS_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <quorate/service/catalog/payloads.hpp>
+#include <quorate/service/planning/survey.hpp>
+#include <quorate/service/planning/voters.hpp>
+#include <string>
+
+/// Judges how far a catalog has come with an operator's request. Pure.
+namespace quorate::inline v1::service::planning {
+
+struct intent_progress {
+    bool is_done = false;
+    std::uint64_t remaining = 0;  ///< groups; it may be 0 before the request is done
+    std::string why{};            ///< it is not done
+    bool is_stuck = false;        ///< waiting does not help
+    std::uint64_t moves = 0;      ///< changes while the autopilot gets on with any work
+};
+
+/// Null if the catalog does not list it.
+inline payloads::listed_host const* find_host(payloads::catalog_overview const& all, node_id id) {
+    auto const at = std::ranges::find(all.hosts, id.value, &payloads::listed_host::id);
+    return at == all.hosts.end() ? nullptr : &*at;
+}
+inline bool responds(payloads::listed_host const& h) {
+    return h.health == "working" || h.health == "starting";
+}
+
+/// `live`: how many of the groups must be live in the end.
+inline intent_progress progress_of_groups(payloads::catalog_progress const& now,
+                                          std::uint64_t live) {
+    if (now.remaining == 0)
+        return {now.live == live, 0,
+                "another command has changed these groups, or the catalog was rebuilt", true};
+    return {false, now.remaining, now.obstacle.value_or("the hosts have not finished"),
+            now.error == "host_full" || now.error == "wrong_group" ||
+                now.error == "configuration_invalid"};
+}
+
+/// Done when nothing is left to do.
+inline intent_progress progress_of_autopilot(payloads::catalog_overview const& all) {
+    return {all.phase == "settled",
+            all.groups.creating + all.groups.degraded + all.groups.leaderless, all.text,
+            all.phase == "paused", all.moves_done};
+}
+
+/// Done when the host is in no group, and has deleted its replicas unless it is down.
+inline intent_progress progress_of_emptying(payloads::catalog_overview const& all, node_id id) {
+    auto p = progress_of_autopilot(all);
+    auto const* const h = find_host(all, id);
+    if (h && h->state == "active")
+        return {false, h->replicas, host_name(id) + " has become active again", true};
+    p.remaining = h ? h->replicas : 0;
+    p.is_done = all.complete && p.remaining == 0 &&
+                !(h && (h->catalog || (responds(*h) && h->stored != 0)));
+    return p;
+}
+
+/// Done when each group of the survey that decides by a majority has this many voters.
+inline intent_progress progress_of_resizing(payloads::catalog_overview const& all,
+                                            survey const& seen, std::size_t voters) {
+    auto p = progress_of_autopilot(all);
+    if (!seen.refusal.empty()) return {false, 0, seen.refusal, true};
+    std::map<std::string, std::uint64_t> unfinished;  // by quorum system, because parsing is slow
+    for (auto const& each : seen.groups)
+        if (auto const& g = each.second.guide(); g.is_changing || g.voters().size() != voters)
+            ++unfinished[g.is_changing ? "" : g.system];
+    p.remaining = 0;
+    for (auto const& [system, count] : unfinished)
+        if (system.empty() || is_plain_majority(system)) p.remaining += count;
+    p.is_done = p.remaining == 0 && !seen.groups.empty() && all.groups.creating == 0;
+    return p;
+}
+
+/// Why the catalog forbids the stop of this host; empty if it does not. Its leader takes a while to
+/// miss a host, so a member of the catalog counts only if it is in the survey too.
+inline std::string why_catalog_needs(node_id id, payloads::catalog_overview const& all,
+                                     survey const& seen) {
+    auto const* const own = find_host(all, id);
+    if (all.phase == "joining" || (all.phase == "leaderless" && own && !own->catalog)) return "";
+    if (!all.complete) return "the catalog has no leader that has heard from all hosts";
+    std::size_t members = 0;
+    std::size_t others = 0;
+    for (auto const& h : all.hosts) {
+        if (!h.catalog) continue;
+        ++members;
+        auto const found = seen.hosts.find({h.id});
+        if (&h != own && responds(h) && found != seen.hosts.end() &&
+            found->second.why_not_ready.empty())
+            ++others;
+    }
+    if (own && own->catalog && 2 * others <= members) return "the catalog would have no quorum";
+    if (!own || own->needed_by == 0) return "";
+    return "the catalog reports that it is needed by " + count_text(own->needed_by) +
+           ", counting the catalog itself";
+}
+
+}  // namespace quorate::inline v1::service::planning
+
+#endif
