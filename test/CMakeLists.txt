@@ -161,6 +161,10 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
     quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
     quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
+    quorate_check(group_leaders 600 "${here}/groups/leaders.py" <shard_server> <quoratectl>)
+    quorate_program(group_client groups/client.cpp LINK quorate::client)
+    quorate_check(group_catalog 900 "${here}/groups/catalog.py"
+        <shard_server> <quoratectl> <group_client>)
     quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
 
     quorate_check(locks 600 "${here}/locks/run" <locks> <locks_elect> <preloaded>)

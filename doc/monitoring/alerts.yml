@@ -204,3 +204,21 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is full, so it rejects writes; free space or move groups"
+      - alert: QuorateCatalogInactive
+        expr: max by (job, phase) (quorate_catalog_phase{phase=~"leaderless|halted"}) == 1
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: the catalog is {{ $labels.phase }}, so nothing is repaired; run quoratectl autopilot"
+      - alert: QuorateCatalogWaits
+        expr: max by (job, phase) (quorate_catalog_phase{phase=~"joining|surveying|paused|waiting"}) == 1
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the catalog has been {{ $labels.phase }} for an hour; run quoratectl autopilot"
+      - alert: QuorateGroupsUnavailable
+        expr: max by (job, trouble) (quorate_catalog_groups_in_trouble{trouble=~"leaderless|lost"}) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} groups are {{ $labels.trouble }}; run quoratectl autopilot"

@@ -399,3 +399,29 @@ tests:
             exp_annotations: {summary: "quorate-4: the autopilot has been blocked for an hour; run quoratectl autopilot"}
           - exp_labels: {job: quorate-5, state: paused, severity: ticket}
             exp_annotations: {summary: "quorate-5: the autopilot has been paused for an hour; run quoratectl autopilot"}
+
+  - name: all hosts of a catalog raise one alert together, and a repair raises none
+    interval: 1m
+    input_series:
+      - {series: 'quorate_catalog_phase{job="quorate-1", instance="a", phase="leaderless"}', values: '1x70'}
+      - {series: 'quorate_catalog_phase{job="quorate-1", instance="b", phase="leaderless"}', values: '1x70'}
+      - {series: 'quorate_catalog_phase{job="quorate-2", phase="paused"}', values: '1x70'}
+      - {series: 'quorate_catalog_groups_in_trouble{job="quorate-2", trouble="lost"}', values: '2x70'}
+      - {series: 'quorate_catalog_phase{job="quorate-3", phase="working"}', values: '1x70'}
+      - {series: 'quorate_catalog_groups_in_trouble{job="quorate-3", trouble="degraded"}', values: '9x70'}
+    alert_rule_test:
+      - eval_time: 65m
+        alertname: QuorateCatalogInactive
+        exp_alerts:
+          - exp_labels: {job: quorate-1, phase: leaderless, severity: page}
+            exp_annotations: {summary: "quorate-1: the catalog is leaderless, so nothing is repaired; run quoratectl autopilot"}
+      - eval_time: 65m
+        alertname: QuorateCatalogWaits
+        exp_alerts:
+          - exp_labels: {job: quorate-2, phase: paused, severity: ticket}
+            exp_annotations: {summary: "quorate-2: the catalog has been paused for an hour; run quoratectl autopilot"}
+      - eval_time: 65m
+        alertname: QuorateGroupsUnavailable
+        exp_alerts:
+          - exp_labels: {job: quorate-2, trouble: lost, severity: page}
+            exp_annotations: {summary: "quorate-2: 2 groups are lost; run quoratectl autopilot"}

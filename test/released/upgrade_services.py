@@ -4,7 +4,8 @@
 """Upgrades three nodes of stock, and then three hosts of shard_server, one by one under load.
 
 Each version leads the other, receives its snapshots and opens its directory. The clients and the
-quoratectl of both versions work throughout, and no acknowledged write is lost."""
+quoratectl of both versions work throughout, and no acknowledged write is lost. The upgraded hosts
+then adopt a catalog."""
 import argparse
 import contextlib
 import pathlib
@@ -174,13 +175,36 @@ def upgrade_nodes(old: pathlib.Path, new: pathlib.Path) -> None:
             Upgrade(trial, old, new, [None], await_writes).run()
 
 
+def adopt_catalog(upgrade: Upgrade) -> None:
+    trial, old, new = upgrade.trial, upgrade.old, upgrade.new
+    upgrade.replace(3, old)
+    trial.tool = str(new / "quoratectl")
+    trial.ctl("catalog adopt", [3], 1, "upgrade all hosts first")
+    trial.ctl("catalog adopt", [1], 1, "host 3")
+    upgrade.replace(3, new)
+    trial.ctl("catalog adopt", [1], 0, f"with {GROUPS} groups")
+    trial.ctl("autopilot wait", [2])
+    print("  they adopt a catalog, but only when all are upgraded", flush=True)
+    trial.tool = str(old / "quoratectl")
+    trial.ctl("create 99", [1], 0, "created 1 group")
+    trial.ctl("destroy 99", [1], 0, "destroyed 1 group")
+    trial.ctl("create 99", [1], 1, "cannot be used again")
+    print("  the old quoratectl creates and destroys through it", flush=True)
+    upgrade.stop(3)
+    trial.servers[3].command[0] = str(old / "shard_server")
+    expect(trial.servers[3].run("").returncode == 1, "the old program has opened the directory")
+    upgrade.start(3, new)
+
+
 def upgrade_hosts(old: pathlib.Path, new: pathlib.Path) -> None:
     with new_trial(str(old / "shard_server"), str(old / "quoratectl"), len(ALL), GROUPS) as trial:
         trial.create()
         with Client(trial.running) as client:
             client.post(1, "commands/put", key="large", value=LARGE_VALUE)
         with Load(trial.running, GROUPS, trial.writes) as load:
-            Upgrade(trial, old, new, [1, 2], load.await_writes).run()
+            upgrade = Upgrade(trial, old, new, [1, 2], load.await_writes)
+            upgrade.run()
+            adopt_catalog(upgrade)
         trial.expect_all_on(*ALL)
         for server in trial.running:  # each host answers from its own replicas
             in_parallel([server], trial.writes, check)

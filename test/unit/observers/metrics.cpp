@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <fstream>
 #include <kv/server/client_numbers.hpp>
+#include <quorate/observers/catalog_metrics.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/observers/metrics.hpp>
@@ -328,13 +329,29 @@ BOOST_AUTO_TEST_CASE(a_host_exports_the_numbers_that_its_alerts_use) {
         BOOST_TEST(text.find(std::string{"\nquorate_host_"} + line + '\n') != text.npos, line);
 }
 
+BOOST_AUTO_TEST_CASE(a_catalog_exports_only_current_figures) {
+    catalog_status now{.hosts = {{.id = {1}}, {.id = {2}, .state = host_state::gone}}};
+    auto const has = [&](char const* part) {
+        observers::exposition out;
+        put_catalog(out, now);
+        return out.take().find(part) != std::string::npos;
+    };
+    BOOST_TEST(!has("quorate"));
+    now.phase = catalog_phase::waiting;
+    BOOST_TEST((has("{phase=\"waiting\"} 1\n") && !has("quorate_catalog_hosts")));
+    now.is_complete = true;
+    BOOST_TEST(has("quorate_catalog_hosts{health=\"silent\"} 1\n"));
+}
+
 BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     observers::metrics::numbers const none;
     host_status of_host;
     of_host.links.emplace_back();
     static constexpr service::machine_operations any_service;
+    observers::exposition of_catalog;
+    put_catalog(of_catalog, {.phase = catalog_phase::settled, .is_complete = true});
     check_page("metrics.md", to_prometheus(none, leader_with_autopilot()) +
-                                 to_prometheus(none, of_host) +
+                                 to_prometheus(none, of_host) + of_catalog.take() +
                                  service::service_metrics{any_service}.text());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, 0, 0);

@@ -1,0 +1,330 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""quoratectl, HTTP and quorate::client use hosts with a catalog, each through one address.
+
+The hosts found a catalog and run every command; lose it, rebuild it and recover a group; and adopt
+one. No acknowledged write is lost, and no command is retried."""
+import argparse
+import contextlib
+import http.client
+import json
+import os
+import signal
+import subprocess
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any
+
+sys.dont_write_bytecode = True
+from hosts import PATIENCE, Failure, wait_until  # noqa: E402
+from operation import Load, Trial, check, expect, in_parallel, new_trial, put, timed  # noqa: E402
+
+FAST = ("--election-timeout", "500", "--stable-after", "600")
+ZONES = ("east", "west", "north")
+GROUPS = 12
+
+
+def send(at: str, path: str, body: object = None, **headers: str) -> tuple[int, Any, str | None]:
+    """Returns the status, the body and the header Location."""
+    with contextlib.closing(http.client.HTTPConnection(at, timeout=PATIENCE)) as link:
+        fields = {name.replace("_", "-"): value for name, value in headers.items()}
+        link.request("GET" if body is None else "POST", path,
+                     None if body is None else json.dumps(body),
+                     {"Content-Type": "application/json", **fields})
+        response = link.getresponse()
+        text = response.read().decode(errors="replace")
+        is_json = response.getheader("Content-Type") == "application/json"
+        return response.status, json.loads(text) if is_json else text, response.getheader("Location")
+
+
+class Fleet:
+    """Hosts 1 to 3 are the founders. Commands go to the first host that runs."""
+
+    def __init__(self, trial: Trial) -> None:
+        self.trial = trial
+        self.servers = trial.servers
+
+    def start(self, *numbers: int, more: Sequence[str] = ()) -> None:
+        founders = ",".join(f"{n}={self.servers[n].peer}" for n in (1, 2, 3))
+        for n in numbers:
+            self.servers[n].start("--found", founders, "--zone", ZONES[(n - 1) % 3], *FAST, *more)
+            self.trial.running.append(self.servers[n])
+
+    def kill(self, *numbers: int) -> None:
+        for n in numbers:
+            self.trial.running.remove(self.servers[n])
+            self.servers[n].end()
+
+    def await_ready(self) -> None:
+        wait_until(lambda: all(send(s.at, "/ready")[0] == 200 for s in self.trial.running),
+                   "all hosts to be ready")
+
+    def await_phase(self, phase: str) -> None:
+        wait_until(lambda: all(s.status()["catalog"] == phase for s in self.trial.running), phase)
+
+    def ctl(self, line: str, text: str = "", code: int = 0) -> str:
+        return self.trial.ctl(line, [self.trial.running[0].number], code, text)
+
+    def json(self, line: str, code: int = 0) -> Any:  # noqa: ANN401
+        return json.loads(self.ctl(f"{line} --json", code=code))
+
+    def http(self, path: str, body: object, status: int, text: str = "") -> Any:  # noqa: ANN401
+        got = send(self.trial.running[0].at, path, body)
+        expect(got[0] == status and text in str(got[1]), (path, got))
+        return got[1]
+
+    def members(self) -> dict[int, list[int]]:
+        return {g["group"]: g["members"] for g in self.json("groups")["groups"]}
+
+    def write(self, groups: Sequence[int]) -> None:
+        writes = [(group, "first") for group in groups]
+        in_parallel(self.trial.running, writes, put)
+        self.trial.writes += writes
+
+
+@contextlib.contextmanager
+def cpp_client(program: str, at: str) -> Iterator[Callable[[int], None]]:
+    """Yields a function that writes to a group, always with the same client."""
+    with subprocess.Popen([program, at], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                          text=True) as process:
+        def write(group: int) -> None:
+            assert process.stdout
+            print(group, file=process.stdin, flush=True)
+            expect((line := process.stdout.readline()) == "ok\n", f"group {group}: {line}")
+        try:
+            yield write
+        finally:
+            process.kill()
+
+
+def found(f: Fleet) -> None:
+    f.start(1, 2)
+    f.http("/ready", None, 503, "waits for the catalog")
+    f.ctl("autopilot", "autopilot: joining")
+    f.start(3)
+    f.await_ready()
+    f.ctl("plan create 1-10", "dry run: 10 groups would be created")
+    f.ctl("create 1-10", "created 10 groups")
+    done = f.json(f"create 1-{GROUPS}")
+    expect((done["outcome"], done["done"], done["unchanged"]) == ("applied", 2, 10), done)
+    f.write(range(1, GROUPS + 1))
+    f.ctl("autopilot wait")
+    f.ctl("autopilot", "any one of these zones may fail: east, north, west")
+    f.ctl("hosts", "zone west, catalog")
+    f.ctl("safe-to-stop 2")
+    f.await_phase("settled")
+    f.http("/", None, 200, "Zone north")
+    f.http("/metrics", None, 200, 'quorate_catalog_phase{phase="settled"}')
+    f.http("/v1/admin/openapi.json", None, 200, "/v1/catalog/rebuild")
+
+
+def create_and_destroy(f: Fleet) -> None:
+    f.ctl("create 20-22 on 2")
+    f.ctl("destroy 20-21", "can delete the data of 2 groups", 1)
+    f.ctl("destroy 20-21 force", "destroyed 2 groups")
+    expect(f.json("create 21-23", 1)["code"] == "wrong_group", "a number was used again")
+    f.ctl("create 1000-1000000", "have room for only", 1)
+    f.http("/v1/catalog/replicas", {"groups": "1", "replicas": 10}, 400, "from 1 to 9")
+    f.http("/v1/catalog/hosts", {"hosts": [9], "state": "draining"}, 422, "unknown_node")
+    # The released routes, at a host without a replica.
+    alone = {"members": [{"id": 1, "address": f.servers[1].peer}]}
+    f.http("/v1/groups/22/create", alone, 200, "exists already")
+    f.http("/v1/groups/22/destroy", {"plan": True}, 200, "planned")
+    f.http("/v1/groups/22/destroy", {}, 200, "was destroyed")
+    f.http("/v1/groups/22/destroy", {}, 404, "wrong_group")
+    f.http("/v1/groups/22/create", {**alone, "plan": True}, 422, "cannot be used again")
+    f.http("/v1/groups/23/create", alone, 200, "was created")
+    f.ctl("destroy 23", "destroyed 1 group")
+    expect(f.http("/v1/catalog/groups", None, 200)["groups"] == f"1-{GROUPS}", "the list")
+    expect(len(f.members()) == GROUPS, "a destroyed group remains")
+
+
+def expect_redirect(f: Fleet, group: int, asked: int, owner: int) -> None:
+    at, target = f.servers[asked].at, f.servers[owner].at
+    path, key = f"/v1/groups/{group}/queries/get", {"key": "first"}
+    status, _, location = got = send(at, path, key)
+    expect((status, location) == (307, f"http://{target}{path}"), got)
+    expect(send(target, path, key)[1]["result"] == "first", "the write is lost")
+    for got in (send(at, path, key, Authorization="Bearer secret"),
+                send(at, path, key, Target_Node_ID=str(asked)),
+                send(at, f"/v1/groups/{group}/status")):
+        expect((got[0], got[1]["host_address"], got[2]) == (404, target, None), got)
+    expect(send(at, f"/v1/catalog/locate?group={group}")[1]["host"] == owner, "locate")
+    for got in send(at, f"/v1/groups/{group}/drop", {}), send(at, "/v1/groups/99/queries/get", key):
+        expect(got[0] == 404 and "host" not in got[1], got)
+
+
+def place_by_hand(f: Fleet, write: Callable[[int], None]) -> None:
+    """Host 4 shares no group with host 1, which is the only one that the clients were given."""
+    f.ctl("move 1 1 2", "first run 'autopilot pause'", 1)
+    f.ctl("autopilot pause", "is paused")
+    f.start(4)
+    f.await_ready()
+    f.ctl("create 30 on 4")
+    write(30)
+    f.write([30])
+    expect_redirect(f, 30, asked=1, owner=4)
+    f.ctl("move 1 1 4", "the catalog's autopilot may undo this")
+    f.ctl("--group 2 remove 3", "the catalog's autopilot may undo this")
+    expect(f.json("replicas 30 3", 1)["outcome"] == "partial", "it has moved during the pause")
+    f.ctl("autopilot resume")
+    f.ctl("replicas 1-3 4")
+    expect([len(f.members()[g]) for g in (1, 2, 3)] == [4] * 3, "four replicas")
+    f.ctl("replicas 1-30 3")
+    expect(all(len(m) == 3 for m in f.members().values()), "three replicas")
+    f.ctl("replicas 1-30 default")
+
+
+def drain(f: Fleet) -> None:
+    f.ctl("gone 1", "drain it, or stop it first", 1)
+    f.ctl("drain 1 to 4", "leave out 'to'", 1)
+    f.ctl("plan drain 1", "would be moved from host 1")
+    f.ctl("drain 1", "can be stopped")
+    expect(f.servers[1].status()["groups"] == 0, "host 1 has kept replicas")
+    f.ctl("activate 1")
+    wait_until(lambda: f.servers[1].status()["groups"] != 0, "replicas to return")
+    f.ctl("drain 1")
+    f.ctl("safe-to-stop 1")
+    f.kill(1)
+    f.ctl("gone 1", "marked host 1 as gone")
+
+
+def lose_a_host(f: Fleet) -> None:
+    f.kill(2)
+    f.ctl("safe-to-stop 3 --wait 1", "not safe", 1)
+    f.ctl("create 40", "created 1 group")
+    f.ctl("backup today", f"today: {GROUPS + 2} groups")
+    f.ctl("replace 2 5 --wait 1", "host 5 is not an active, working host", 1)
+    f.start(5)
+    f.ctl("replace 2 5", "host 2 is gone")
+    f.ctl("autopilot wait")
+    expect(all(sorted(m) == [3, 4, 5] for m in f.members().values()), f.members())
+
+
+def operate(f: Fleet, given: argparse.Namespace) -> None:
+    found(f)
+    create_and_destroy(f)
+    with (cpp_client(given.client, f.servers[1].at) as write,
+          Load(f.trial.running, GROUPS, f.trial.writes)):
+        write(1)
+        place_by_hand(f, write)
+        drain(f)
+        lose_a_host(f)
+        f.kill(3)  # the last of the hosts on which the client has seen group 1
+        write(1)
+
+
+def lose_the_catalog(f: Fleet) -> None:
+    """Hosts 2 and 3 are lost. Group 1 loses its quorum, 3 its only replica, and 2 nothing."""
+    f.start(1, 2, 3)
+    f.await_ready()
+    f.ctl("autopilot wait")
+    f.ctl("autopilot pause")
+    f.start(4, 5)
+    f.await_ready()
+    for line in "create 2 on 4", "create 3-4 on 3", "destroy 4", "create 1 on 1,2,3":
+        f.ctl(line)
+    f.write([1, 2])
+    in_parallel([f.servers[1]], [(1, "first")], check)
+    f.ctl("catalog backup saved")
+    f.ctl("catalog backup saved", "exists already", 1)
+    f.ctl("catalog rebuild", "still hears from a leader", 1)
+    f.kill(3)
+    f.ctl("replicas 1 default")  # the catalog has a leader again
+    f.await_phase("paused")
+    f.ctl("backup lacking --wait 2", "group 3: the catalog lists it", 1)
+    f.ctl("backup rest except 3", "rest: 2 groups")
+    f.kill(2)
+    f.await_phase("leaderless")
+
+
+def rebuild(f: Fleet, given: argparse.Namespace) -> None:
+    lose_the_catalog(f)
+    f.await_ready()
+    f.ctl("autopilot", "the catalog's last known hosts: 1,2,3")
+    expect_redirect(f, 2, asked=5, owner=4)
+    with cpp_client(given.client, f.servers[5].at) as write:
+        write(2)
+    saved = (f.trial.root / "saved").read_bytes()
+    for content, text in (b"", "is empty"), (saved[:-1], "damaged"), (b"x" * 2**21, "not a backup"):
+        (f.trial.root / "wrong").write_bytes(content)
+        f.ctl("catalog rebuild wrong gone 2,3", text, 1)
+    f.ctl("plan catalog rebuild saved gone 2,3", "would be rebuilt")
+    f.ctl("catalog rebuild saved gone 2,3", "is rebuilt")
+    f.ctl("create 4", "cannot be used again", 1)
+    f.ctl("destroy 3", "destroyed 1 group")
+
+    f.kill(1)
+    done = f.servers[1].run("--lost 2 --lost 3 --recover")
+    expect("1 groups recovered" in done.stdout, done)
+    f.start(1)
+    wait_until(lambda: "1 WITH A SECOND COPY" in f.ctl("autopilot"), "the recovered copy")
+    f.ctl("catalog choose 1 on 5", "has none of these groups", 1)
+    f.ctl("catalog choose 1 on 1", "the other copies of 1 group")
+    f.ctl("autopilot wait")
+    expect(sorted(f.members()[1]) == [1, 4, 5], f.members())
+
+
+def adopt(f: Fleet, _: argparse.Namespace) -> None:
+    """Host 4 shares no group with the others, and has a second group 1."""
+    for server in f.servers.values():
+        server.start(*FAST)
+        f.trial.running.append(server)
+    f.trial.ctl(f"create 1-{GROUPS}", [1, 2, 3])
+    f.trial.ctl("create 1,50 on 4", [4])
+    f.ctl("gone 3", "'catalog adopt' creates one", 1)
+    f.trial.ctl("catalog adopt", [1, 4], 1, "different groups under the number 1")
+    f.trial.ctl("drop 1 on 4 force", [4])
+    f.write([1, 2, 50])
+    f.kill(3, 5)
+    f.trial.ctl("catalog adopt", [1, 4, 5], 1, "remove it from --at")
+    f.trial.ctl("catalog adopt", [1, 4], 1, "host 3")
+    f.trial.ctl("catalog adopt gone 4", [1, 4], 1, "listed as gone, but answers")
+    f.trial.ctl("plan catalog adopt gone 3", [1, 4], 0, f"with {GROUPS + 1} groups")
+    expect(all(s.status()["catalog"] is None for s in f.trial.running), "it was adopted")
+    f.trial.ctl("catalog adopt gone 3", [1, 4], 0, "is adopted")
+    f.ctl("catalog adopt", "is adopted")
+    f.ctl("autopilot wait")
+    members = f.members()
+    expect(len(members.pop(50)) == 1 and all(sorted(m) == [1, 2, 4] for m in members.values()),
+           members)
+
+
+def protect(f: Fleet, _: argparse.Namespace) -> None:
+    """The token goes only to the given address, which is enough for the catalog's commands."""
+    lines = {right: f.trial.ctl(f"token {right} {right}", [1]) for right in ("read", "admin")}
+    for name, text in *lines.items(), ("access", "".join(lines.values())):
+        (f.trial.root / name).touch(0o600)
+        (f.trial.root / name).write_text(text)
+    f.start(1, 2, 3, more=["--access", str(f.trial.root / "access")])
+    f.await_ready()
+    f.http("/v1/catalog", None, 401)
+    f.ctl("create 1 --token-file admin", "created 1 group")
+    f.ctl("autopilot --token-file read", "1 live")
+    for line in "plan destroy 1", "autopilot pause", "catalog backup saved", "catalog rebuild":
+        f.ctl(f"{line} --token-file read", "needs admin", 1)
+    for server in f.trial.running:
+        expect(server.end(signal.SIGTERM) == 0, f"host {server.number} did not stop cleanly")
+
+
+def main() -> None:
+    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect)}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("server", help="the program shard_server")
+    parser.add_argument("quoratectl")
+    parser.add_argument("client", help="the program group_client")
+    parser.add_argument("--only", choices=parts)
+    given = parser.parse_args()
+    os.environ.pop("QUORATE_TOKEN", None)
+    for name in [given.only] if given.only else parts:
+        with new_trial(given.server, given.quoratectl, 5, GROUPS) as trial, timed(name):
+            parts[name](Fleet(trial), given)
+            in_parallel(trial.running, trial.writes, check)
+
+
+if __name__ == "__main__":
+    try:
+        main()
+    except Failure as failure:
+        sys.exit(f"FAILED: {failure}")
