@@ -35,7 +35,8 @@ def send(at: str, path: str, body: object = None, **headers: str) -> tuple[int, 
         response = link.getresponse()
         text = response.read().decode(errors="replace")
         is_json = response.getheader("Content-Type") == "application/json"
-        return response.status, json.loads(text) if is_json else text, response.getheader("Location")
+        content = json.loads(text) if is_json else text
+        return response.status, content, response.getheader("Location")
 
 
 class Fleet:

@@ -45,7 +45,7 @@ PARTS = {
                    "service/stream/messages.hpp service/stream/read_mode.hpp", "node"),
     "service": Part("`serve`, `server`, `admin_server`, JSON",
                     "service/ serve*.hpp admin_server.hpp json.hpp right.hpp with_tls.hpp "
-                    "while_leading.hpp",
+                    "while_leading.hpp catalog_routes.hpp",
                     "analysis backups client host_status"),
     "hosted": Part("the compiled form of `host`", "host_src.hpp", "host service"),
     "kits": Part("conformance kits for policies and state machines", "testing/", "node"),

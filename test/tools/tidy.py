@@ -55,7 +55,8 @@ BANNED_OUTSIDE_SERVICE = {
     r"\bany_io_executor\b": "the executor is a policy",
     r"\bshared_ptr\b": "its control block is a vtable: move, or count intrusively",
 }
-SERVICE = ("service/", "client.hpp", "client_tls.hpp", "server.hpp", "with_tls.hpp", "host.hpp",
+SERVICE = ("catalog_routes.hpp",
+           "service/", "client.hpp", "client_tls.hpp", "server.hpp", "with_tls.hpp", "host.hpp",
            "host_src.hpp", "hosting/", "autopilot.hpp", "piloting/")
 # Time, threads and chance come from policies. These would escape the simulator.
 BANNED_IN_SIMULATED = {

@@ -75,7 +75,8 @@ struct catalog_answer {
 /// tries the next host, for at most --wait.
 class catalog_client {
 public:
-    /// The credentials and the surveyor must outlive this object. Precondition: `seen.has_catalog()`.
+    /// The credentials and the surveyor must outlive this object. Precondition:
+    /// `seen.has_catalog()`.
     catalog_client(options const& o, credentials const& own, surveyor& finder, survey const& seen)
         : own_{own}, finder_{finder}, wait_{o.wait} {
         choose_host(seen);

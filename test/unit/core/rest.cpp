@@ -543,6 +543,7 @@ BOOST_AUTO_TEST_CASE(after_random_faults_a_write_commits_and_the_group_rests_aga
     }
 }
 
+// (rule: ties-differ-by-group)
 BOOST_AUTO_TEST_CASE(the_store_decides_between_equal_successors) {
     for (bool const descend : {false, true})
         for (bool const is_killed : {false, true}) {

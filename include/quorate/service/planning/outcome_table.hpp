@@ -72,7 +72,8 @@ public:
         return steps;
     }
 
-    /// Precondition: `begin_round` has returned a step for this group. A dry run that has succeeded counts as applied.
+    /// Precondition: `begin_round` has returned a step for this group. A dry run that has succeeded
+    /// counts as applied.
     void record(group_id group, request_outcome outcome, std::string text, bool is_dry_run) {
         auto& e = entries_.at(group);
         if (outcome == request_outcome::applied && e.last.is_preparation) {

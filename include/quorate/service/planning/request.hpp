@@ -58,7 +58,8 @@ inline bool changes_placement(host_verb verb) {
            verb == host_verb::priority;
 }
 
-/// For `drop`: `force` extends to replicas that work only on named hosts. For several groups it is needed anyway, so they also need `even_working`.
+/// For `drop`: `force` extends to replicas that work only on named hosts. For several groups it is
+/// needed anyway, so they also need `even_working`.
 inline bool drops_working_replicas(host_request const& r) {
     return r.force && !r.hosts.empty() && (r.groups.count() == 1 || r.even_working);
 }

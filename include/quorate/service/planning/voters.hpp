@@ -12,6 +12,7 @@
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/service/planning/survey.hpp>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 /// The membership changes that add or remove voters, and keep leaders spread over the hosts. Pure.
@@ -57,10 +58,10 @@ inline std::vector<cluster_request> edits_to_add(group_id g, seen_replica const&
                                                  survey const& seen = {}) {
     using enum cluster_verb;
     std::erase_if(hosts, [&](node_id id) { return now.has_voter(id); });
-    auto const witnesses =
-        std::ranges::stable_partition(hosts, [&](node_id id) { return !seen.is_witness(id); });
+    std::ranges::sort(hosts, {}, [&](node_id id) { return std::pair{seen.is_witness(id), id}; });
     auto voters = now.data_voters();
-    voters.insert(voters.end(), hosts.begin(), witnesses.begin());
+    for (auto const id : hosts)
+        if (!seen.is_witness(id)) voters.push_back(id);
     auto const best = preferred_leader(g, voters.empty() ? hosts : voters);
     bool const spreads = !has_own_priorities(g, now) && !now.priorities.contains(best);
     std::vector<cluster_request> edits;
