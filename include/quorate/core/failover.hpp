@@ -45,7 +45,7 @@ bool campaigns_before(state<Rules> const& s, member_id a, member_id b) {
         auto const at = s.voters.position(who);
         return at && !s.voters.is_witness(*at) ? int{s.priority(*at)} : -1;
     };
-    if constexpr (Rules::rests)
+    if constexpr (can_rest<Rules>)
         if (s.failover && s.now < s.failover->since + 2 * s.options.heartbeat_interval)
             return std::tuple{priority(b), a.store, a.id} < std::tuple{priority(a), b.store, b.id};
     return std::pair{priority(b), a.id} < std::pair{priority(a), b.id};

@@ -72,7 +72,7 @@ std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l
                           !p.has_slow_disk && !p.is_spared, p.match, s.priority(at)};
     };
     auto const is_better = [&](std::size_t at, std::size_t than) {
-        if constexpr (Rules::rests)
+        if constexpr (can_rest<Rules>)
             if (rank(at) == rank(than))
                 return s.voters.members()[at].store < s.voters.members()[than].store;
         return rank(than) < rank(at);

@@ -192,7 +192,7 @@ inline html zone_rows(catalog_zone const& zone, catalog_status const& s, node_id
     if (rows.empty()) return {};
     if (s.zones.empty()) return html{"<tbody>{}</tbody>", rows};
     return html{
-        "<tbody><tr class='zone'><th scope='rowgroup' colspan='2'>{}</th>{}</tr>\n{}</tbody>",
+        "<tbody><tr class='total'><th scope='rowgroup' colspan='2'>{}</th>{}</tr>\n{}</tbody>",
         zone.name.empty() ? "No zone" : "Zone " + zone.name, sum.markup(), rows};
 }
 

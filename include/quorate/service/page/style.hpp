@@ -68,7 +68,7 @@ h2 + p + table { margin-top: 8px }
 .brief { white-space: nowrap }
 #placement tr > :first-child { padding-left: 10px }
 #placement small { font-weight: 400 }
-#placement .zone { background: var(--page) }
+#placement .total { background: var(--page) }
 .why { width: 100%; padding: 8px 0 8px 16px }
 .figures { display: flex; flex-wrap: wrap; gap: 12px 28px; margin-top: 10px }
 figure { max-width: 100% }
@@ -109,7 +109,7 @@ dl .whole { grid-column: 1 / -1 }
   td[data-label]::before { content: attr(data-label) " "; color: var(--muted) }
   #placement tr > :first-child { padding-left: 0 }
   #placement tr { margin: 0 -16px; padding: 10px 16px }
-  #placement .zone th { width: 100% }
+  #placement .total th { width: 100% }
   #placement td.address { width: auto }
   svg.wide { display: none }
   svg.narrow { display: block }
@@ -119,7 +119,7 @@ dl .whole { grid-column: 1 / -1 }
 
 /// The SHA-256 of `page_style` in Base64. A browser ignores a style with another hash. The unit
 /// test of this header prints the right value.
-inline constexpr std::string_view page_style_hash = "4ukJh6ZfZeBBRH1k4igoMnH5gSVoFVIy8Sec26kOmVk=";
+inline constexpr std::string_view page_style_hash = "e/0pu+aKe+jZtuaYK1IoedoVyeEHPl6UGnwz4lGJtYU=";
 
 }  // namespace quorate::inline v1::service
 
