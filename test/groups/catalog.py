@@ -166,6 +166,7 @@ def place_by_hand(f: Fleet, write: Callable[[int], None]) -> None:
     write(30)
     f.write([30])
     expect_redirect(f, 30, asked=1, owner=4)
+    f.ctl('--group 30 query get {"key":"first"}', "first")
     f.ctl("move 1 1 4", "the catalog's autopilot may undo this")
     f.ctl("--group 2 remove 3", "the catalog's autopilot may undo this")
     expect(f.json("replicas 30 3", 1)["outcome"] == "partial", "it has moved during the pause")

@@ -53,6 +53,7 @@ inline std::optional<catalog_overview> overview_of(credentials const& own, surve
 
 inline std::optional<group_set> live_groups(credentials const& own, survey const& seen) {
     constexpr std::uint64_t groups_max = 1U << 25U;  // the planner visits each one
+    if (seen.reports("surveying")) return std::nullopt;
     auto const m = read_catalog<payloads::catalog_groups>(own, seen, "/v1/catalog/groups", true);
     if (!m) return std::nullopt;
     auto live = m->groups.empty() ? group_set{} : group_set::parse(m->groups);

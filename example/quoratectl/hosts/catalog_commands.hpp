@@ -87,9 +87,22 @@ private:
     catalog_result record(bool is_plan) {
         auto m = request_of(command_);
         m.plan = is_plan;
-        auto r = catalog_result::of(client_.ask(path_of(command_.verb), body_of(m), !is_plan));
+        catalog_answer a;
+        follow("", [&] {
+            a = client_.ask(path_of(command_.verb), body_of(m), !is_plan);
+            return intent_progress{a.response.fields.error != "configuration_invalid" ||
+                                   !names_stopped_hosts()};
+        });
+        auto r = catalog_result::of(a);
         r.is_recorded = r.is_done() && !is_plan;
         return r;
+    }
+
+    /// The catalog takes a moment to miss a host, and refuses to give it up until then.
+    bool names_stopped_hosts() {
+        if (!command_.is(catalog_verb::gone, catalog_verb::replace)) return false;
+        auto const seen = hosts_.look_at_given();
+        return std::ranges::none_of(command_.hosts, [&](node_id id) { return seen.is_up(id); });
     }
 
     catalog_result change_groups() {

@@ -173,8 +173,10 @@ private:
             [this, to, address, respond, is_local = r.is_local_client](reply const& found) mutable {
                 if (found.error)
                     return respond(answer_response(catalog_refusal(found.error, false)));
+                auto const own = port_.host.status();
+                to.asked = own.id;
                 to.host = found.host;
-                to.address = visible_link(port_.host.status(), found.host, is_local).*address;
+                to.address = visible_link(own, found.host, is_local).*address;
                 respond(referral_response(to));
             });
         return true;

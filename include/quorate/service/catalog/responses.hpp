@@ -159,8 +159,10 @@ struct group_referral {
     bool has_tls = false;
     node_id host{};         ///< none if no host was found
     std::string address{};  ///< dialable, or empty
+    node_id asked{};        ///< this host
 };
 
+/// quoratectl tells the hosts behind a balancer apart by the text, so it names only the asked one.
 inline http_response referral_response(group_referral const& r) {
     auto const name = group_name(r.group);
     if (!r.host)
@@ -168,9 +170,9 @@ inline http_response referral_response(group_referral const& r) {
                                                       "; create it, or start its hosts"});
     payloads::answer const m{.outcome = "rejected",
                              .error = std::string{error_name(errc::wrong_group)},
-                             .text = "this host has no replica of " + name + "; ask host " +
-                                     std::to_string(r.host.value) +
-                                     (r.address.empty() ? "" : " at " + r.address),
+                             .text = "host " + std::to_string(r.asked.value) +
+                                     " has no replica of " + name +
+                                     "; ask the host that this response names",
                              .host = r.host.value,
                              .host_address = text_or_null(r.address)};
     // The zone of an IPv6 address means nothing to a client.

@@ -183,6 +183,13 @@ struct survey {
                (reports("working") || reports("waiting") || reports("settled"));
     }
 
+    /// Whether the host was found, or another one has a working link to it.
+    bool is_up(node_id id) const {
+        for (auto const& each : hosts)
+            for (auto const& l : each.second.links)
+                if (l.id == id && l.is_up) return true;
+        return hosts.contains(id);
+    }
     /// False for a host that was not found.
     bool is_witness(node_id id) const { return hosts.contains(id) && hosts.at(id).is_witness; }
     /// Whether hosts are missing, and no replica has any of them as a member. The others soon
