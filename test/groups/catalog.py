@@ -153,7 +153,7 @@ def expect_redirect(f: Fleet, group: int, asked: int, owner: int) -> None:
         expect((got[0], got[1]["host_address"], got[2]) == (404, target, None), got)
     expect(send(at, f"/v1/catalog/locate?group={group}")[1]["host"] == owner, "locate")
     for got in send(at, f"/v1/groups/{group}/drop", {}), send(at, "/v1/groups/99/queries/get", key):
-        expect(got[0] == 404 and "host" not in got[1], got)
+        expect(got[0] == 404 and "host_id" not in got[1], got)
 
 
 def place_by_hand(f: Fleet, write: Callable[[int], None]) -> None:

@@ -12,6 +12,7 @@
 #include <quorate/admin_server.hpp>
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/stream.hpp>
+#include <quorate/catalog_routes.hpp>
 #include <quorate/service/admin/host_survey.hpp>
 #include <string>
 #include <support/http_caller.hpp>
@@ -400,6 +401,38 @@ BOOST_FIXTURE_TEST_CASE(all_groups_are_backed_up_sixteen_at_a_time, operated) {
     BOOST_TEST(!stop(1));
     BOOST_TEST(eventually([&] { return log().find("more backups") != std::string::npos; }));
     BOOST_TEST(log().starts_with("host 1: admin: 127.0.0.1: group 1: backup "));
+}
+
+/// A catalog that answers only when its caller gives up. groups/catalog.py has real ones.
+struct silent_catalog {
+    cataloging::catalog_handle handle() const {
+        return {[asked = backup_size](cataloging::request const& r, auto const& done) {
+                    asked->set_value(r.bytes.size());
+                    return [done] { done({{errc::cancelled, {}}}); };
+                },
+                [] { return catalog_status{catalog_phase::leaderless}; }};
+    }
+    std::shared_ptr<std::promise<std::size_t>> backup_size =
+        std::make_shared<std::promise<std::size_t>>();
+};
+
+BOOST_FIXTURE_TEST_CASE(a_stop_ends_the_wait_for_the_catalog_with_an_unknown_outcome, operated) {
+    start_all(1);
+    BOOST_TEST(is(get(1, "/v1/catalog"), 404, "no_configuration"));
+    silent_catalog const catalog;
+    auto size = catalog.backup_size->get_future();
+    make_with_port(2, {.catalog = catalog_routes(catalog)});
+    start(2);
+    BOOST_TEST(is(get(2, "/v1/catalog"), 200, "leaderless"));
+    BOOST_TEST(is(get(2, "/v1/catalog/pause"), 405, "POST"));
+    auto answer = std::async(std::launch::async, [&] {
+        return post(2, "/v1/catalog/rebuild",
+                    R"({"backup":{"base64":")" + std::string(400'000, 'A') + "\"}}");
+    });
+    BOOST_REQUIRE((size.wait_for(patience) == std::future_status::ready));
+    BOOST_TEST(size.get() == 300'000U);
+    BOOST_TEST(!completed([&](auto h) { at(2).async_stop(std::move(h)); }));
+    BOOST_TEST(is(answer.get(), 520, R"("outcome":"unknown")"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

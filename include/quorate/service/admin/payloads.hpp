@@ -43,8 +43,9 @@ struct answer {
     std::optional<std::string> error{}, text{}, based_on{};
     number leader{};
     std::optional<std::string> leader_address{};
-    number id{};    ///< of the server, if the request was meant for another one
-    number host{};  ///< a host that has the group, if this one lacks it
+    number id{};  ///< of the server, if the request was meant for another one
+    /// A host that has the group. Not `host`: quoratectl also reads a status as an answer.
+    number host_id{};
     std::optional<std::string> host_address{};
 };
 

@@ -116,8 +116,11 @@ private:
         if (r.system.empty()) trial.members = r.members;  // only the host can encode a system
         submit(std::move(trial),
                [this, group, r, done = begin_change(call, r.plan, to_text(r))](reply const& found) {
-                   if (found.error) done(catalog_refusal(found.error, false));
-                   else create_at_host(group, r, found.changed == 0, done);
+                   if (!found.error) return create_at_host(group, r, found.changed == 0, done);
+                   auto a = catalog_refusal(found.error, false);
+                   // Released tools take wrong_group for a replica that has moved, and keep trying.
+                   if (a.error == errc::wrong_group) a.error = errc::configuration_invalid;
+                   done(a);
                });
     }
     void create_at_host(group_id group, creation_request const& r, bool existed,

@@ -173,7 +173,7 @@ inline http_response referral_response(group_referral const& r) {
                              .text = "host " + std::to_string(r.asked.value) +
                                      " has no replica of " + name +
                                      "; ask the host that this response names",
-                             .host = r.host.value,
+                             .host_id = r.host.value,
                              .host_address = text_or_null(r.address)};
     // The zone of an IPv6 address means nothing to a client.
     bool const redirects =

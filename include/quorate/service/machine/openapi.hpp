@@ -259,7 +259,7 @@ private:
                                              {"text", text_schema},
                                              {"session", sessions, false},
                                              {"leader_address", text_schema, false},
-                                             {"host", R"({"type":"integer"})", false},
+                                             {"host_id", R"({"type":"integer"})", false},
                                              {"host_address", text_schema, false}}));
     }
     void write_components(std::string const& rejected) {

@@ -41,7 +41,7 @@ BOOST_AUTO_TEST_CASE(a_bad_request_names_its_field) {
              {verb::set_hosts, R"({"hosts":[1],"state":"dead"})", "state"},
              {verb::choose_copy, R"({"groups":"1","host":0})", "host"},
              {verb::adopt, R"({"others":[{"id":2,"address":"a b"}]})", "others"},
-             {verb::rebuild, R"({"backup":""})", "backup"},
+             {verb::rebuild, R"({"backup":{"base64":""}})", "backup: is empty"},
              {verb::rebuild, R"({"backup":"?"})", "backup"},
              {verb::locate, "group=0", "group"},
              {verb::list, "from=leader", "query"}}) {
