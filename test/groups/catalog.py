@@ -185,8 +185,9 @@ def drain(f: Fleet) -> None:
     f.ctl("drain 1", "can be stopped")
     expect(f.servers[1].status()["groups"] == 0, "host 1 has kept replicas")
     f.ctl("activate 1")
-    wait_until(lambda: f.servers[1].status()["groups"] != 0, "replicas to return")
-    f.ctl("drain 1")
+    wait_until(lambda: f.servers[1].status()["groups"] != 0, "replicas to return", pause=0.005)
+    f.ctl("drain 1")  # while replicas are on their way to it
+    expect(all(1 not in m for m in f.members().values()), "the drain has ended too early")
     f.ctl("safe-to-stop 1")
     f.kill(1)
     f.ctl("gone 1", "marked host 1 as gone")

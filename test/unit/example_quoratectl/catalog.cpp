@@ -93,6 +93,9 @@ BOOST_FIXTURE_TEST_CASE(the_catalog_counts_for_a_stop_and_for_a_drain, four_host
     BOOST_TEST(ctl::why_catalog_needs({4}, all, seen) == "");
 
     BOOST_TEST(!ctl::progress_of_emptying(all, {1}).is_done);
+    all.groups.moving = 1;
+    BOOST_TEST(!ctl::progress_of_emptying(all, {4}).is_done);
+    all.groups.moving = 0;
     all.hosts[3].stored = 1;
     BOOST_TEST(!ctl::progress_of_emptying(all, {4}).is_done);
     all.hosts[3].health = "dead";

@@ -57,8 +57,9 @@ inline intent_progress progress_of_emptying(payloads::catalog_overview const& al
     if (h && h->state == "active")
         return {false, h->replicas, host_name(id) + " has become active again", true};
     p.remaining = h ? h->replicas : 0;
-    p.is_done = all.complete && p.remaining == 0 &&
-                !(h && (h->catalog || (responds(*h) && h->stored != 0)));
+    // A move that began before the drain may still bring a replica, and no figure has it yet.
+    bool const may_have_more = h && responds(*h) && (h->stored != 0 || all.groups.moving != 0);
+    p.is_done = all.complete && p.remaining == 0 && !(h && h->catalog) && !may_have_more;
     return p;
 }
 
